@@ -3,7 +3,9 @@ package io.cornerstone.server.boot;
 import io.cornerstone.server.LimitConfig;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;
+import io.cornerstone.server.env.Scheduler;
 import io.cornerstone.server.env.SystemClock;
+import io.cornerstone.server.http.HttpExtension;
 import io.cornerstone.server.http.HttpRules;
 import io.cornerstone.server.http.HttpServices;
 import io.cornerstone.server.http.SharedPort;
@@ -41,6 +43,7 @@ final class ClientPorts {
   private final Port clients;
   private final Port httpClients;
   private final Port metrics;
+  private volatile Optional<HttpExtension> extension = Optional.empty();
 
   /**
    * Binds all URLs. Connections are accepted later: those for metrics after {@link #serve}, those
@@ -145,6 +148,16 @@ final class ClientPorts {
     metrics.open();
   }
 
+  /** Adds the HTTP endpoints of the seams. Call it between {@link #serve} and {@link #open}. */
+  void extend(ServerSeams seams, RunningMember member, Scheduler scheduler) {
+    extension =
+        seams.httpExtension(
+            new HttpExtension.Host(member, clients::method, scheduler, instruments::text));
+    if (extension.isPresent()) {
+      Objects.requireNonNull(http.get()).add(extension.get());
+    }
+  }
+
   /** Accepts connections of clients. Requires {@link #serve}. Idempotent. */
   void open() {
     clients.open();
@@ -167,6 +180,7 @@ final class ClientPorts {
     clients.leave(); // First, so that no client resumes a stream on a connection that closes.
     httpClients.leave();
     longCalls.stop();
+    extension.ifPresent(HttpExtension::leave);
   }
 
   /** Ends all calls and closes the listeners. */

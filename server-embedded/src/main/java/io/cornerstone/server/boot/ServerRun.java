@@ -265,6 +265,7 @@ public final class ServerRun {
     }
     if (failure == null) {
       clientPorts.serve(member, passwordThreads());
+      clientPorts.extend(seams, member, scheduler);
     } else {
       final Throwable cause = failure.getCause();
       failed(failure instanceof CompletionException && cause != null ? cause : failure);

@@ -5,8 +5,10 @@ import io.cornerstone.server.env.Disk;
 import io.cornerstone.server.env.FileDisk;
 import io.cornerstone.server.env.Scheduler;
 import io.cornerstone.server.env.SystemClock;
+import io.cornerstone.server.http.HttpExtension;
 import io.cornerstone.server.peer.PeerIdentity;
 import io.cornerstone.server.peer.PeerNetwork;
+import java.util.Optional;
 
 /**
  * Access of a server to time, threads, files and other members. The test kit replaces parts of it
@@ -38,5 +40,10 @@ public interface ServerSeams {
   /** Returns the network that the member uses instead of {@code network}. */
   default PeerNetwork network(PeerIdentity self, PeerNetwork network) {
     return network;
+  }
+
+  /** Creates further HTTP endpoints for the client ports. The program adds the v2 API here. */
+  default Optional<HttpExtension> httpExtension(HttpExtension.Host host) {
+    return Optional.empty();
   }
 }

@@ -70,6 +70,10 @@ final class Exchange {
     return uri.rawPath();
   }
 
+  String rawQuery() {
+    return uri.rawQuery();
+  }
+
   /** Returns the decoded query parameters. Skips malformed ones, as Go does. */
   Map<String, List<String>> query() {
     Map<String, List<String>> parameters = new HashMap<>();
@@ -179,6 +183,11 @@ final class Exchange {
   void closeConnectionAfterwards(ChannelFutureListener way) {
     closesConnection = true;
     close = way;
+  }
+
+  /** Adds a header to a response that has not started yet. */
+  void addHeader(String name, String value) {
+    extraHeaders.set(name, value);
   }
 
   /** Sends a complete response. */

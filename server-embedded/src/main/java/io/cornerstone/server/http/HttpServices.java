@@ -61,6 +61,12 @@ public final class HttpServices {
     routes.add("/version", Route.get(HttpServices::version));
   }
 
+  /** Adds the endpoints of an extension. Call it before the first connection. */
+  public void add(HttpExtension extension) {
+    routes.addBelow(
+        extension.directory(), Route.any(exchange -> HttpCall.receive(exchange, extension)));
+  }
+
   /** Creates the handler for a new connection. */
   public ChannelHandler newConnection() {
     return new HttpConnection(routes, rules, load);

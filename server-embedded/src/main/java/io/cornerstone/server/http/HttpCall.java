@@ -1,0 +1,124 @@
+package io.cornerstone.server.http;
+
+import java.io.ByteArrayOutputStream;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+
+/**
+ * A complete request for an {@link HttpExtension}, and its response. Any thread may respond;
+ * nothing blocks.
+ */
+public final class HttpCall {
+  private final Exchange exchange;
+  private final CompletableFuture<Void> abandoned = new CompletableFuture<>();
+  private byte[] body = new byte[0];
+
+  private HttpCall(Exchange exchange) {
+    this.exchange = exchange;
+  }
+
+  /** Collects the body, whose size the connection limits, and then calls the extension. */
+  static RequestBody receive(Exchange exchange, HttpExtension extension) {
+    HttpCall call = new HttpCall(exchange);
+    exchange.onClosed(() -> call.abandoned.complete(null));
+    ByteArrayOutputStream collected = new ByteArrayOutputStream();
+    return new RequestBody() {
+      @Override
+      public void data(byte[] bytes) {
+        collected.writeBytes(bytes);
+      }
+
+      @Override
+      public void end() {
+        call.body = collected.toByteArray();
+        extension.handle(call);
+      }
+    };
+  }
+
+  public String method() {
+    return exchange.method();
+  }
+
+  /** Returns the path as sent: not decoded, one character per byte. */
+  public String path() {
+    return exchange.path();
+  }
+
+  /** Returns the query as sent: not decoded, one character per byte. */
+  public String query() {
+    return exchange.rawQuery();
+  }
+
+  /** Returns a header of the request; empty if it is missing. */
+  public String header(String name) {
+    return exchange.headers().get(name, "");
+  }
+
+  /** Returns the content type of the request in lower case, without parameters. */
+  public String mediaType() {
+    return header("Content-Type").split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns the body, which the caller must not change. */
+  public byte[] body() {
+    return body;
+  }
+
+  /** Runs an action when the client has closed the connection, or its sending side of it. */
+  public void onAbandoned(Runnable action) {
+    var unused = abandoned.thenRun(action);
+  }
+
+  /** Sends a complete response. */
+  public void respond(int status, String contentType, String text, Map<String, String> headers) {
+    onLoop(() -> exchange.respond(status, contentType, text, headers));
+  }
+
+  /** Starts a chunked response with status 200. */
+  public void begin(String contentType, Map<String, String> headers) {
+    onLoop(
+        () -> {
+          headers.forEach(exchange::addHeader);
+          exchange.begin(200, contentType);
+        });
+  }
+
+  /** Sends a chunk. To limit memory, the caller waits for {@link #whenWritable} between chunks. */
+  public void send(String text) {
+    onLoop(() -> exchange.piece(text));
+  }
+
+  /** Runs an action once, when the client accepts more data; never if the connection closes. */
+  public void whenWritable(Runnable action) {
+    onLoop(
+        () -> {
+          exchange.onWritable(
+              () -> {
+                exchange.onWritable(() -> {});
+                action.run();
+              });
+          exchange.writabilityChanged();
+        });
+  }
+
+  /** Completes a chunked response. */
+  public void end() {
+    onLoop(exchange::end);
+  }
+
+  /** Closes the connection, so that the client sees that a chunked response is incomplete. */
+  public void abort() {
+    onLoop(() -> exchange.refuse(500, "internal error"));
+  }
+
+  private void onLoop(Runnable task) {
+    try {
+      exchange.loop().execute(task);
+    } catch (RejectedExecutionException e) {
+      // The server has stopped and closed the connection.
+    }
+  }
+}
