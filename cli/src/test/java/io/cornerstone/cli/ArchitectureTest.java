@@ -28,10 +28,12 @@ class ArchitectureTest {
   }
 
   @Test
-  void onlyOfflineToolsAndDiscoveryUseTheServersInternals() {
+  void onlyOfflineToolsDiscoveryAndV2UseTheServersInternals() {
     noClasses()
         .that()
         .resideInAPackage(CLI + "..")
+        .and()
+        .resideOutsideOfPackage(CLI + ".v2")
         .and()
         .haveNameNotMatching(".*\\.(UtlCommand|SnapshotCommand|StatusView|HashView|Bootstrap)")
         .should()

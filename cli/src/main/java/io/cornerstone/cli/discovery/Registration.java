@@ -14,6 +14,10 @@ import java.util.List;
  * @param createRevision order of registration; the lowest ones form the cluster
  */
 record Registration(String key, String member, long createRevision) {
+  String name() {
+    return member.substring(0, member.indexOf('='));
+  }
+
   /** Returns the members in the order of their registration; skips invalid entries. */
   static List<Registration> inOrder(List<KeyValue> entries) {
     final List<Registration> members = new ArrayList<>();

@@ -4,11 +4,15 @@ import io.cornerstone.cli.discovery.RegistryDiscovery;
 import io.cornerstone.cli.discovery.RegistrySettings;
 import io.cornerstone.cli.discovery.SrvDiscovery;
 import io.cornerstone.cli.discovery.SystemSrvLookup;
+import io.cornerstone.cli.v2.client.V2Client;
+import io.cornerstone.client.TlsFiles;
 import io.cornerstone.server.ClusterConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;
 import io.cornerstone.server.datadir.InitialCluster;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -94,15 +98,17 @@ final class Bootstrap {
     final String name = config.name();
     final List<String> urls =
         config.listeners().advertisedPeerUrls().stream().map(URI::toString).sorted().toList();
-    final long id =
-        InitialCluster.of(name, Map.of(name, urls), settings.token()).identity().memberId();
+    final String token = settings.url().map(URI::toString).orElse(settings.token());
+    final long id = InitialCluster.of(name, Map.of(name, urls), token).identity().memberId();
     final String member =
         urls.stream().map(url -> name + "=" + url).collect(Collectors.joining(","));
+    final RegistryDiscovery discovery = new RegistryDiscovery(Bootstrap::pause);
     final String cluster =
-        new RegistryDiscovery(registry(settings), Bootstrap::pause).join(id, member);
+        settings.url().isPresent()
+            ? discovery.join(directory(settings), id, member)
+            : discovery.join(registry(settings), id, member);
     try {
-      return config.withCluster(
-          clusterOf(UrlParser.parseMembers(cluster)).withToken(settings.token()));
+      return config.withCluster(clusterOf(UrlParser.parseMembers(cluster)).withToken(token));
     } catch (FlagType.BadValueException e) {
       throw new IOException("discovery: invalid peer URL: " + e.getMessage(), e);
     }
@@ -118,6 +124,25 @@ final class Bootstrap {
 
   private static void pause(Duration length) {
     LockSupport.parkNanos(length.toNanos());
+  }
+
+  private V2Client directory(DiscoverySettings settings) throws IOException {
+    final RegistrySettings.Tls flags = tls().orElse(RegistrySettings.Tls.DEFAULT);
+    TlsFiles files = TlsFiles.DEFAULT;
+    if (!flags.authorityFile().isEmpty()) {
+      files = files.withTrustedCa(Path.of(flags.authorityFile()));
+    }
+    if (!flags.certificateFile().isEmpty()) {
+      files = files.withCertificate(Path.of(flags.certificateFile()), Path.of(flags.keyFile()));
+    }
+    final Proxy proxy =
+        settings
+            .proxy()
+            .map(
+                url -> new InetSocketAddress(url.getHost(), url.getPort() < 0 ? 80 : url.getPort()))
+            .map(address -> new Proxy(Proxy.Type.HTTP, address))
+            .orElse(Proxy.NO_PROXY);
+    return new V2Client(settings.url().orElseThrow(), files, proxy, settings.requestTimeout());
   }
 
   private RegistrySettings registry(DiscoverySettings settings) {

@@ -65,13 +65,20 @@ final class ClusterFlags {
           "1",
           "Maximum number of learners in the cluster; must be the same on all members.");
 
+  static final Flag<Boolean> ENABLE_V2 =
+      IN_CLUSTERING.works(
+          "enable-v2",
+          FlagType.SWITCH,
+          "false",
+          "Serve the HTTP API of etcd 2 below /v2/; set it on all members.");
+
   static {
     IN_CLUSTERING.accepts(
         "v2-deprecation",
         FlagType.choice("write-only", "write-only-drop-data", "write-only-skip-check", "gone"),
         "write-only",
         "Phase of the deprecation of the v2 store.",
-        "there is no v2 store");
+        "v2 data is part of the v3 store");
   }
 
   private static final FlagGroup IN_UNSAFE = new FlagGroup(TABLE, Flag.Group.UNSAFE);

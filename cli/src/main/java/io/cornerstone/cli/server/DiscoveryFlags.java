@@ -9,21 +9,15 @@ final class DiscoveryFlags {
   private static final FlagGroup IN_DISCOVERY = new FlagGroup(TABLE, Flag.Group.DISCOVERY);
 
   static final Flag<String> DISCOVERY =
-      IN_DISCOVERY.refuses(
-          "discovery",
+      IN_DISCOVERY.works(
+          "discovery", FlagType.TEXT, "", "URL of the new cluster at a v2 discovery service.");
+
+  static final Flag<String> DISCOVERY_PROXY =
+      IN_DISCOVERY.works(
+          "discovery-proxy",
           FlagType.TEXT,
           "",
-          "URL of a v2 discovery service.",
-          "v2 discovery is not available; use discovery-endpoints or discovery-srv");
-
-  static {
-    IN_DISCOVERY.accepts(
-        "discovery-proxy",
-        FlagType.TEXT,
-        "",
-        "HTTP proxy for requests to the v2 discovery service.",
-        "v2 discovery is not available");
-  }
+          "HTTP proxy for requests to the v2 discovery service.");
 
   static final Flag<String> DISCOVERY_FALLBACK =
       IN_DISCOVERY.works(

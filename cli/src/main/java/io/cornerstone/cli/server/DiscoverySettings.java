@@ -1,12 +1,16 @@
 package io.cornerstone.cli.server;
 
+import io.cornerstone.cli.v2.client.V2Client;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Settings for the discovery of the initial members. At most one of DNS and registry discovery is
- * enabled.
+ * Settings for the discovery of the initial members. At most one method is enabled.
  *
+ * @param url the v2 discovery URL; empty disables v2 discovery
+ * @param proxy the HTTP proxy for that URL
  * @param srvDomain DNS domain with the SRV records; empty disables DNS discovery
  * @param srvName suffix of the service name in the SRV records
  * @param endpoints endpoints of the registry; empty disables registry discovery
@@ -17,6 +21,8 @@ import java.util.List;
  * @param password password of the user
  */
 record DiscoverySettings(
+    Optional<URI> url,
+    Optional<URI> proxy,
     String srvDomain,
     String srvName,
     List<String> endpoints,
@@ -37,6 +43,8 @@ record DiscoverySettings(
   static DiscoverySettings of(FlagValues values) {
     DiscoverySettings settings =
         new DiscoverySettings(
+            url(values, DiscoveryFlags.DISCOVERY, ""),
+            url(values, DiscoveryFlags.DISCOVERY_PROXY, "http://"),
             values.get(DiscoveryFlags.DISCOVERY_SRV),
             values.get(DiscoveryFlags.DISCOVERY_SRV_NAME),
             List.copyOf(values.get(DiscoveryFlags.DISCOVERY_ENDPOINTS)),
@@ -50,7 +58,20 @@ record DiscoverySettings(
   }
 
   boolean isOn() {
-    return !srvDomain.isEmpty() || !endpoints.isEmpty();
+    return url.isPresent() || !srvDomain.isEmpty() || !endpoints.isEmpty();
+  }
+
+  /** The error does not repeat the value, which may contain a password. */
+  private static Optional<URI> url(FlagValues values, Flag<String> flag, String defaultScheme) {
+    String text = values.get(flag);
+    Optional<URI> url =
+        text.isEmpty()
+            ? Optional.empty()
+            : V2Client.parseUrl(text.contains("://") ? text : defaultScheme + text);
+    if (url.isEmpty() && !text.isEmpty()) {
+      throw new BadUsageException("--" + flag.name() + " must be an http or https URL");
+    }
+    return url;
   }
 
   private void check(FlagValues values) {

@@ -1,6 +1,7 @@
 package io.cornerstone.cli.server;
 
 import io.cornerstone.cli.log.ProcessLog;
+import io.cornerstone.cli.v2.V2Api;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;
@@ -72,8 +73,8 @@ final class ProcessRun {
     try {
       ServerConfig config = Bootstrap.complete(configured, values);
       return config.storage().dataDir().map(Predecessor::awaitEnd).orElse(false)
-          ? startAfterAnother(config)
-          : EmbeddedServer.start(config);
+          ? startAfterAnother(config, values)
+          : startServer(config, values);
     } catch (ServerStartException e) {
       fail(OneLine.of(e));
     } catch (RuntimeException e) {
@@ -88,11 +89,11 @@ final class ProcessRun {
    * Retries for up to {@link #PORTS_FREE_MAX}: an exiting process releases its ports after its
    * directory lock.
    */
-  private EmbeddedServer startAfterAnother(ServerConfig config) {
+  private EmbeddedServer startAfterAnother(ServerConfig config, FlagValues values) {
     final Future<?> deadline = Predecessor.deadline(PORTS_FREE_MAX);
     while (true) {
       try {
-        return EmbeddedServer.start(config);
+        return startServer(config, values);
       } catch (ServerStartException e) {
         if (deadline.isDone()) {
           throw e;
@@ -100,6 +101,10 @@ final class ProcessRun {
         Predecessor.pause();
       }
     }
+  }
+
+  static EmbeddedServer startServer(ServerConfig config, FlagValues values) {
+    return values.get(ClusterFlags.ENABLE_V2) ? V2Api.start(config) : EmbeddedServer.start(config);
   }
 
   /** Logs at any log level, since supervisors and test harnesses wait for this line. */

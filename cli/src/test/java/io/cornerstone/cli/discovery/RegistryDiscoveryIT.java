@@ -44,13 +44,14 @@ class RegistryDiscoveryIT {
     registry.close();
   }
 
-  private static RegistryDiscovery discovery(String token) {
-    return discovery(token, List.of(registry.clientUrls().get(0).toString()));
+  private static String join(String token, long id, String member) throws IOException {
+    return join(token, List.of(registry.clientUrls().get(0).toString()), id, member);
   }
 
-  private static RegistryDiscovery discovery(String token, List<String> endpoints) {
-    return new RegistryDiscovery(
-        RegistrySettings.of(endpoints, token), length -> LockSupport.parkNanos(1_000_000));
+  private static String join(String token, List<String> endpoints, long id, String member)
+      throws IOException {
+    return new RegistryDiscovery(length -> LockSupport.parkNanos(1_000_000))
+        .join(RegistrySettings.of(endpoints, token), id, member);
   }
 
   private static void put(String key, String value) {
@@ -77,7 +78,7 @@ class RegistryDiscoveryIT {
       List<Callable<String>> joins = new ArrayList<>();
       for (int i = 1; i <= 3; i++) {
         int id = i;
-        joins.add(() -> discovery("three").join(id, "m" + id + "=http://127.0.0.1:" + id));
+        joins.add(() -> join("three", id, "m" + id + "=http://127.0.0.1:" + id));
       }
       for (Future<String> cluster : threads.invokeAll(joins, TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         assertThat(cluster.get().split(","))
@@ -87,21 +88,21 @@ class RegistryDiscoveryIT {
     } finally {
       threads.shutdownNow();
     }
-    assertThatThrownBy(() -> discovery("three").join(4, "m4=http://127.0.0.1:4"))
+    assertThatThrownBy(() -> join("three", 4, "m4=http://127.0.0.1:4"))
         .isInstanceOf(IOException.class)
         .hasMessage("discovery: cluster is full");
-    assertThat(discovery("three").join(2, "m2=http://127.0.0.1:2"))
+    assertThat(join("three", 2, "m2=http://127.0.0.1:2"))
         .as("a member that registers again")
         .contains("m3=");
   }
 
   @Test
   void aMissingOrInvalidSizeFailsWithEtcdsMessage() {
-    assertThatThrownBy(() -> discovery("unknown").join(1, "m=http://127.0.0.1:1"))
+    assertThatThrownBy(() -> join("unknown", 1, "m=http://127.0.0.1:1"))
         .hasMessage("discovery: size key not found");
     for (String size : List.of("0", "-1", "three", "", "99999999999")) {
       put("/_etcd/registry/bad/_config/size", size);
-      assertThatThrownBy(() -> discovery("bad").join(1, "m=http://127.0.0.1:1"))
+      assertThatThrownBy(() -> join("bad", 1, "m=http://127.0.0.1:1"))
           .as(size)
           .hasMessage("discovery: size key is bad");
     }
@@ -111,8 +112,7 @@ class RegistryDiscoveryIT {
   void skipsInvalidEntries() throws IOException {
     put("/_etcd/registry/one/_config/size", "1");
     put("/_etcd/registry/one/members/77", "nonsense");
-    assertThat(discovery("one").join(255, "m=http://127.0.0.1:1"))
-        .isEqualTo("m=http://127.0.0.1:1");
+    assertThat(join("one", 255, "m=http://127.0.0.1:1")).isEqualTo("m=http://127.0.0.1:1");
   }
 
   @Test
@@ -120,7 +120,7 @@ class RegistryDiscoveryIT {
     put("/_etcd/registry/second/_config/size", "1");
     List<String> endpoints =
         List.of("http://127.0.0.1:1", registry.clientUrls().get(0).getAuthority());
-    assertThat(discovery("second", endpoints).join(1, "m=http://127.0.0.1:1"))
+    assertThat(join("second", endpoints, 1, "m=http://127.0.0.1:1"))
         .isEqualTo("m=http://127.0.0.1:1");
   }
 
@@ -129,14 +129,15 @@ class RegistryDiscoveryIT {
     List<Duration> pauses = new CopyOnWriteArrayList<>();
     RegistryDiscovery discovery =
         new RegistryDiscovery(
-            RegistrySettings.of(List.of("127.0.0.1:1"), "t"),
             length -> {
               pauses.add(length);
               if (pauses.size() == 7) {
                 throw new IllegalStateException("enough");
               }
             });
-    assertThatThrownBy(() -> discovery.join(1, "m=http://127.0.0.1:1")).hasMessage("enough");
+    RegistrySettings settings = RegistrySettings.of(List.of("127.0.0.1:1"), "t");
+    assertThatThrownBy(() -> discovery.join(settings, 1, "m=http://127.0.0.1:1"))
+        .hasMessage("enough");
     assertThat(pauses.stream().map(Duration::toSeconds))
         .containsExactly(1L, 2L, 4L, 8L, 16L, 30L, 30L);
   }

@@ -141,11 +141,11 @@ class ConfigFileTest {
 
   @Test
   void anUnknownKeyOnlyWarns() {
-    assertThat(parse("nope: secret\nforce: true\nenable-v2: true\nname: a\n").warnings())
+    assertThat(parse("nope: secret\nforce: true\ndebug: true\nname: a\n").warnings())
         .containsExactly(
             "key 'nope' (line 1) is unknown: ignored",
             "key 'force' (line 2) is unknown: ignored",
-            "key 'enable-v2' (line 3) is unknown: ignored");
+            "key 'debug' (line 3) is unknown: ignored");
   }
 
   @Test

@@ -138,7 +138,6 @@ class FlagStatesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--enable-v2",
         "--proxy=off",
         "--debug",
         "--log-output=stderr",

@@ -1,0 +1,95 @@
+package io.cornerstone.cli.v2;
+
+import com.google.protobuf.ByteString;
+import io.cornerstone.cli.v2.tree.Keys;
+import io.cornerstone.cli.v2.tree.Layout;
+import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.protocol.KeyValue;
+import io.cornerstone.protocol.RangeRequest;
+import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.server.auth.Identity;
+import io.cornerstone.server.member.MemberApi;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys of this member at one revision. Reads block, and are not subject to access control: the
+ * caller checks the permissions afterwards.
+ */
+final class StoreView implements Keys {
+  private static final int ATTEMPTS_MAX = 16;
+
+  /** The member ends its calls much earlier. */
+  private static final long WAIT_SECONDS_MAX = 120;
+
+  private final MemberApi member;
+  private final long revision;
+
+  private StoreView(MemberApi member) {
+    this.member = member;
+    this.revision = member.currentRevision();
+  }
+
+  /** Runs a computation at the current revision, and again if a compaction overtakes it. */
+  static <T> T read(MemberApi member, Function<StoreView, T> computation) {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return computation.apply(new StoreView(member));
+      } catch (RefusedException e) {
+        if (e.error() != EtcdError.COMPACTED || attempt == ATTEMPTS_MAX) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  /** Waits for a call of the member, and throws its failure unwrapped. */
+  static <T> T await(CompletableFuture<T> call) {
+    try {
+      return call.get(WAIT_SECONDS_MAX, TimeUnit.SECONDS);
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
+    } catch (TimeoutException e) {
+      throw new RefusedException(EtcdError.TIMEOUT);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new RefusedException(EtcdError.STOPPED);
+    }
+  }
+
+  @Override
+  public byte @Nullable [] get(String key) {
+    List<KeyValue> found = run(from(key));
+    return found.isEmpty() ? null : found.get(0).getValue().toByteArray();
+  }
+
+  @Override
+  public List<String> list(String prefix, String after, int limit) {
+    return entries(prefix, after, limit).stream().map(kv -> kv.getKey().toStringUtf8()).toList();
+  }
+
+  /** Like {@link #list}, with the revisions of the keys. */
+  List<KeyValue> entries(String prefix, String after, int limit) {
+    return run(
+        from(after + '\0')
+            .setRangeEnd(ByteString.copyFromUtf8(Layout.end(prefix)))
+            .setLimit(limit)
+            .setKeysOnly(true));
+  }
+
+  private RangeRequest.Builder from(String key) {
+    return RangeRequest.newBuilder()
+        .setKey(ByteString.copyFromUtf8(key))
+        .setRevision(revision)
+        .setSerializable(true);
+  }
+
+  private List<KeyValue> run(RangeRequest.Builder request) {
+    return await(member.page(request.build(), Identity.SERVER)).kvs();
+  }
+}
