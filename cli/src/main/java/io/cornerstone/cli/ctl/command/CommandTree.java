@@ -55,6 +55,7 @@ public final class CommandTree {
     addChecks(group("check", "Commands for checking properties of the etcd cluster."));
     add(root, new MakeMirrorCommand(context));
     add(root, new ImportZooKeeperCommand(context));
+    add(root, new MigrateV2Command(context));
     add(root, new CompletionCommand(context));
     add(root, new VersionCommand(context));
   }
