@@ -8,23 +8,13 @@ import java.util.Locale;
 /**
  * The arguments of the load generator.
  *
- * @param endpoints endpoints to measure; empty with {@code compare}
- * @param compare whether to compare our server with a real etcd
- * @param tls whether to compare them with TLS too
- * @param members number of members of the compared clusters
- * @param rounds number of runs of each server
+ * @param endpoints endpoints to measure
  * @param workload the load
  */
-record Arguments(
-    List<String> endpoints,
-    boolean compare,
-    boolean tls,
-    int members,
-    int rounds,
-    Workload workload) {
+record Arguments(List<String> endpoints, Workload workload) {
   static final String USAGE =
       """
-      Usage: --endpoints URL[,URL...] | --compare [--tls] [--members N] [--rounds N]
+      Usage: --endpoints URL[,URL...]
         --operations put,get   operations to measure, one run each
         --connections N        number of clients, each with its own connections (4)
         --outstanding N        calls in flight over all connections (64)
@@ -42,11 +32,7 @@ record Arguments(
   static Arguments parse(String... arguments) {
     Parser parser = new Parser();
     for (int i = 0; i < arguments.length; i++) {
-      if (arguments[i].equals("--compare")) {
-        parser.compare = true;
-      } else if (arguments[i].equals("--tls")) {
-        parser.tls = true;
-      } else if (i + 1 == arguments.length) {
+      if (i + 1 == arguments.length) {
         throw new IllegalArgumentException(arguments[i] + " is unknown or needs a value");
       } else {
         parser.set(arguments[i], arguments[++i]);
@@ -56,11 +42,7 @@ record Arguments(
   }
 
   private static final class Parser {
-    private boolean compare;
-    private boolean tls;
     private List<String> endpoints = List.of();
-    private int members = 1;
-    private int rounds = 3;
     private List<Workload.Operation> operations = Workload.DEFAULT.operations();
     private int connections = Workload.DEFAULT.connections();
     private int outstanding = Workload.DEFAULT.outstanding();
@@ -73,8 +55,6 @@ record Arguments(
       switch (name) {
         case "--endpoints" -> endpoints = List.of(value.split(","));
         case "--operations" -> operations = operations(value);
-        case "--members" -> members = number(name, value, 1);
-        case "--rounds" -> rounds = number(name, value, 1);
         case "--connections" -> connections = number(name, value, 1);
         case "--outstanding" -> outstanding = number(name, value, 1);
         case "--keys" -> keys = number(name, value, 1);
@@ -111,10 +91,8 @@ record Arguments(
     }
 
     private Arguments finish() {
-      if (compare != endpoints.isEmpty()) {
-        throw new IllegalArgumentException("give either --endpoints or --compare");
-      } else if (tls && !compare) {
-        throw new IllegalArgumentException("--tls needs --compare; otherwise use https endpoints");
+      if (endpoints.isEmpty()) {
+        throw new IllegalArgumentException("--endpoints is missing");
       }
       Workload workload =
           new Workload(
@@ -125,7 +103,7 @@ record Arguments(
               valueBytes,
               Duration.ofSeconds(warmUpSeconds),
               Duration.ofSeconds(seconds));
-      return new Arguments(endpoints, compare, tls, members, rounds, workload);
+      return new Arguments(endpoints, workload);
     }
   }
 }

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
@@ -15,11 +15,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a fixed number of calls in flight for a given time. The continuation of a response sends
- * the next call on the thread that received it, to keep the cost of the generator low.
+ * the next call.
  */
-final class ClosedLoop {
+public final class ClosedLoop {
   static final String KEY_PREFIX = "bench/";
   private static final long LATENCY_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
+
+  /** What one caller repeats. */
+  public interface Step {
+    void start(Done done);
+  }
+
+  /** Receives the end of a step, once. */
+  public interface Done {
+    void with(@Nullable Throwable failure);
+  }
 
   private final Workload workload;
   private final Supplier<? extends LoadedClient> connect;
@@ -36,24 +46,36 @@ final class ClosedLoop {
       for (int i = 0; i < workload.connections(); i++) {
         clients.add(connect.get());
       }
-      measure(clients, operation, workload.warmUp());
-      return measure(clients, operation, workload.duration());
+      List<Step> steps = new ArrayList<>();
+      for (int i = 0; i < workload.outstanding(); i++) {
+        steps.add(step(clients.get(i % clients.size()), operation, new SplittableRandom(i)));
+      }
+      measure(steps, workload.warmUp());
+      return measure(steps, workload.duration());
     } finally {
       clients.forEach(LoadedClient::close);
     }
   }
 
-  private LoadResult measure(
-      List<LoadedClient> clients, Workload.Operation operation, Duration duration)
+  private Step step(LoadedClient client, Workload.Operation operation, SplittableRandom random) {
+    byte[] value = new byte[workload.valueBytes()];
+    random.nextBytes(value);
+    Supplier<byte[]> keys = () -> Keys.of(KEY_PREFIX, random.nextInt(workload.keys()));
+    return operation == Workload.Operation.PUT
+        ? done -> client.put(keys.get(), value, done::with)
+        : done -> client.get(keys.get(), done::with);
+  }
+
+  /** Repeats each step for this time, all at once. */
+  public static LoadResult measure(List<Step> steps, Duration duration)
       throws InterruptedException {
-    Measured measured = new Measured(duration, workload.outstanding());
+    Measured measured = new Measured(duration, steps.size());
     Duration cpuBefore = ProcessCpu.used();
-    for (int i = 0; i < workload.outstanding(); i++) {
-      new Caller(clients.get(i % clients.size()), operation, i, measured).call();
+    steps.forEach(step -> new Caller(step, measured).call());
+    if (!measured.ended.await(measured.nanos + LATENCY_NANOS_MAX, TimeUnit.NANOSECONDS)) {
+      throw new IllegalStateException(measured.ended.getCount() + " calls have no answer");
     }
-    measured.ended.await();
     return new LoadResult(
-        operation,
         measured.watch.elapsed(),
         ProcessCpu.used().minus(cpuBefore),
         measured.latencies,
@@ -75,31 +97,25 @@ final class ClosedLoop {
   }
 
   /** Keeps one call in flight. */
-  private final class Caller {
-    private final LoadedClient client;
-    private final Workload.Operation operation;
-    private final SplittableRandom random;
+  private static final class Caller {
+    private final Step step;
     private final Measured measured;
-    private final Consumer<@Nullable Throwable> answered = this::answered;
-    private final byte[] value;
+    private final Done answered = this::answered;
+    private final AtomicInteger due = new AtomicInteger();
     private long sentNanos;
 
-    Caller(LoadedClient client, Workload.Operation operation, int seed, Measured measured) {
-      this.client = client;
-      this.operation = operation;
-      this.random = new SplittableRandom(seed);
+    Caller(Step step, Measured measured) {
+      this.step = step;
       this.measured = measured;
-      this.value = new byte[workload.valueBytes()];
-      random.nextBytes(value);
     }
 
+    /** Loops instead of recursing if a step ends before its start has returned. */
     void call() {
-      byte[] key = Keys.of(KEY_PREFIX, random.nextInt(workload.keys()));
-      sentNanos = measured.watch.nanos();
-      if (operation == Workload.Operation.PUT) {
-        client.put(key, value, answered);
-      } else {
-        client.get(key, answered);
+      if (due.getAndIncrement() == 0) {
+        do {
+          sentNanos = measured.watch.nanos();
+          step.start(answered);
+        } while (due.decrementAndGet() > 0);
       }
     }
 

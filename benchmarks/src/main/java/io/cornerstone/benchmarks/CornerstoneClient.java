@@ -3,34 +3,21 @@ package io.cornerstone.benchmarks;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
-import io.cornerstone.client.TlsFiles;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Our client. Continuations run on the thread that receives the response, to keep the cost of the
- * load generator low.
- */
+/** Our client, with its default callback executor. */
 final class CornerstoneClient implements LoadedClient {
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(30);
 
   private final Client client;
 
   CornerstoneClient(List<String> endpoints) {
-    this(endpoints, TlsFiles.DEFAULT);
-  }
-
-  CornerstoneClient(List<String> endpoints, TlsFiles tls) {
     this.client =
-        Client.connect(
-            ClientConfig.DEFAULT
-                .withEndpoints(endpoints)
-                .withTls(tls)
-                .withCallTimeout(CALL_TIMEOUT)
-                .withCallbackExecutor(Runnable::run));
+        Client.connect(ClientConfig.DEFAULT.withEndpoints(endpoints).withCallTimeout(CALL_TIMEOUT));
   }
 
   @Override

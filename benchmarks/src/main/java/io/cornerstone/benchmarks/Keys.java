@@ -3,13 +3,13 @@ package io.cornerstone.benchmarks;
 import java.nio.charset.StandardCharsets;
 
 /** Creates keys of equal length: a prefix and eight digits. */
-final class Keys {
+public final class Keys {
   private static final int DIGITS = 8;
 
   private Keys() {}
 
   /** Does not use a formatter, which would cost more than the client under load. */
-  static byte[] of(String prefix, int number) {
+  public static byte[] of(String prefix, int number) {
     byte[] start = prefix.getBytes(StandardCharsets.ISO_8859_1);
     byte[] key = new byte[start.length + DIGITS];
     System.arraycopy(start, 0, key, 0, start.length);

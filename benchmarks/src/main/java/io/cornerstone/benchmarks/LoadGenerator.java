@@ -1,17 +1,13 @@
 package io.cornerstone.benchmarks;
 
-import io.cornerstone.client.TlsFiles;
 import java.io.PrintStream;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Locale;
 
 /**
- * Runs puts and linearizable gets in a closed loop, either against given endpoints or against our
- * server and a real etcd in turn.
+ * Runs puts and linearizable gets in a closed loop against the given endpoints.
  *
  * <pre>
  * LoadGenerator --endpoints http://127.0.0.1:2379 --connections 4 --outstanding 64 --seconds 10
- * LoadGenerator --compare --members 3 --rounds 3
  * </pre>
  */
 public final class LoadGenerator {
@@ -33,25 +29,11 @@ public final class LoadGenerator {
 
   static void run(Arguments arguments, PrintStream out) throws Exception {
     out.println(describe(arguments.workload()));
-    if (arguments.compare()) {
-      new Comparison(arguments, out).run();
-    } else {
-      measure(arguments.workload(), arguments.endpoints(), TlsFiles.DEFAULT, out);
+    ClosedLoop loop =
+        new ClosedLoop(arguments.workload(), () -> new CornerstoneClient(arguments.endpoints()));
+    for (Workload.Operation operation : arguments.workload().operations()) {
+      out.println("  " + operation.name().toLowerCase(Locale.ROOT) + " " + loop.run(operation));
     }
-  }
-
-  /** Runs each operation of the workload once and prints a line for each. */
-  static List<LoadResult> measure(
-      Workload workload, List<String> endpoints, TlsFiles tls, PrintStream out)
-      throws InterruptedException {
-    ClosedLoop loop = new ClosedLoop(workload, () -> new CornerstoneClient(endpoints, tls));
-    List<LoadResult> results = new ArrayList<>();
-    for (Workload.Operation operation : workload.operations()) {
-      LoadResult result = loop.run(operation);
-      out.println("  " + result);
-      results.add(result);
-    }
-    return results;
   }
 
   private static String describe(Workload workload) {

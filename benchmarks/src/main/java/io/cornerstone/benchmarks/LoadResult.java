@@ -7,28 +7,22 @@ import org.HdrHistogram.Histogram;
 /**
  * The result of one run.
  *
- * @param operation the operation that was measured
  * @param elapsed duration of the measurement
  * @param cpu processor time of this process during the measurement
  * @param latencies latencies of successful calls, in nanoseconds
  * @param failures number of failed calls
  */
-record LoadResult(
-    Workload.Operation operation,
-    Duration elapsed,
-    Duration cpu,
-    Histogram latencies,
-    long failures) {
-  double perSecond() {
+public record LoadResult(Duration elapsed, Duration cpu, Histogram latencies, long failures) {
+  public double perSecond() {
     return latencies.getTotalCount() / (elapsed.toNanos() / 1e9);
   }
 
   /** Returns the processor time per call in microseconds, for the load generator and the client. */
-  double cpuMicrosPerCall() {
+  public double cpuMicrosPerCall() {
     return cpu.toNanos() / 1e3 / Math.max(1, latencies.getTotalCount() + failures);
   }
 
-  double millisAt(double percentile) {
+  public double millisAt(double percentile) {
     return latencies.getValueAtPercentile(percentile) / 1e6;
   }
 
@@ -36,9 +30,8 @@ record LoadResult(
   public String toString() {
     return String.format(
         Locale.ROOT,
-        "%-4s %9.0f/s   p50 %7.2f ms   p99 %7.2f ms   p99.9 %7.2f ms   max %7.2f ms"
+        "%9.0f/s   p50 %7.2f ms   p99 %7.2f ms   p99.9 %7.2f ms   max %7.2f ms"
             + "   cpu %6.1f us   failed %d",
-        operation.name().toLowerCase(Locale.ROOT),
         perSecond(),
         millisAt(50),
         millisAt(99),

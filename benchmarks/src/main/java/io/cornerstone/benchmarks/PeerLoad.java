@@ -47,7 +47,7 @@ public final class PeerLoad {
     // Gets come first, since their cost at the server depends on the number of writes before.
     for (Operation operation : List.of(Operation.GET, Operation.PUT)) {
       for (int outstanding : OUTSTANDING) {
-        print(PeerResult.of(outstanding, calls(operation, outstanding)));
+        print(PeerResult.of(operation, outstanding, calls(operation, outstanding)));
       }
     }
     try (LoadedClient client = connect()) {

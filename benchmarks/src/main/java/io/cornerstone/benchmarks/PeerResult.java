@@ -44,7 +44,7 @@ record PeerResult(String title, Map<Metric, Double> values) {
     }
   }
 
-  static PeerResult of(int outstanding, LoadResult load) {
+  static PeerResult of(Workload.Operation measured, int outstanding, LoadResult load) {
     if (load.failures() > 0) {
       throw new IllegalStateException(load.failures() + " calls failed: " + load);
     }
@@ -53,7 +53,7 @@ record PeerResult(String title, Map<Metric, Double> values) {
     values.put(Metric.P50_MILLIS, load.millisAt(50));
     values.put(Metric.P99_MILLIS, load.millisAt(99));
     values.put(Metric.CPU_MICROS, load.cpuMicrosPerCall());
-    String operation = load.operation().name().toLowerCase(Locale.ROOT);
+    String operation = measured.name().toLowerCase(Locale.ROOT);
     return new PeerResult(operation + ", " + outstanding + " outstanding", values);
   }
 

@@ -57,7 +57,7 @@ final class PeerTable {
   private String row(Line line, Map<String, List<Double>> values) {
     double best = Double.NaN;
     for (List<Double> rounds : values.values()) {
-      double median = Comparison.median(rounds);
+      double median = Median.of(rounds);
       if (Double.isNaN(best) || line.metric().isBetter(median, best)) {
         best = median;
       }
@@ -71,7 +71,7 @@ final class PeerTable {
         row.add("—");
         continue;
       }
-      double median = Comparison.median(rounds);
+      double median = Median.of(rounds);
       String text = line.metric().format(median);
       row.add(median == best ? "**" + text + "**" : text);
     }
@@ -86,7 +86,7 @@ final class PeerTable {
     if (first == null || second == null) {
       return "—";
     }
-    double ratio = Comparison.median(first) / Comparison.median(second);
+    double ratio = Median.of(first) / Median.of(second);
     return String.format(Locale.ROOT, "%.1f", metric.isBetter(2, 1) ? ratio : 1 / ratio);
   }
 }

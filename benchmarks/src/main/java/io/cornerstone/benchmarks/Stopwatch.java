@@ -3,22 +3,22 @@ package io.cornerstone.benchmarks;
 import java.time.Duration;
 
 /** Measures the time since its start. No other class of the benchmarks reads the clock. */
-final class Stopwatch {
+public final class Stopwatch {
   private final long startNanos = System.nanoTime();
 
   private Stopwatch() {}
 
-  static Stopwatch start() {
+  public static Stopwatch start() {
     return new Stopwatch();
   }
 
   /** Returns the nanoseconds since the start. */
-  long nanos() {
+  public long nanos() {
     return System.nanoTime() - startNanos;
   }
 
   /** Returns the seconds since the start. */
-  double seconds() {
+  public double seconds() {
     return nanos() / 1e9;
   }
 

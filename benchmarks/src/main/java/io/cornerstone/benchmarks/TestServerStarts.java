@@ -140,8 +140,8 @@ public final class TestServerStarts {
         Locale.ROOT,
         "| %s | %.1f | %.1f |%n",
         name,
-        Comparison.median(samples.stream().map(Sample::startMillis).toList()),
-        Comparison.median(samples.stream().map(Sample::writeMillis).toList()));
+        Median.of(samples.stream().map(Sample::startMillis).toList()),
+        Median.of(samples.stream().map(Sample::writeMillis).toList()));
   }
 
   /** The second time includes the first one. */

@@ -22,7 +22,6 @@ class ArgumentsTest {
             "get");
 
     assertThat(arguments.endpoints()).containsExactly("http://a:1", "http://b:2");
-    assertThat(arguments.compare()).isFalse();
     assertThat(arguments.workload().outstanding()).isEqualTo(8);
     assertThat(arguments.workload().duration()).isEqualTo(Duration.ofSeconds(2));
     assertThat(arguments.workload().operations()).containsExactly(Workload.Operation.GET);
@@ -30,21 +29,20 @@ class ArgumentsTest {
 
   @Test
   void rejectsInvalidArguments() {
-    assertThatThrownBy(() -> Arguments.parse("--compare", "--rounds", "0"))
-        .hasMessage("--rounds must be a whole number of at least 1, not 0");
-    assertThatThrownBy(() -> Arguments.parse("--compare", "--fast", "1"))
-        .hasMessage("unknown argument --fast");
-    assertThatThrownBy(() -> Arguments.parse("--compare", "--operations", "put,scan"))
+    assertThatThrownBy(() -> Arguments.parse("--keys", "0"))
+        .hasMessage("--keys must be a whole number of at least 1, not 0");
+    assertThatThrownBy(() -> Arguments.parse("--fast", "1")).hasMessage("unknown argument --fast");
+    assertThatThrownBy(() -> Arguments.parse("--operations", "put,scan"))
         .hasMessage("--operations must be put or get, not scan");
     assertThatThrownBy(() -> Arguments.parse("--seconds", "1"))
-        .hasMessage("give either --endpoints or --compare");
+        .hasMessage("--endpoints is missing");
     assertThatThrownBy(() -> Arguments.parse("--endpoints"))
         .hasMessage("--endpoints is unknown or needs a value");
   }
 
   @Test
   void takesTheMedianOfTheRounds() {
-    assertThat(Comparison.median(List.of(3.0, 1.0, 2.0))).isEqualTo(2.0);
-    assertThat(Comparison.median(List.of(4.0, 1.0, 2.0, 3.0))).isEqualTo(2.5);
+    assertThat(Median.of(List.of(3.0, 1.0, 2.0))).isEqualTo(2.0);
+    assertThat(Median.of(List.of(4.0, 1.0, 2.0, 3.0))).isEqualTo(2.5);
   }
 }
