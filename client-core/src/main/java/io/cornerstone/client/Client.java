@@ -23,7 +23,9 @@ import java.util.concurrent.CompletableFuture;
  * }</pre>
  *
  * <p><b>Threads.</b> All methods but {@link #close()} return without waiting for the network.
- * Futures complete and listeners run on the callback executor ({@link #callbackExecutor()}) only.
+ * Listeners and the stages of futures run on the callback executor ({@link #callbackExecutor()}),
+ * never on a thread of the network. A thread that only waits for a call, with {@code join} or
+ * {@code get}, is woken directly.
  *
  * <p><b>Deadlines.</b> Each call has a deadline that covers all its retries: {@link
  * ClientConfig#callTimeout()}, or that of {@code withTimeout}. Cancelling the returned future also

@@ -1,6 +1,7 @@
 package io.cornerstone.client.internal.callback;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -12,9 +13,23 @@ import org.jspecify.annotations.Nullable;
  * A future that the client returns. It completes on the callback executor, which is also the
  * default of its {@code …Async} stages. If the user cancels it, or completes it exceptionally like
  * {@code orTimeout}, the work behind it is cancelled.
+ *
+ * <p>If a thread waits for the future and no stage depends on it, there is no user code to run. The
+ * waiting thread then completes the future itself, which saves a switch to the callback executor.
+ * The thread that received the answer never completes it: a stage added at that moment would run
+ * there.
  */
 public final class ClientFuture<T> extends CompletableFuture<T> {
+  private static final Runnable NOTHING = () -> {};
+
   private final Executor callbacks;
+
+  /**
+   * Passes the completion to the first thread that waits. Done once that thread has stopped
+   * waiting.
+   */
+  private volatile @Nullable CompletableFuture<Runnable> waiter;
+
   private volatile @Nullable Runnable onAbandoned;
 
   public ClientFuture(Executor callbacks) {
@@ -29,14 +44,75 @@ public final class ClientFuture<T> extends CompletableFuture<T> {
     }
   }
 
-  /** Completes on the callback executor. */
+  /** Completes on the callback executor or on the waiting thread. */
   public void succeed(T value) {
-    callbacks.execute(() -> complete(value));
+    dispatch(() -> complete(value));
   }
 
-  /** Fails on the callback executor. */
+  /** Fails on the callback executor or on the waiting thread. */
   public void fail(Throwable failure) {
-    callbacks.execute(() -> super.completeExceptionally(failure));
+    dispatch(() -> super.completeExceptionally(failure));
+  }
+
+  private void dispatch(Runnable completion) {
+    CompletableFuture<Runnable> waiting = waiter;
+    // The waiter has added one stage of its own.
+    if (waiting == null || getNumberOfDependents() > 1 || !waiting.complete(completion)) {
+      callbacks.execute(completion);
+    }
+  }
+
+  @Override
+  public T join() {
+    if (isFirstToWait()) {
+      beginWaiting().join().run();
+    }
+    return super.join();
+  }
+
+  @Override
+  public T get() throws InterruptedException, ExecutionException {
+    if (isFirstToWait()) {
+      CompletableFuture<Runnable> waiting = beginWaiting();
+      try {
+        Runnable unused = waiting.get();
+      } finally {
+        endWaiting(waiting);
+      }
+    }
+    return super.get();
+  }
+
+  @Override
+  public T get(long timeout, TimeUnit unit)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    if (isFirstToWait()) {
+      CompletableFuture<Runnable> waiting = beginWaiting();
+      try {
+        Runnable unused = waiting.get(timeout, unit);
+      } finally {
+        endWaiting(waiting);
+      }
+    }
+    return super.get(timeout, unit);
+  }
+
+  /** Two threads may both get true. That is safe: the stage that each adds wakes it in any case. */
+  private boolean isFirstToWait() {
+    return waiter == null && !isDone();
+  }
+
+  private CompletableFuture<Runnable> beginWaiting() {
+    CompletableFuture<Runnable> waiting = new CompletableFuture<>();
+    CompletableFuture<Boolean> unused = handle((value, failure) -> waiting.complete(NOTHING));
+    waiter = waiting;
+    return waiting;
+  }
+
+  /** Runs the completion even if it arrived together with a timeout or an interrupt. */
+  private static void endWaiting(CompletableFuture<Runnable> waiting) {
+    waiting.complete(NOTHING);
+    waiting.join().run();
   }
 
   @Override

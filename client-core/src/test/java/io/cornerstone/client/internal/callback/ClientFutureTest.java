@@ -1,0 +1,99 @@
+package io.cornerstone.client.internal.callback;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The callback executor of these tests runs nothing by itself. */
+@Timeout(60)
+class ClientFutureTest {
+  private final Queue<Runnable> callbacks = new ConcurrentLinkedQueue<>();
+  private final ClientFuture<String> future = new ClientFuture<>(callbacks::add);
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void aWaitingThreadDoesNotNeedTheCallbackExecutor(int way) throws Exception {
+    List<Callable<String>> ways =
+        List.of(future::join, future::get, () -> future.get(1, TimeUnit.HOURS));
+    Future<String> waiter = waiting(ways.get(way));
+    future.succeed("answer");
+    assertThat(waiter.get()).isEqualTo("answer");
+    assertThat(future).isCompleted();
+    assertThat(callbacks).isEmpty();
+  }
+
+  @Test
+  void aFutureWithAStageCompletesOnTheCallbackExecutor() throws Exception {
+    CompletableFuture<Integer> stage = future.thenApply(String::length);
+    Future<String> waiter = waiting(future::join);
+    future.succeed("answer");
+    callbacks.remove().run();
+    assertThat(stage.get()).isEqualTo(6);
+    assertThat(waiter.get()).isEqualTo("answer");
+  }
+
+  @Test
+  void completesAfterTheWaiterHasTimedOut() {
+    for (int i = 0; i < 3; i++) {
+      assertThatThrownBy(() -> future.get(1, TimeUnit.NANOSECONDS))
+          .isInstanceOf(TimeoutException.class);
+    }
+    assertThat(future.getNumberOfDependents()).as("polling adds no stages").isEqualTo(1);
+    future.succeed("answer");
+    callbacks.remove().run();
+    assertThat(future).isCompletedWithValue("answer");
+  }
+
+  @Test
+  void completesAfterTheWaiterWasInterrupted() {
+    Thread.currentThread().interrupt();
+    assertThatThrownBy(future::get).isInstanceOf(InterruptedException.class);
+    future.succeed("answer");
+    callbacks.remove().run();
+    assertThat(future).isCompletedWithValue("answer");
+  }
+
+  @Test
+  void aFailureReachesTheWaiter() {
+    Future<String> waiter = waiting(future::join);
+    future.fail(new IllegalStateException("refused"));
+    assertThatThrownBy(waiter::get).hasRootCauseMessage("refused");
+  }
+
+  @Test
+  void aCancellationWakesAllWaiters() {
+    List<Future<String>> waiters = List.of(waiting(future::join), waiting(future::get));
+    future.cancel(false);
+    waiters.forEach(
+        waiter -> assertThatThrownBy(waiter::get).hasCauseInstanceOf(CancellationException.class));
+  }
+
+  /** Returns when the call blocks on its own thread. */
+  private static Future<String> waiting(Callable<String> call) {
+    FutureTask<String> task = new FutureTask<>(call);
+    Thread thread = new Thread(task);
+    thread.setDaemon(true);
+    thread.start();
+    while (!(LockSupport.getBlocker(thread) instanceof ForkJoinPool.ManagedBlocker)
+        && !task.isDone()) {
+      Thread.yield();
+    }
+    return task;
+  }
+}
