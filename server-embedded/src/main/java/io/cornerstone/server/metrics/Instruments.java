@@ -23,7 +23,12 @@ final class Instruments {
   }
 
   Counter counter(String name, String help, String... labels) {
-    return Counter.builder().name(name).help(help).labelNames(labels).register(registry);
+    return Counter.builder()
+        .name(name)
+        .help(help)
+        .labelNames(labels)
+        .withoutExemplars()
+        .register(registry);
   }
 
   /**
@@ -41,7 +46,12 @@ final class Instruments {
   }
 
   Gauge gauge(String name, String help, String... labels) {
-    return Gauge.builder().name(name).help(help).labelNames(labels).register(registry);
+    return Gauge.builder()
+        .name(name)
+        .help(help)
+        .labelNames(labels)
+        .withoutExemplars()
+        .register(registry);
   }
 
   /** Registers a gauge whose value is read on each scrape. */
@@ -83,6 +93,7 @@ final class Instruments {
         .name(name)
         .help(help)
         .labelNames(labels)
+        .withoutExemplars()
         .classicOnly()
         .classicUpperBounds(bounds)
         .register(registry);

@@ -9,6 +9,8 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.ServerStreamTracer;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** All metrics of one server. Thread-safe. */
 public final class ServerMetrics {
@@ -23,14 +25,17 @@ public final class ServerMetrics {
   private final HealthMeter health = new HealthMeter(instruments);
   private final CallMeter calls;
 
+  /** Registrations that only a scrape needs. They would take a tenth of the server's start. */
+  private final Queue<Runnable> beforeScrape = new ConcurrentLinkedQueue<>();
+
   /**
    * @param clock measures the duration of calls
    * @param isExtensive whether to export a histogram of call durations
    */
   public ServerMetrics(Clock clock, boolean isExtensive) {
     calls = new CallMeter(instruments, clock, isExtensive);
-    ProcessGauges.register(instruments);
-    JvmGauges.register(instruments);
+    beforeScrape.add(() -> ProcessGauges.register(instruments));
+    beforeScrape.add(() -> JvmGauges.register(instruments));
   }
 
   /** Returns the receiver for events of the member. */
@@ -60,18 +65,26 @@ public final class ServerMetrics {
 
   /** Initializes the counters of these services to 0, so that rates include the first call. */
   public void begin(List<ServerServiceDefinition> services) {
-    calls.begin(services);
+    beforeScrape.add(() -> calls.begin(services));
   }
 
   /**
    * Registers the metrics that are read from the member. Call once, after the member has started.
    */
   public void observe(MemberApi member) {
-    MemberGauges.register(instruments, member);
+    beforeScrape.add(() -> MemberGauges.register(instruments, member));
   }
 
   /** Returns the current values of all metrics in the Prometheus text format. */
   public String text() {
+    completeRegistrations();
     return TextFormat.of(registry.scrape(), instruments::isCounter);
+  }
+
+  /** Synchronized, so that a concurrent scrape does not miss a registration in progress. */
+  private synchronized void completeRegistrations() {
+    while (!beforeScrape.isEmpty()) {
+      beforeScrape.remove().run();
+    }
   }
 }
