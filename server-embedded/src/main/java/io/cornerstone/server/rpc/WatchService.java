@@ -12,8 +12,10 @@ import io.cornerstone.server.watch.RangeGuard;
 import io.cornerstone.server.watch.WatchSink;
 import io.cornerstone.server.watch.WatchStream;
 import io.grpc.Context;
+import io.grpc.netty.shaded.io.netty.util.internal.ThreadExecutorMap;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,11 @@ final class WatchService extends WatchGrpc.WatchImplBase {
    * not subject to flow control, so this also limits their number.
    */
   private static final int IN_FLIGHT_MAX = 64;
+
+  /**
+   * A client counts as slow from here on. One event for a hundred watchers exceeds gRPC's default.
+   */
+  private static final int UNSENT_BYTES_MAX = 128 << 10;
 
   private final MemberApi member;
 
@@ -38,6 +45,7 @@ final class WatchService extends WatchGrpc.WatchImplBase {
     Sink sink = new Sink(member, client);
     WatchStream stream = member.watches().open(sink);
     client.disableAutoRequest();
+    client.setOnReadyThreshold(UNSENT_BYTES_MAX);
     client.setOnReadyHandler(
         () -> {
           sink.resumeRequests();
@@ -104,6 +112,9 @@ final class WatchService extends WatchGrpc.WatchImplBase {
     private final MemberApi member;
     private final ServerCallStreamObserver<WatchResponse> client;
 
+    /** The event loop of the connection; null if the call has none, as in a simulation. */
+    private final @Nullable Executor eventLoop = ThreadExecutorMap.currentExecutor();
+
     /** Number of further requests to read once the client is ready again. */
     private final AtomicInteger held = new AtomicInteger();
 
@@ -118,6 +129,15 @@ final class WatchService extends WatchGrpc.WatchImplBase {
           response.toBuilder()
               .setHeader(member.header(response.getHeader().getRevision()))
               .build());
+    }
+
+    @Override
+    public void runSender(Runnable sender) {
+      if (eventLoop == null) {
+        sender.run();
+      } else {
+        eventLoop.execute(sender);
+      }
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,14 +16,17 @@ import org.slf4j.LoggerFactory;
 /**
  * One client stream: its watchers and its queue of outgoing responses.
  *
- * <p>Both executors send responses. These pass through a short queue that a single thread at a time
- * drains, so the sink receives them in order and never concurrently. Events are accepted only while
- * the sink is ready and the queue is short. Answers to requests are always accepted, since the RPC
- * layer stops reading requests from a client that does not read responses.
+ * <p>Both executors add responses to a short queue. One {@link WatchSink#runSender sender} at a
+ * time drains it, so the sink receives them in order and never concurrently. Events are accepted
+ * only while the sink is ready and the queue is short. Answers to requests are always accepted,
+ * since the RPC layer stops reading requests from a client that does not read responses.
  */
 final class ClientStream implements WatchStream {
-  /** Maximum queue length at which events are accepted; as in etcd. */
-  private static final int QUEUE_MAX = 128;
+  /** Events are accepted while the queue is smaller than this. */
+  static final int QUEUE_BYTES_MAX = 128 << 10;
+
+  /** What a response adds to the size of its events. */
+  private static final int RESPONSE_BYTES = 64;
 
   private static final Logger LOG = LoggerFactory.getLogger(ClientStream.class);
 
@@ -51,6 +55,9 @@ final class ClientStream implements WatchStream {
 
   @GuardedBy("lock")
   private final ArrayDeque<WatchResponse> queue = new ArrayDeque<>(2);
+
+  @GuardedBy("lock")
+  private long queuedBytes; // Of responses with events.
 
   @GuardedBy("lock")
   private boolean draining;
@@ -89,6 +96,7 @@ final class ClientStream implements WatchStream {
       }
       queue.forEach(this::left);
       queue.clear();
+      queuedBytes = 0;
     }
     hub.onClose(this);
   }
@@ -122,7 +130,7 @@ final class ClientStream implements WatchStream {
   /** Whether events would be accepted now. */
   boolean isWritable() {
     synchronized (lock) {
-      if (queue.size() >= QUEUE_MAX) {
+      if (queuedBytes >= QUEUE_BYTES_MAX) {
         rejectedEvents = true;
         return false;
       }
@@ -178,7 +186,10 @@ final class ClientStream implements WatchStream {
       if (closed || watcher.ended) {
         return Offer.ENDED;
       }
-      queue.addAll(parts);
+      for (WatchResponse part : parts) {
+        queue.add(part);
+        queuedBytes += eventBytes(part);
+      }
       hub.counts().waitingEvents.add(events.size());
       hub.counts().sentEvents.add(events.size());
     }
@@ -202,20 +213,22 @@ final class ClientStream implements WatchStream {
   }
 
   private void drain() {
-    WatchResponse response = first();
-    while (response != null) {
-      send(response);
-      response = next();
+    synchronized (lock) {
+      if (draining || queue.isEmpty()) {
+        return; // The running sender also sends this thread's responses.
+      }
+      draining = true;
+    }
+    try {
+      sink.runSender(this::sendQueued);
+    } catch (RejectedExecutionException e) {
+      close(); // The thread of the connection has ended.
     }
   }
 
-  private @Nullable WatchResponse first() {
-    synchronized (lock) {
-      if (draining) {
-        return null; // The draining thread also sends this thread's responses.
-      }
-      draining = !queue.isEmpty();
-      return queue.poll();
+  private void sendQueued() {
+    for (WatchResponse response = next(); response != null; response = next()) {
+      send(response);
     }
   }
 
@@ -224,6 +237,7 @@ final class ClientStream implements WatchStream {
     boolean acceptsAgain;
     synchronized (lock) {
       response = queue.poll();
+      queuedBytes -= response == null ? 0 : eventBytes(response);
       draining = response != null;
       acceptsAgain = !draining && rejectedEvents;
       rejectedEvents &= draining;
@@ -232,6 +246,15 @@ final class ClientStream implements WatchStream {
       hub.onReady(this);
     }
     return response;
+  }
+
+  /** An event computes its size once for all its watchers. */
+  private static long eventBytes(WatchResponse response) {
+    long bytes = 0;
+    for (int i = 0; i < response.getEventsCount(); i++) {
+      bytes += response.getEvents(i).getSerializedSize();
+    }
+    return bytes == 0 ? 0 : bytes + RESPONSE_BYTES;
   }
 
   /** Updates the metrics after a response was removed from the queue. */

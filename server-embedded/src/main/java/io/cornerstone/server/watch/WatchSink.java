@@ -11,6 +11,14 @@ public interface WatchSink {
   void send(WatchResponse response);
 
   /**
+   * Runs a task that calls {@link #send}. A sink that encodes responses runs it on a thread of its
+   * own, so that many watchers do not delay the apply thread.
+   */
+  default void runSender(Runnable sender) {
+    sender.run();
+  }
+
+  /**
    * Returns false while the client does not read fast enough. {@link WatchStream#ready} must be
    * called when it accepts responses again. Any thread.
    */

@@ -11,6 +11,8 @@ final class RecordingSink implements WatchSink {
   private int taken;
   private boolean ready = true;
   private int requestsDone;
+  private final List<Runnable> senders = new ArrayList<>();
+  private boolean isSenderDelayed;
 
   @Override
   public void send(WatchResponse response) {
@@ -25,6 +27,25 @@ final class RecordingSink implements WatchSink {
   @Override
   public void requestDone() {
     requestsDone++;
+  }
+
+  @Override
+  public void runSender(Runnable sender) {
+    if (isSenderDelayed) {
+      senders.add(sender);
+    } else {
+      sender.run();
+    }
+  }
+
+  void delaySender() {
+    isSenderDelayed = true;
+  }
+
+  void resumeSender() {
+    isSenderDelayed = false;
+    senders.forEach(Runnable::run);
+    senders.clear();
   }
 
   void setReady(boolean ready) {

@@ -13,7 +13,6 @@ import io.cornerstone.protocol.WatchCreateRequest;
 import io.cornerstone.protocol.WatchCreateRequest.FilterType;
 import io.cornerstone.protocol.WatchRequest;
 import io.cornerstone.protocol.WatchResponse;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -421,35 +420,23 @@ class WatchHubTest {
     assertThat(sink.takeText()).containsExactly("#0@2 a=1/2");
   }
 
-  /** The queue is full because one thread is still sending; the sink itself was always ready. */
+  /** The queue is full because its sender has not run yet; the sink itself was always ready. */
   @Test
   void watchersBlockedByAFullQueueAreResumed() {
-    int watchers = 300;
-    List<WatchResponse> received = new ArrayList<>();
-    WatchStream crowded =
-        at.hub.open(
-            new WatchSink() {
-              @Override
-              public void send(WatchResponse response) {
-                received.add(response);
-                while (received.size() > watchers && at.catchUp.hasWork()) {
-                  at.catchUp.runOne();
-                }
-              }
-
-              @Override
-              public boolean isReady() {
-                return true;
-              }
-            });
-    at.put("a", "1");
-    for (int i = 0; i < watchers; i++) {
-      crowded.request(create(watchKey("a").setStartRevision(1)));
+    watch(watchKey("a"));
+    sink.delaySender();
+    for (int i = 0; i < 10; i++) {
+      at.put("a", "x".repeat(ClientStream.QUEUE_BYTES_MAX / 4));
     }
-    crowded.request(create(watchKey("other")));
     at.settle();
-    assertThat(received.stream().filter(response -> response.getEventsCount() == 1))
-        .hasSize(watchers);
+    assertThat(sink.take()).isEmpty();
+    sink.resumeSender();
+    assertThat(sink.take()).as("what the queue has held").hasSize(4);
+    at.settle();
+    assertThat(sink.take())
+        .flatMap(WatchResponse::getEventsList)
+        .map(event -> event.getKv().getModRevision())
+        .containsExactly(6L, 7L, 8L, 9L, 10L, 11L);
   }
 
   @Test
