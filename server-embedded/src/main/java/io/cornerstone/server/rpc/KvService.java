@@ -34,13 +34,13 @@ final class KvService extends KVGrpc.KVImplBase {
 
   @Override
   public void range(RangeRequest request, StreamObserver<RangeResponse> observer) {
-    UnaryCall.answer(
+    UnaryCall.answerWith(
         observer,
         () -> {
           KvValidation.check(request);
-          return Callers.act(caller -> member.range(request, caller))
-              .thenApply(this::rangeResponse);
-        });
+          return Callers.act(caller -> member.range(request, caller));
+        },
+        this::rangeResponse);
   }
 
   /** Returns a range in several parts. etcd offers this from 3.7 on. */
@@ -66,48 +66,45 @@ final class KvService extends KVGrpc.KVImplBase {
 
   @Override
   public void put(PutRequest request, StreamObserver<PutResponse> observer) {
-    UnaryCall.answer(
+    UnaryCall.answerWith(
         observer,
         () -> {
           KvValidation.check(request);
-          return propose(CommandKind.PUT, request, Quota.cost(request))
-              .thenApply(
-                  outcome ->
-                      AdmissionCheck.response(outcome, PutResponse.class).toBuilder()
-                          .setHeader(member.header(outcome.revision()))
-                          .build());
-        });
+          return propose(CommandKind.PUT, request, Quota.cost(request));
+        },
+        outcome ->
+            AdmissionCheck.response(outcome, PutResponse.class).toBuilder()
+                .setHeader(member.header(outcome.revision()))
+                .build());
   }
 
   @Override
   public void deleteRange(
       DeleteRangeRequest request, StreamObserver<DeleteRangeResponse> observer) {
-    UnaryCall.answer(
+    UnaryCall.answerWith(
         observer,
         () -> {
           KvValidation.check(request);
-          return propose(CommandKind.DELETE_RANGE, request, 0)
-              .thenApply(
-                  outcome ->
-                      AdmissionCheck.response(outcome, DeleteRangeResponse.class).toBuilder()
-                          .setHeader(member.header(outcome.revision()))
-                          .build());
-        });
+          return propose(CommandKind.DELETE_RANGE, request, 0);
+        },
+        outcome ->
+            AdmissionCheck.response(outcome, DeleteRangeResponse.class).toBuilder()
+                .setHeader(member.header(outcome.revision()))
+                .build());
   }
 
   @Override
   public void txn(TxnRequest request, StreamObserver<TxnResponse> observer) {
-    UnaryCall.answer(
+    UnaryCall.answerWith(
         observer,
         () -> {
           TxnValidation.check(request, member.limits().txnOpsMax());
-          return evaluate(request)
-              .thenApply(
-                  outcome ->
-                      AdmissionCheck.response(outcome, TxnResponse.class).toBuilder()
-                          .setHeader(member.header(outcome.revision()))
-                          .build());
-        });
+          return evaluate(request);
+        },
+        outcome ->
+            AdmissionCheck.response(outcome, TxnResponse.class).toBuilder()
+                .setHeader(member.header(outcome.revision()))
+                .build());
   }
 
   private CompletableFuture<Outcome> evaluate(TxnRequest request) {

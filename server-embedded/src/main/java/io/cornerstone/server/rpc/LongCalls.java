@@ -11,7 +11,8 @@ import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
-import io.grpc.ServerInterceptor;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import java.util.Map;
 import java.util.Set;
@@ -26,7 +27,7 @@ import java.util.concurrent.ConcurrentMap;
  * restart. If the transport ended them instead, they would fail with CANCELLED, which clients treat
  * as final. Thread-safe.
  */
-public final class LongCalls implements ServerInterceptor {
+public final class LongCalls {
   private static final Set<String> WAITING =
       Set.of(
           LockGrpc.getLockMethod().getFullMethodName(),
@@ -36,12 +37,23 @@ public final class LongCalls implements ServerInterceptor {
       new ConcurrentHashMap<>();
   private volatile boolean isStopping;
 
-  @Override
-  public <Q, R> ServerCall.Listener<Q> interceptCall(
+  /** Returns the service with its long-running methods tracked. Its other methods are unchanged. */
+  public ServerServiceDefinition track(ServerServiceDefinition service) {
+    ServerServiceDefinition.Builder tracked =
+        ServerServiceDefinition.builder(service.getServiceDescriptor());
+    service.getMethods().forEach(method -> tracked.addMethod(track(method)));
+    return tracked.build();
+  }
+
+  private <Q, R> ServerMethodDefinition<Q, R> track(ServerMethodDefinition<Q, R> method) {
+    ServerCallHandler<Q, R> next = method.getServerCallHandler();
+    return lasts(method.getMethodDescriptor())
+        ? method.withServerCallHandler((call, headers) -> start(call, headers, next))
+        : method;
+  }
+
+  private <Q, R> ServerCall.Listener<Q> start(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-    if (!lasts(call.getMethodDescriptor())) {
-      return next.startCall(call, headers);
-    }
     EndableCall<Q, R> endable = new EndableCall<>(call);
     Context.CancellableContext context = Context.current().withCancellation();
     ServerCall.Listener<Q> listener = Contexts.interceptCall(context, endable, headers, next);

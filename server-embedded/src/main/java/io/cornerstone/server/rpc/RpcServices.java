@@ -44,13 +44,12 @@ public final class RpcServices {
             new AuthService(member, admission, new Passwords(logins)),
             new HealthService());
     Callers callers = new Callers(member, logins.usesCertificates());
-    LeaderGuard leaderGuard = new LeaderGuard(member);
-    LearnerGuard learnerGuard = new LearnerGuard(member);
+    RoleGuard roles = new RoleGuard(member);
     return services
         .map(
             service ->
-                ServerInterceptors.interceptForward(
-                    service, observer, longCalls, learnerGuard, leaderGuard, callers))
+                longCalls.track(ServerInterceptors.interceptForward(service, roles, callers)))
+        .map(service -> ServerInterceptors.intercept(service, observer))
         .toList();
   }
 

@@ -28,7 +28,26 @@ final class UnaryCall {
   /** Like {@link #answer(StreamObserver, Handler)}, with a different conversion of failures. */
   static <T> void answer(
       StreamObserver<T> observer, Function<Throwable, Status> statuses, Handler<T> handler) {
-    if (observer instanceof ServerCallStreamObserver<T> call) {
+    answer(observer, statuses, handler, response -> response);
+  }
+
+  /**
+   * Like {@link #answer(StreamObserver, Handler)}, for a handler whose result is not the response
+   * yet. Saves frequent calls a dependent future.
+   *
+   * @param toResponse may refuse the call by throwing an exception
+   */
+  static <T, R> void answerWith(
+      StreamObserver<R> observer, Handler<T> handler, Function<T, R> toResponse) {
+    answer(observer, Statuses::of, handler, toResponse);
+  }
+
+  private static <T, R> void answer(
+      StreamObserver<R> observer,
+      Function<Throwable, Status> statuses,
+      Handler<T> handler,
+      Function<T, R> toResponse) {
+    if (observer instanceof ServerCallStreamObserver<R> call) {
       // With a cancel handler, responses to cancelled calls are discarded instead of throwing.
       call.setOnCancelHandler(NOTHING);
     }
@@ -40,17 +59,26 @@ final class UnaryCall {
       return;
     }
     var unused =
-        future.whenComplete((response, failure) -> complete(observer, statuses, response, failure));
+        future.whenComplete(
+            (result, failure) -> complete(observer, statuses, toResponse, result, failure));
   }
 
-  private static <T> void complete(
-      StreamObserver<T> observer,
+  private static <T, R> void complete(
+      StreamObserver<R> observer,
       Function<Throwable, Status> statuses,
-      @Nullable T response,
+      Function<T, R> toResponse,
+      @Nullable T result,
       @Nullable Throwable failure) {
-    if (response == null) {
+    if (result == null) {
       Throwable reason = failure == null ? new NullPointerException("no response") : failure;
       fail(observer, statuses.apply(reason));
+      return;
+    }
+    R response;
+    try {
+      response = toResponse.apply(result);
+    } catch (RuntimeException | Error e) {
+      fail(observer, statuses.apply(e));
       return;
     }
     observer.onNext(response);
