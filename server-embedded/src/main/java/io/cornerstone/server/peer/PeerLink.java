@@ -42,6 +42,7 @@ final class PeerLink {
   private final SerialExecutor timer;
   private final PeerHandler handler;
   private final PeerMeter meter;
+  private final LastAppend appends;
   private final SynchronizationContext turns =
       new SynchronizationContext((thread, failure) -> log.error("peer link failed", failure));
 
@@ -58,12 +59,14 @@ final class PeerLink {
       long member,
       PeerChannel channel,
       PeerChannel.Surroundings surroundings,
-      PeerHandler handler) {
+      PeerHandler handler,
+      LastAppend appends) {
     this.member = member;
     this.channel = channel;
     this.timer = surroundings.timer();
     this.meter = surroundings.meter();
     this.handler = handler;
+    this.appends = appends;
   }
 
   void start() {
@@ -259,7 +262,7 @@ final class PeerLink {
     while (next != null && batchBytes < BATCH_BYTES_MAX) {
       queue.remove();
       batchBytes += MessageSize.of(next);
-      batch.addMessages(PeerCodec.encode(next));
+      batch.addMessages(appends.encode(next));
       next = queue.peek();
     }
     queuedBytes -= batchBytes;

@@ -42,10 +42,13 @@ final class PeerTable {
 
   /** Creates peers once the network has started. */
   private record Links(
-      PeerChannel.Surroundings surroundings, PeerHandler handler, LongFunction<Metadata> headers) {
+      PeerChannel.Surroundings surroundings,
+      PeerHandler handler,
+      LongFunction<Metadata> headers,
+      LastAppend appends) {
     Peer to(long member, List<URI> urls, boolean isStranger) {
       final PeerChannel channel = new PeerChannel(surroundings, urls, () -> headers.apply(member));
-      final PeerLink link = new PeerLink(member, channel, surroundings, handler);
+      final PeerLink link = new PeerLink(member, channel, surroundings, handler, appends);
       surroundings.meter().known(member, true);
       return new Peer(urls, isStranger, channel, link);
     }
@@ -79,7 +82,7 @@ final class PeerTable {
   void start(
       PeerChannel.Surroundings surroundings, PeerHandler handler, LongFunction<Metadata> headers) {
     synchronized (lock) {
-      links = new Links(surroundings, handler, headers);
+      links = new Links(surroundings, handler, headers, new LastAppend());
     }
     reconcile();
   }
