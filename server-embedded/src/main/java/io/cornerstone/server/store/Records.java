@@ -68,7 +68,7 @@ final class Records {
 
   /**
    * Verifies the record at {@code from}, and returns its total length; -1 if it is invalid or
-   * extends beyond {@code until}. Must be called before any other method reads the record.
+   * extends beyond {@code until}. Must be called before the content of the record is used.
    */
   static int soundLength(byte[] bytes, int from, int until) {
     if (until - from <= FRAME) {
@@ -80,6 +80,26 @@ final class Records {
     }
     int end = from + FRAME + payload;
     return crc(bytes, from + 4, end) == intAt(bytes, from) ? end - from : -1;
+  }
+
+  /**
+   * Returns the position of the change with this revision, without verifying any record: the caller
+   * verifies only the one that it uses. Returns {@code from} if there is none, so that the caller
+   * verifies all records and finds the damage that may have hidden it.
+   */
+  static int seek(byte[] bytes, int from, int until, Revision revision) {
+    int at = from;
+    while (until - at >= FRAME + CHANGE_PREFIX) {
+      int payload = intAt(bytes, at + 4);
+      if (payload <= 0 || payload > until - at - FRAME) {
+        break;
+      }
+      if (isChange(bytes, at) && compare(mainOf(bytes, at), subOf(bytes, at), revision) == 0) {
+        return at;
+      }
+      at += FRAME + payload;
+    }
+    return from;
   }
 
   /** The type of a valid record. */

@@ -1,7 +1,6 @@
 package io.cornerstone.server.store;
 
 import io.cornerstone.server.env.Disk;
-import io.cornerstone.server.mvcc.Engine.Change;
 import io.cornerstone.server.mvcc.Revision;
 import io.cornerstone.server.raft.LogPosition;
 import java.io.BufferedInputStream;
@@ -89,12 +88,12 @@ final class Restore {
   private static Revision change(
       StoreStream.Reader reader, int length, @Nullable Revision last, SegmentEngine engine)
       throws IOException {
-    Change change = Segment.decode(reader.record(), 0, length);
-    if (change.revision().sub() < 0 || (last != null && last.compareTo(change.revision()) >= 0)) {
+    Revision revision = Records.revisionOf(reader.record(), 0);
+    if (revision.sub() < 0 || (last != null && last.compareTo(revision) >= 0)) {
       throw reader.damaged("revisions out of order");
     }
-    engine.append(change.revision(), change.tombstone(), change.kv());
-    return change.revision();
+    engine.appendRecord(revision, reader.record(), length);
+    return revision;
   }
 
   private static void state(StoreStream.Reader reader, int length, SegmentEngine engine)

@@ -85,7 +85,7 @@ final class Segment {
       return null;
     }
     Slice slice = block(block, limit);
-    int at = slice.from;
+    int at = Records.seek(slice.bytes, slice.from, slice.until, revision);
     while (at < slice.until) {
       int length = soundLength(slice, at);
       if (Records.isChange(slice.bytes, at)) {

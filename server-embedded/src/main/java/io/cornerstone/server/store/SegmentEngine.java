@@ -230,6 +230,12 @@ public final class SegmentEngine implements Engine {
     }
   }
 
+  /** Appends a verified change in its format on disk. The caller has checked the order. */
+  void appendRecord(Revision revision, byte[] record, int length) throws IOException {
+    writer.copyChange(record, 0, length);
+    lastRevision = revision;
+  }
+
   @Override
   public void putState(String bucket, ByteString key, ByteString value) {
     checkWritable();
