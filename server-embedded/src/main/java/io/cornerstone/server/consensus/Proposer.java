@@ -1,6 +1,7 @@
 package io.cornerstone.server.consensus;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.apply.Command;
@@ -37,21 +38,39 @@ public final class Proposer {
    */
   public CompletableFuture<Outcome> propose(
       CommandKind kind, ByteString payload, Identity identity) {
-    if (raft.status().commitIndex() - replica.appliedIndex() > APPLY_BACKLOG_MAX) {
-      return CompletableFuture.failedFuture(
-          new RefusedException(EtcdError.REQUEST_TOO_MANY_REQUESTS));
+    return hasBacklog() ? tooManyRequests() : proposeAnyway(kind, payload, identity);
+  }
+
+  /** Like the other {@code propose}, for a request that is not encoded yet. */
+  public CompletableFuture<Outcome> propose(
+      CommandKind kind, MessageLite request, Identity identity) {
+    if (hasBacklog()) {
+      return tooManyRequests();
     }
-    return proposeAnyway(kind, payload, identity);
+    final long requestId = requests.ids().next();
+    return submit(requestId, kind, Command.encode(requestId, kind, identity, request));
   }
 
   /** Like {@link #propose}, also with a backlog: for commands that keep leases alive. */
   public CompletableFuture<Outcome> proposeAnyway(
       CommandKind kind, ByteString payload, Identity identity) {
     final long requestId = requests.ids().next();
-    final Command command = new Command(requestId, kind, identity, payload);
+    return submit(requestId, kind, new Command(requestId, kind, identity, payload).encode());
+  }
+
+  private boolean hasBacklog() {
+    return raft.status().commitIndex() - replica.appliedIndex() > APPLY_BACKLOG_MAX;
+  }
+
+  private static CompletableFuture<Outcome> tooManyRequests() {
+    return CompletableFuture.failedFuture(
+        new RefusedException(EtcdError.REQUEST_TOO_MANY_REQUESTS));
+  }
+
+  private CompletableFuture<Outcome> submit(long requestId, CommandKind kind, ByteString command) {
     final CompletableFuture<Outcome> result = requests.commands().result(requestId);
     final Proposal proposal =
-        new Proposal(requestId, command.encode(), clock.monotonicNanos(), result, kind.isConfig());
+        new Proposal(requestId, command, clock.monotonicNanos(), result, kind.isConfig());
     if (requests.commands().add(proposal)) {
       raft.propose(proposal);
     }

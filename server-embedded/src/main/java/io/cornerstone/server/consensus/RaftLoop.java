@@ -84,6 +84,7 @@ public final class RaftLoop {
   private long ticks;
   private long tickNanos;
   private volatile RaftStatus status;
+  private volatile long soleReadIndex = Long.MAX_VALUE;
 
   public RaftLoop(
       RaftSeams seams,
@@ -164,6 +165,15 @@ public final class RaftLoop {
   /** Any thread. */
   public RaftStatus status() {
     return status;
+  }
+
+  /**
+   * Whether the applied state is linearizable right now, without a read index round. That holds for
+   * a leader that is the only voter and has applied all committed entries: no other member can
+   * commit anything before this one has changed its configuration or its role. Any thread.
+   */
+  boolean isAppliedStateCurrent() {
+    return soleReadIndex <= apply.replica().appliedIndex();
   }
 
   /** Raft thread only; for the oracles of the simulation. */
@@ -400,6 +410,8 @@ public final class RaftLoop {
     final RaftStatus before = status;
     final RaftStatus now = core.status();
     status = now;
+    soleReadIndex =
+        leadsAlone(now) ? now.commitIndex() : Long.MAX_VALUE; // Before any message leaves.
     if (before.term() == now.term()
         && before.leader() == now.leader()
         && before.role() == now.role()) {
@@ -418,6 +430,16 @@ public final class RaftLoop {
       reads.leaderIs(now);
       leaders.changed(now);
     }
+  }
+
+  /** A leader knows the commit index only after a commit in its own term (Raft paper, 8). */
+  private boolean leadsAlone(RaftStatus now) {
+    final ClusterConfig config = core.config();
+    return now.role() == Role.LEADER
+        && config.voters().size() == 1
+        && config.voters().contains(now.memberId())
+        && config.outgoing().isEmpty()
+        && core.termAt(now.commitIndex()) == now.term();
   }
 
   /** Returns the most likely reason why a proposal timed out. */

@@ -25,14 +25,17 @@ public final class ReadDispatcher {
    * Runs a computation on the data.
    *
    * @param computation looks up the store itself, since a snapshot may replace it; runs on the
-   *     caller's thread if the read is short and not linearizable
+   *     caller's thread if the read is short and need not wait
    */
   public <T> CompletableFuture<T> read(
       boolean linearizable, PendingRead.Place place, Supplier<T> computation) {
-    final CompletableFuture<T> result = calls.begin();
+    final boolean waits =
+        linearizable && (place == PendingRead.Place.APPLY || !raft.isAppliedStateCurrent());
+    final CompletableFuture<T> result =
+        waits || place == PendingRead.Place.READER ? calls.begin() : calls.beginImmediate();
     final PendingRead<T> read =
         new PendingRead<>(place, computation, clock.monotonicNanos(), result);
-    if (linearizable) {
+    if (waits) {
       raft.read(read);
     } else {
       readers.serve(read);

@@ -238,7 +238,7 @@ public final class RunningMember implements MemberApi {
 
   @Override
   public CompletableFuture<Outcome> propose(CommandKind kind, Message request, Identity identity) {
-    return proposer.propose(kind, request.toByteString(), identity);
+    return proposer.propose(kind, request, identity);
   }
 
   @Override
@@ -253,14 +253,18 @@ public final class RunningMember implements MemberApi {
 
   private CompletableFuture<RangeResult> range(
       RangeRequest request, Supplier<RangeResult> computation) {
+    return reads.read(!request.getSerializable(), ReadPlaces.of(request), () -> timed(computation));
+  }
+
+  private RangeResult timed(Supplier<RangeResult> computation) {
     final long before = clock.monotonicNanos();
-    final CompletableFuture<RangeResult> result =
-        reads.read(!request.getSerializable(), ReadPlaces.of(request), computation);
-    var unused =
-        result.whenComplete(
-            (found, failure) ->
-                meter.store().ranged(failure == null, clock.monotonicNanos() - before));
-    return result; // Not the dependent future: cancelling must reach the read.
+    RangeResult result = null;
+    try {
+      result = computation.get();
+      return result;
+    } finally {
+      meter.store().ranged(result != null, clock.monotonicNanos() - before);
+    }
   }
 
   @Override

@@ -17,7 +17,7 @@ public final class ReadPlaces {
   private ReadPlaces() {}
 
   public static Place of(RangeRequest request) {
-    return request.getRangeEnd().isEmpty() ? Place.APPLY : Place.READER;
+    return request.getRangeEnd().isEmpty() ? Place.ANY : Place.READER;
   }
 
   public static Place of(TxnRequest request) {
@@ -29,11 +29,11 @@ public final class ReadPlaces {
                 .allMatch(end -> end.isEmpty())
             && areShort(request.getSuccessList())
             && areShort(request.getFailureList())
-        ? Place.APPLY
+        ? Place.ANY
         : Place.READER;
   }
 
   private static boolean areShort(List<RequestOp> operations) {
-    return operations.stream().allMatch(op -> of(op.getRequestRange()) == Place.APPLY);
+    return operations.stream().allMatch(op -> of(op.getRequestRange()) == Place.ANY);
   }
 }

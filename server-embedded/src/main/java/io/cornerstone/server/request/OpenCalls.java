@@ -26,8 +26,7 @@ public final class OpenCalls {
   /** Opens a call. It has already failed if there are too many, or if the member has stopped. */
   public <T> CompletableFuture<T> begin() {
     final boolean tooMany = count.incrementAndGet() > COUNT_MAX;
-    final CompletableFuture<T> call = beginStep();
-    call.whenComplete((value, failure) -> count.decrementAndGet());
+    final CompletableFuture<T> call = register(1);
     if (tooMany) {
       refuse(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
     }
@@ -39,10 +38,31 @@ public final class OpenCalls {
    * towards the limit; otherwise calls at the limit could never complete.
    */
   public <T> CompletableFuture<T> beginStep() {
+    return register(0);
+  }
+
+  /**
+   * Opens a call that the current thread completes at once. It has already failed if the member has
+   * stopped.
+   */
+  public <T> CompletableFuture<T> beginImmediate() {
+    return isClosed
+        ? CompletableFuture.failedFuture(new RefusedException(EtcdError.STOPPED))
+        : new CompletableFuture<>();
+  }
+
+  /**
+   * @param counted what the caller has added to {@link #count}
+   */
+  private <T> CompletableFuture<T> register(int counted) {
     final CompletableFuture<T> step = new CompletableFuture<>();
     final long number = last.incrementAndGet();
     open.put(number, step);
-    step.whenComplete((value, failure) -> open.remove(number));
+    step.whenComplete(
+        (value, failure) -> {
+          open.remove(number);
+          count.addAndGet(-counted);
+        });
     if (isClosed) {
       refuse(step, EtcdError.STOPPED);
     }

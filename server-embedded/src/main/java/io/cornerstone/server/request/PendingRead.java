@@ -19,7 +19,9 @@ public record PendingRead<T>(
 
   /** Where a read's computation runs. */
   public enum Place {
-    /** On the apply thread: short reads, and reads of state that this thread owns. */
+    /** On the thread that finds it ready, the caller's or the apply thread: short reads. */
+    ANY,
+    /** On the apply thread: linearizable reads of state that this thread owns. */
     APPLY,
     /** On a reader thread: reads that may be long. */
     READER
