@@ -26,6 +26,7 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] arguments) {
+    JvmDefaults.configureNetwork();
     if (arguments.length > 0 && arguments[0].equals("ctl")) {
       LogSetup.apply(LogSetup.CLIENT, System.out, System.err);
       CtlProcess.main(List.of(arguments).subList(1, arguments.length));

@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
 final class ProcessRun {
   private static final Logger log = LoggerFactory.getLogger(ProcessRun.class);
 
-  /** Keeps the creation of the archive away from the start, and out of short-lived processes. */
-  private static final Duration ARCHIVE_DELAY = Duration.ofSeconds(10);
+  /** Keeps work that can wait away from the start, and out of short-lived processes. */
+  private static final Duration HOUSEKEEPING_DELAY = Duration.ofSeconds(10);
 
   private static final Duration PORTS_FREE_MAX = Duration.ofSeconds(3);
 
@@ -113,10 +113,12 @@ final class ProcessRun {
     final String traffic = ready.httpUrls().isEmpty() ? "grpc+http" : "grpc";
     ready.clientUrls().forEach(url -> reportTraffic(traffic, url));
     ready.httpUrls().forEach(url -> reportTraffic("http", url));
+    housekeeping.schedule(
+        JvmDefaults::returnUnusedHeap, HOUSEKEEPING_DELAY.toMillis(), TimeUnit.MILLISECONDS);
     archive.ifPresent(
         wanted ->
             housekeeping.schedule(
-                wanted::makeQuietly, ARCHIVE_DELAY.toMillis(), TimeUnit.MILLISECONDS));
+                wanted::makeQuietly, HOUSEKEEPING_DELAY.toMillis(), TimeUnit.MILLISECONDS));
   }
 
   private static void reportTraffic(String traffic, URI url) {

@@ -32,10 +32,12 @@ import java.io.PrintStream;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -46,6 +48,8 @@ import java.util.concurrent.TimeoutException;
  */
 final class Rehearsal {
   private static final long TIMEOUT_SECONDS = 30;
+  private static final int ROUNDS = 200;
+  private static final int KEYS_PER_ROUND = 40;
   private static final ByteString KEY = ByteString.copyFromUtf8("rehearsal");
 
   private Rehearsal() {}
@@ -101,8 +105,34 @@ final class Rehearsal {
           .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
           .status(StatusRequest.getDefaultInstance());
       seen.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+      if (SharedArchive.HAS_PROFILES) {
+        repeatCalls(KVGrpc.newFutureStub(channel));
+      }
     } finally {
       channel.shutdownNow();
+    }
+  }
+
+  /** Makes the frequent calls often enough for the JVM to profile them. */
+  private static void repeatCalls(KVGrpc.KVFutureStub stub)
+      throws InterruptedException, ExecutionException {
+    for (int round = 0; round < ROUNDS; round++) {
+      final KVGrpc.KVFutureStub kv = stub.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+      final List<Future<?>> calls = new ArrayList<>();
+      for (int i = 0; i < KEYS_PER_ROUND; i++) {
+        final ByteString key = ByteString.copyFromUtf8("key/" + round * i);
+        final PutRequest put = PutRequest.newBuilder().setKey(key).setValue(KEY).build();
+        calls.add(kv.put(put));
+        calls.add(kv.range(RangeRequest.newBuilder().setKey(key).build()));
+        calls.add(
+            kv.txn(
+                TxnRequest.newBuilder()
+                    .addSuccess(RequestOp.newBuilder().setRequestPut(put))
+                    .build()));
+      }
+      for (Future<?> call : calls) {
+        call.get();
+      }
     }
   }
 

@@ -30,6 +30,11 @@ import org.slf4j.LoggerFactory;
  * temporary name, so that no process opens a partial one. Failure to create it is not an error.
  */
 final class SharedArchive {
+  /**
+   * Whether this JVM writes an ahead-of-time cache, which also contains profiles for its compiler.
+   */
+  static final boolean HAS_PROFILES = Runtime.version().feature() >= 25;
+
   private static final Logger log = LoggerFactory.getLogger(SharedArchive.class);
   private static final String KEY = "cornerstone.archive";
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -104,9 +109,15 @@ final class SharedArchive {
     isCancelled = true;
     final Process running = process;
     if (running != null) {
-      running.destroyForcibly();
+      kill(running);
       tidy();
     }
+  }
+
+  /** The JVM writes an ahead-of-time cache in a child process of its own. */
+  private static void kill(Process running) {
+    running.descendants().forEach(ProcessHandle::destroyForcibly);
+    running.destroyForcibly();
   }
 
   /** Returns the archive, creating it if needed; empty if another process is creating it. */
@@ -123,7 +134,7 @@ final class SharedArchive {
       final Process running = start(prefix);
       process = running;
       if (isCancelled || !running.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-        running.destroyForcibly();
+        kill(running);
         throw new IOException("the rehearsal timed out or was cancelled");
       }
       if (running.exitValue() != 0 || !Files.exists(unfinished)) {
@@ -159,8 +170,8 @@ final class SharedArchive {
   private Process start(List<String> prefix) throws IOException {
     final List<String> command = new ArrayList<>(prefix);
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.add("-XX:ArchiveClassesAtExit=" + unfinished);
-    command.addAll(List.of("-Xshare:auto", "-Xlog:disable"));
+    command.add((HAS_PROFILES ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=") + unfinished);
+    command.add("-Xlog:disable");
     command.addAll(List.of("-jar", System.getProperty("java.class.path"), "rehearse"));
     return new ProcessBuilder(command)
         .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
@@ -204,7 +215,7 @@ final class SharedArchive {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "cornerstone-*")) {
       for (Path file : files) {
         final String name = file.getFileName().toString();
-        final boolean isLeftover = name.startsWith(prefix) && name.endsWith(UNFINISHED);
+        final boolean isLeftover = name.startsWith(prefix) && name.contains(UNFINISHED);
         final boolean isOld =
             name.endsWith(FINISHED) && Files.getLastModifiedTime(file).toInstant().isBefore(oldest);
         if (isLeftover || isOld) {
@@ -217,6 +228,7 @@ final class SharedArchive {
   private void tidy() {
     try {
       Files.deleteIfExists(unfinished);
+      Files.deleteIfExists(Path.of(unfinished + ".config")); // Input of an ahead-of-time cache.
       Files.deleteIfExists(lock);
     } catch (IOException e) {
       log.debug("cannot delete temporary files of the archive: reason={}", e.toString());

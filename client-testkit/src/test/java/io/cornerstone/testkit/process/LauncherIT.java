@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the launcher in place of an etcd binary, as supervisors and test harnesses of etcd do. */
 class LauncherIT {
@@ -41,6 +43,27 @@ class LauncherIT {
     assertThat(result.exitCode()).isZero();
     assertThat(result.out()).startsWith("etcd Version: 3.6.").contains("\nCornerstone Version: ");
     assertThat(result.err()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', UseSerialGC, true",
+    "-Xmx1g, UseSerialGC, true",
+    "-Xmx48m, UseSerialGC, false",
+    "-Xms200m, UseSerialGC, false",
+    "-XX:+UseG1GC, UseG1GC, false"
+  })
+  void choosesASmallHeapUnlessTheUserHasChosen(String options, String collector, boolean isSized) {
+    List<String> command = new ArrayList<>(launcher.with(List.of("--version")));
+    command.replaceAll(
+        word ->
+            word.startsWith("CORNERSTONE_JAVA_OPTS=")
+                ? "CORNERSTONE_JAVA_OPTS=-XX:+PrintCommandLineFlags " + options
+                : word);
+    CommandResult result = RunningCommand.run(command, Map.of(), "", TIMEOUT);
+    assertThat(result.exitCode()).as(result.err()).isZero();
+    assertThat(result.out()).contains("-XX:+" + collector);
+    assertThat(result.out().contains("-XX:MaxNewSize=33554432")).isEqualTo(isSized);
   }
 
   @Test

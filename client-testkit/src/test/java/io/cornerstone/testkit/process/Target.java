@@ -60,7 +60,11 @@ enum Target {
     private static ServerBinary withArchive(List<String> plain) {
       List<String> command = new ArrayList<>(plain);
       // A JVM that cannot use the archive starts without it. It must not mention that.
-      command.addAll(1, List.of("-XX:SharedArchiveFile=" + archive(), "-Xlog:cds*=off"));
+      command.addAll(
+          1,
+          Runtime.version().feature() >= 25
+              ? List.of("-XX:AOTCache=" + archive(), "-Xlog:cds*=off,aot*=off")
+              : List.of("-XX:SharedArchiveFile=" + archive(), "-Xlog:cds*=off"));
       return new ServerBinary("cornerstone", command);
     }
 
