@@ -58,8 +58,11 @@ final class WriteLoop {
   private record Pending(
       Write write, Caller caller, long sinceNanos, CompletableFuture<Optional<Change>> result) {}
 
-  /** A batch, and for each of the writes that it covers the action that reports the result. */
-  private record Plan(Head head, Batch batch, List<Runnable> answers) {}
+  /**
+   * @param accepted the writes whose edits are in the batch
+   * @param answers report the results of these writes, and of those that the tree has refused
+   */
+  private record Plan(Head head, Batch batch, List<Pending> accepted, List<Runnable> answers) {}
 
   /**
    * @param timeout a write that has waited for this time is not proposed any more
@@ -167,6 +170,7 @@ final class WriteLoop {
             view,
             Head.operationsMax(limits.txnOpsMax()) - Head.OWN_OPERATIONS,
             limits.requestBytesMax() - Head.OWN_BYTES);
+    List<Pending> accepted = new ArrayList<>();
     List<Runnable> answers = new ArrayList<>();
     for (Pending pending : writes) {
       try {
@@ -174,12 +178,13 @@ final class WriteLoop {
         if (!batch.add(edit)) {
           break;
         }
+        accepted.add(pending);
         answers.add(() -> pending.result().complete(edit.change()));
       } catch (V2Exception e) {
         answers.add(() -> pending.result().completeExceptionally(e));
       }
     }
-    return new Plan(head, batch, answers);
+    return new Plan(head, batch, accepted, answers);
   }
 
   private void commit(Plan plan, List<Pending> writes, Caller caller) {
@@ -188,9 +193,9 @@ final class WriteLoop {
         plan.answers().forEach(Runnable::run);
       }
     } catch (RefusedException e) {
-      writes
-          .subList(0, plan.answers().size())
-          .forEach(write -> write.result().completeExceptionally(e));
+      // The other writes are not part of the transaction, and are planned again.
+      List<Pending> failed = plan.accepted().isEmpty() ? writes : plan.accepted();
+      failed.forEach(write -> write.result().completeExceptionally(e));
     }
   }
 
