@@ -35,6 +35,11 @@ public final class HttpCall {
         call.body = collected.toByteArray();
         extension.handle(call);
       }
+
+      @Override
+      public void readingStopped() {
+        call.abandoned.complete(null);
+      }
     };
   }
 
@@ -67,7 +72,10 @@ public final class HttpCall {
     return body;
   }
 
-  /** Runs an action when the client has closed the connection, or its sending side of it. */
+  /**
+   * Runs an action when the client has closed the connection or its sending side of it, or has sent
+   * its next request, behind which a close may go unnoticed.
+   */
   public void onAbandoned(Runnable action) {
     var unused = abandoned.thenRun(action);
   }

@@ -116,6 +116,7 @@ final class HttpConnection extends ChannelDuplexHandler {
       // Part of the next request, or of the current one if the client does not read.
       waiting.add(part);
       context.channel().config().setAutoRead(false);
+      reportIfNotReading();
     } else {
       take(context, part);
     }
@@ -250,6 +251,16 @@ final class HttpConnection extends ChannelDuplexHandler {
     }
     if (isInputEnded && isBodyComplete && body.isStream() && exchange != null) {
       exchange.inputEnded(); // The client closed its sending side before this data was processed.
+    }
+    if (isBodyComplete && waiting.isEmpty() && !isInputEnded) {
+      context.channel().config().setAutoRead(true); // To notice a client that leaves.
+    }
+    reportIfNotReading();
+  }
+
+  private void reportIfNotReading() {
+    if (isBodyComplete && (isInputEnded || !waiting.isEmpty())) {
+      body.readingStopped();
     }
   }
 

@@ -34,4 +34,10 @@ interface RequestBody {
 
   /** Called after the last piece. */
   void end();
+
+  /**
+   * Called after {@link #end} if the connection reads no more until the response is complete. It
+   * may then not notice that the client is gone.
+   */
+  default void readingStopped() {}
 }
