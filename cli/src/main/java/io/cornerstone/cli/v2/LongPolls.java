@@ -1,6 +1,7 @@
 package io.cornerstone.cli.v2;
 
 import io.cornerstone.cli.v2.tree.Change;
+import io.cornerstone.cli.v2.tree.Layout;
 import io.cornerstone.cli.v2.tree.Tree;
 import io.cornerstone.cli.v2.tree.V2Error;
 import io.cornerstone.cli.v2.tree.V2Exception;
@@ -41,6 +42,7 @@ final class LongPolls {
   // The events of the window up to knownIndex, without their values.
   private final NavigableMap<Long, Change.Scope> window = new TreeMap<>();
   private long knownIndex;
+  private long treeRevision; // Of the first write of the tree; 0 before it.
   // The last event that was sent; most polls need the same one.
   private long sentIndex;
   private String sentText = "";
@@ -90,7 +92,7 @@ final class LongPolls {
   }
 
   private void begin(HttpCall call, Caller caller, KeysRequest request) {
-    Tree tree = StoreView.read(member, view -> refresh(new Tree(view)));
+    Tree tree = StoreView.read(member, this::refresh);
     caller.checkRead(member.access());
     long from = request.waitIndex() == 0 ? tree.index() + 1 : request.waitIndex();
     if (from < tree.firstIndex()) {
@@ -105,8 +107,8 @@ final class LongPolls {
     Poll poll = new Poll(call, caller, request, from);
     call.begin(Replies.JSON, replies.headers(tree.index()));
     polls.add(poll);
-    call.onAbandoned(() -> end(poll));
-    wake();
+    wake(); // First, so that a client that still reads receives a past event.
+    call.onAbandoned(() -> thread.execute(() -> end(poll)));
   }
 
   private void serveAll() {
@@ -116,7 +118,7 @@ final class LongPolls {
           StoreView.read(
               member,
               view -> {
-                Tree tree = refresh(new Tree(view));
+                Tree tree = refresh(view);
                 polls.forEach(poll -> serve(poll, tree));
                 return tree;
               });
@@ -126,13 +128,17 @@ final class LongPolls {
     }
   }
 
-  private Tree refresh(Tree tree) {
-    if (tree.index() < knownIndex) { // A v3 client has deleted the tree.
+  private Tree refresh(StoreView view) {
+    Tree tree = new Tree(view);
+    long created = view.createRevision(Layout.INDEX);
+    if (tree.index() < knownIndex || (treeRevision != 0 && treeRevision != created)) {
+      // A v3 client has deleted the tree. A new one uses the same indexes again.
       polls.forEach(this::end);
       window.clear();
       knownIndex = 0;
       sentIndex = 0;
     }
+    treeRevision = created;
     window.headMap(tree.firstIndex()).clear();
     for (long index = Math.max(knownIndex + 1, tree.firstIndex()); index <= tree.index(); index++) {
       Change change = tree.change(index);

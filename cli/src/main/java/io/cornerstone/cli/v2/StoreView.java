@@ -9,6 +9,7 @@ import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.member.MemberApi;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -73,13 +74,31 @@ final class StoreView implements Keys {
     return entries(prefix, after, limit).stream().map(kv -> kv.getKey().toStringUtf8()).toList();
   }
 
-  /** Like {@link #list}, with the revisions of the keys. */
+  /**
+   * Like {@link #list}, with the revisions of the keys. Skips keys that are not UTF-8: only v3
+   * clients write them, and their text would name another key.
+   */
   List<KeyValue> entries(String prefix, String after, int limit) {
-    return run(
+    RangeRequest.Builder request =
         from(after + '\0')
             .setRangeEnd(ByteString.copyFromUtf8(Layout.end(prefix)))
             .setLimit(limit)
-            .setKeysOnly(true));
+            .setKeysOnly(true);
+    List<KeyValue> found = new ArrayList<>();
+    while (true) {
+      List<KeyValue> page = run(request);
+      page.stream().filter(kv -> kv.getKey().isValidUtf8()).forEach(found::add);
+      if (page.size() < limit || found.size() >= limit) {
+        return found.subList(0, Math.min(limit, found.size()));
+      }
+      request.setKey(page.get(limit - 1).getKey().concat(ByteString.copyFromUtf8("\0")));
+    }
+  }
+
+  /** Returns the revision at which a key was created; 0 if it does not exist. */
+  long createRevision(String key) {
+    List<KeyValue> found = run(from(key));
+    return found.isEmpty() ? 0 : found.get(0).getCreateRevision();
   }
 
   private RangeRequest.Builder from(String key) {

@@ -34,6 +34,9 @@ public final class Layout {
   private static final String EVENTS = ROOT + "events/";
   private static final byte FORMAT = 1;
 
+  /** More than writes can reach, and far from an overflow. */
+  private static final long INDEX_MAX = 1L << 62;
+
   private Layout() {}
 
   /** Returns the key of a node other than the root. */
@@ -85,7 +88,11 @@ public final class Layout {
   }
 
   static long decodeIndex(byte[] bytes) {
-    return decode(INDEX, bytes, ByteBuffer::getLong);
+    long index = decode(INDEX, bytes, ByteBuffer::getLong);
+    if (index < 1 || index > INDEX_MAX) {
+      throw damaged(INDEX);
+    }
+    return index;
   }
 
   /** Decodes the value of a node's key, or throws a {@link V2Exception}. */
@@ -117,7 +124,12 @@ public final class Layout {
     } catch (BufferUnderflowException | IllegalArgumentException e) {
       // Refused below.
     }
-    throw new V2Exception(V2Error.INTERNAL, "the v3 key " + key + " was not written by the v2 API");
+    throw damaged(key);
+  }
+
+  private static V2Exception damaged(String key) {
+    return new V2Exception(
+        V2Error.INTERNAL, "the v3 key " + key + " was not written by the v2 API");
   }
 
   private static Node readNode(String path, ByteBuffer in) {
