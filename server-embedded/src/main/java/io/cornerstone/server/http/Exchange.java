@@ -235,6 +235,11 @@ final class Exchange {
     }
   }
 
+  /** Runs an action when all that was written so far is sent, or the connection is closed. */
+  void afterSent(Runnable action) {
+    context.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> action.run());
+  }
+
   /** Completes a started response. */
   void end() {
     if (!hasEnded) {

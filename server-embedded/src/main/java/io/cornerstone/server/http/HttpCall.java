@@ -1,27 +1,39 @@
 package io.cornerstone.server.http;
 
+import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
 import java.io.ByteArrayOutputStream;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A complete request for an {@link HttpExtension}, and its response. Any thread may respond;
  * nothing blocks.
  */
 public final class HttpCall {
+  /**
+   * Bounds the large responses and chunks that wait for their clients. Each takes direct memory,
+   * and without that the event loops stall.
+   */
+  static final int UNSENT_BYTES_MAX = 64 << 20;
+
+  private static final int SMALL_CHARS_MAX = 16 << 10;
+
   private final Exchange exchange;
+  private final AtomicLong unsentBytes; // Shared by all calls of the extension.
   private final CompletableFuture<Void> abandoned = new CompletableFuture<>();
   private byte[] body = new byte[0];
 
-  private HttpCall(Exchange exchange) {
+  private HttpCall(Exchange exchange, AtomicLong unsentBytes) {
     this.exchange = exchange;
+    this.unsentBytes = unsentBytes;
   }
 
   /** Collects the body, whose size the connection limits, and then calls the extension. */
-  static RequestBody receive(Exchange exchange, HttpExtension extension) {
-    HttpCall call = new HttpCall(exchange);
+  static RequestBody receive(Exchange exchange, HttpExtension extension, AtomicLong unsentBytes) {
+    HttpCall call = new HttpCall(exchange, unsentBytes);
     exchange.onClosed(() -> call.abandoned.complete(null));
     ByteArrayOutputStream collected = new ByteArrayOutputStream();
     return new RequestBody() {
@@ -82,7 +94,7 @@ public final class HttpCall {
 
   /** Sends a complete response. */
   public void respond(int status, String contentType, String text, Map<String, String> headers) {
-    onLoop(() -> exchange.respond(status, contentType, text, headers));
+    onLoop(() -> write(text, () -> exchange.respond(status, contentType, text, headers)));
   }
 
   /** Starts a chunked response with status 200. */
@@ -96,7 +108,7 @@ public final class HttpCall {
 
   /** Sends a chunk. To limit memory, the caller waits for {@link #whenWritable} between chunks. */
   public void send(String text) {
-    onLoop(() -> exchange.piece(text));
+    onLoop(() -> write(text, () -> exchange.piece(text)));
   }
 
   /** Runs an action once, when the client accepts more data; never if the connection closes. */
@@ -120,6 +132,21 @@ public final class HttpCall {
   /** Closes the connection, so that the client sees that a chunked response is incomplete. */
   public void abort() {
     onLoop(() -> exchange.refuse(500, "internal error"));
+  }
+
+  private void write(String text, Runnable write) {
+    if (text.length() <= SMALL_CHARS_MAX || exchange.hasEnded()) {
+      write.run();
+    } else if (unsentBytes.get() >= UNSENT_BYTES_MAX) {
+      // Not 503: the request may have had its effect.
+      exchange.refuse(500, "too many responses wait for their clients");
+      exchange.closed(); // No later chunk may follow the gap.
+    } else {
+      int bytes = ByteBufUtil.utf8Bytes(text);
+      write.run();
+      unsentBytes.addAndGet(bytes);
+      exchange.afterSent(() -> unsentBytes.addAndGet(-bytes));
+    }
   }
 
   private void onLoop(Runnable task) {

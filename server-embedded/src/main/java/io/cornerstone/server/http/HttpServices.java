@@ -6,6 +6,7 @@ import io.cornerstone.server.metrics.ServerMetrics;
 import io.cornerstone.server.rpc.ServerVersion;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -63,8 +64,10 @@ public final class HttpServices {
 
   /** Adds the endpoints of an extension. Call it before the first connection. */
   public void add(HttpExtension extension) {
+    AtomicLong unsentBytes = new AtomicLong();
     routes.addBelow(
-        extension.directory(), Route.any(exchange -> HttpCall.receive(exchange, extension)));
+        extension.directory(),
+        Route.any(exchange -> HttpCall.receive(exchange, extension, unsentBytes)));
   }
 
   /** Creates the handler for a new connection. */
