@@ -44,6 +44,22 @@
   </properties>
 
   <profiles>
+    <!-- The quick start does not build the program. -->
+    <profile>
+      <id>full</id>
+      <activation>
+        <property>
+          <name>!quickstart</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.cornerstone</groupId>
+          <artifactId>cornerstone-cli</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <id>quickstart</id>
       <activation>

@@ -10,8 +10,14 @@ public interface SrvLookup {
    * Host and port of a service.
    *
    * @param target host name without a trailing dot
+   * @param priority targets with the lowest value are preferred
+   * @param weight share of the target among those of the same priority
    */
-  record Target(String target, int port) {}
+  record Target(String target, int port, int priority, int weight) {
+    public Target(String target, int port) {
+      this(target, port, 0, 0);
+    }
+  }
 
   /**
    * Returns the SRV records of a name such as {@code _etcd-server._tcp.example.com}.

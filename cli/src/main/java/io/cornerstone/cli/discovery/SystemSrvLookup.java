@@ -52,17 +52,16 @@ public final class SystemSrvLookup implements SrvLookup {
     return settings;
   }
 
-  /**
-   * Parses priority, weight, port and host. The first two are ignored, since all members are
-   * needed.
-   */
+  /** Parses priority, weight, port and host. */
   private static Target parse(String text) throws IOException {
     final String[] parts = text.strip().split("\\s+");
     try {
       final String host = parts[3];
       return new Target(
           host.endsWith(".") ? host.substring(0, host.length() - 1) : host,
-          Integer.parseInt(parts[2]));
+          Integer.parseInt(parts[2]),
+          Integer.parseInt(parts[0]),
+          Integer.parseInt(parts[1]));
     } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
       throw new IOException("invalid SRV record: " + text, e);
     }

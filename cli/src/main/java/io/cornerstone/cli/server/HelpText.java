@@ -9,6 +9,7 @@ final class HelpText {
   static String of(FlagTable table) {
     StringBuilder text = new StringBuilder();
     text.append("Usage: java -jar cornerstone-server.jar [flags]\n")
+        .append("       java -jar cornerstone-server.jar gateway    TCP forwarder to members\n")
         .append("       java -jar cornerstone-server.jar ctl ...    client; see ctl --help\n")
         .append(
             "       java -jar cornerstone-server.jar utl ...    offline tools; see utl --help\n\n")

@@ -48,6 +48,9 @@ public final class Main {
           LogSetup.apply(LogSetup.TOOL, out, err);
           return UtlCommand.run(arguments.subList(1, arguments.size()), out, err);
         }
+        case "gateway" -> {
+          return GatewayCommand.run(arguments.subList(1, arguments.size()), out, err);
+        }
         case "prepare" -> {
           LogSetup.apply(LogSetup.TOOL, out, err);
           return SharedArchive.prepare(out, err);

@@ -78,8 +78,8 @@ public final class FakeDns implements AutoCloseable {
       out.writeInt(60);
       byte[] host = name(target.target());
       out.writeShort(6 + host.length);
-      out.writeShort(0);
-      out.writeShort(0);
+      out.writeShort(target.priority());
+      out.writeShort(target.weight());
       out.writeShort(target.port());
       out.write(host);
     }

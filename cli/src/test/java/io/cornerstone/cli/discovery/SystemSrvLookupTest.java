@@ -18,7 +18,8 @@ class SystemSrvLookupTest {
   void recordsComeFromANameServer() throws IOException {
     List<SrvLookup.Target> members =
         List.of(
-            new SrvLookup.Target("a.example.com", 2380), new SrvLookup.Target("localhost", 65535));
+            new SrvLookup.Target("a.example.com", 2380, 10, 60),
+            new SrvLookup.Target("localhost", 65535));
     try (FakeDns dns = new FakeDns(Map.of("_etcd-server._tcp.example.com", members))) {
       System.setProperty(KEY, dns.url());
       assertThat(new SystemSrvLookup().find("_etcd-server._tcp.example.com"))

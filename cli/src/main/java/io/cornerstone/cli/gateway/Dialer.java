@@ -1,0 +1,113 @@
+package io.cornerstone.cli.gateway;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.grpc.netty.shaded.io.netty.bootstrap.Bootstrap;
+import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
+import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
+import io.grpc.netty.shaded.io.netty.channel.EventLoop;
+import io.grpc.netty.shaded.io.netty.channel.socket.SocketChannel;
+import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
+import io.grpc.netty.shaded.io.netty.util.concurrent.Future;
+import io.grpc.netty.shaded.io.netty.util.concurrent.Promise;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Opens connections to one endpoint without blocking an event loop. Thread-safe. */
+final class Dialer {
+  /** Finds the addresses of the endpoint; may block. */
+  @FunctionalInterface
+  interface Resolver {
+    List<InetSocketAddress> resolve() throws IOException;
+  }
+
+  private final Resolver resolver;
+  private final Executor lookups;
+  private final int timeoutMillis;
+  private final Object lock = new Object();
+
+  // The lookup in progress, which all connections share: an endpoint blocks at most one thread.
+  @GuardedBy("lock")
+  private @Nullable Promise<List<InetSocketAddress>> lookup;
+
+  Dialer(Resolver resolver, Executor lookups, Duration timeout) {
+    this.resolver = resolver;
+    this.lookups = lookups;
+    this.timeoutMillis = Math.toIntExact(timeout.toMillis());
+  }
+
+  /** Tries each address of the endpoint. The socket belongs to the loop and does not read yet. */
+  Future<SocketChannel> dial(EventLoop loop) {
+    final Promise<SocketChannel> result = loop.newPromise();
+    final Future<List<InetSocketAddress>> addresses = addresses(loop);
+    addresses.addListener(
+        resolved -> {
+          if (resolved.isSuccess()) {
+            connect(loop, addresses.getNow().iterator(), result);
+          } else {
+            result.setFailure(resolved.cause());
+          }
+        });
+    return result;
+  }
+
+  private Future<List<InetSocketAddress>> addresses(EventLoop loop) {
+    final Promise<List<InetSocketAddress>> started = loop.newPromise();
+    synchronized (lock) {
+      if (lookup != null) {
+        return lookup;
+      }
+      lookup = started;
+    }
+    final Future<?> deadline =
+        loop.schedule(
+            () -> started.tryFailure(new IOException("host name lookup timed out")),
+            timeoutMillis,
+            TimeUnit.MILLISECONDS);
+    started.addListener(done -> deadline.cancel(false));
+    lookups.execute(() -> resolve(started));
+    return started;
+  }
+
+  private void resolve(Promise<List<InetSocketAddress>> result) {
+    try {
+      result.trySuccess(resolver.resolve());
+    } catch (IOException e) {
+      result.tryFailure(e);
+    } finally {
+      synchronized (lock) {
+        lookup = null;
+      }
+    }
+  }
+
+  private void connect(
+      EventLoop loop, Iterator<InetSocketAddress> addresses, Promise<SocketChannel> result) {
+    final ChannelFuture attempt =
+        new Bootstrap()
+            .group(loop)
+            .channel(NioSocketChannel.class)
+            .disableResolver()
+            .option(ChannelOption.AUTO_READ, false)
+            .option(ChannelOption.SO_KEEPALIVE, true)
+            .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, timeoutMillis)
+            .handler(new ChannelInboundHandlerAdapter())
+            .connect(addresses.next());
+    attempt.addListener(
+        done -> {
+          if (done.isSuccess()) {
+            result.setSuccess((SocketChannel) attempt.channel());
+          } else if (addresses.hasNext()) {
+            connect(loop, addresses, result);
+          } else {
+            result.setFailure(done.cause());
+          }
+        });
+  }
+}

@@ -1,0 +1,129 @@
+package io.cornerstone.cli.gateway;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.Principal;
+import java.security.PrivateKey;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.Optional;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedKeyManager;
+import org.jspecify.annotations.Nullable;
+
+/** Verifies the certificate of an endpoint by a TLS handshake. */
+final class HandshakeCheck {
+  private final TrustManagerFactory trust;
+  private final int timeoutMillis;
+
+  private HandshakeCheck(TrustManagerFactory trust, Duration timeout) {
+    this.trust = trust;
+    this.timeoutMillis = Math.toIntExact(timeout.toMillis());
+  }
+
+  /** Trusts the certificates in the file, or without one those that the JVM trusts. */
+  static HandshakeCheck trusting(Optional<Path> caFile, Duration timeout) throws IOException {
+    try {
+      final TrustManagerFactory trust =
+          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+      trust.init(caFile.isPresent() ? read(caFile.get()) : null);
+      return new HandshakeCheck(trust, timeout);
+    } catch (IOException | GeneralSecurityException e) {
+      final String source = caFile.map(Path::toString).orElse("the JVM");
+      throw new IOException("cannot read the CA certificates of " + source + ": " + e, e);
+    }
+  }
+
+  private static KeyStore read(Path file) throws IOException, GeneralSecurityException {
+    final KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+    store.load(null, null);
+    try (InputStream in = Files.newInputStream(file)) {
+      for (Certificate ca : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
+        store.setCertificateEntry("ca-" + store.size(), ca);
+      }
+    }
+    if (store.size() == 0) {
+      throw new CertificateException("no certificate found");
+    }
+    return store;
+  }
+
+  /** Throws unless the endpoint shows a trusted certificate that is valid for the name. */
+  void verify(GatewayEndpoint endpoint, String name) throws IOException, GeneralSecurityException {
+    final NoIdentity identity = new NoIdentity();
+    final SSLContext context = SSLContext.getInstance("TLS");
+    context.init(new KeyManager[] {identity}, trust.getTrustManagers(), null);
+    try (Socket plain = new Socket()) {
+      plain.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), timeoutMillis);
+      plain.setSoTimeout(timeoutMillis);
+      final SSLSocket socket =
+          (SSLSocket) context.getSocketFactory().createSocket(plain, name, endpoint.port(), true);
+      final SSLParameters parameters = socket.getSSLParameters();
+      parameters.setEndpointIdentificationAlgorithm("HTTPS");
+      socket.setSSLParameters(parameters);
+      socket.startHandshake();
+    } catch (IOException e) {
+      if (!identity.isRequestedByVerifiedServer) {
+        throw e;
+      }
+    }
+  }
+
+  /**
+   * The gateway has no certificate, so a member that requires one aborts the handshake. This key
+   * manager records whether the member's own certificate had been accepted by then.
+   */
+  private static final class NoIdentity extends X509ExtendedKeyManager {
+    private boolean isRequestedByVerifiedServer;
+
+    @Override
+    public @Nullable String chooseClientAlias(String[] types, Principal[] issuers, Socket socket) {
+      try {
+        isRequestedByVerifiedServer =
+            ((SSLSocket) socket).getHandshakeSession().getPeerCertificates().length > 0;
+      } catch (SSLPeerUnverifiedException e) {
+        isRequestedByVerifiedServer = false;
+      }
+      return null;
+    }
+
+    @Override
+    public String @Nullable [] getClientAliases(String type, Principal[] issuers) {
+      return null;
+    }
+
+    @Override
+    public @Nullable String chooseServerAlias(String type, Principal[] issuers, Socket socket) {
+      return null;
+    }
+
+    @Override
+    public String @Nullable [] getServerAliases(String type, Principal[] issuers) {
+      return null;
+    }
+
+    @Override
+    public X509Certificate @Nullable [] getCertificateChain(String alias) {
+      return null;
+    }
+
+    @Override
+    public @Nullable PrivateKey getPrivateKey(String alias) {
+      return null;
+    }
+  }
+}
