@@ -329,4 +329,18 @@ class ArchitectureTest {
         .resideInAPackage("java.util.logging..")
         .check(CLASSES);
   }
+
+  @Test
+  void allClassesLogThroughServerLog() {
+    noClasses()
+        .that()
+        .resideInAPackage(SERVER + "..")
+        .and()
+        .haveNameNotMatching(".*\\.ServerLog(\\$.*)?")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("org.slf4j..")
+        .because("the report of a failed test gets the lines of a member from ServerLog")
+        .check(CLASSES);
+  }
 }

@@ -4,6 +4,7 @@ package io.cornerstone.cli.log;
 final class CallSite {
   private static final StackWalker WALKER = StackWalker.getInstance();
   private static final String OWN = CallSite.class.getPackageName() + ".";
+  private static final String SERVER_LOG = "io.cornerstone.server.env.ServerLog";
 
   private CallSite() {}
 
@@ -26,7 +27,7 @@ final class CallSite {
 
   private static boolean isCaller(StackWalker.StackFrame frame) {
     final String name = frame.getClassName();
-    return !name.startsWith(OWN) && !name.startsWith("org.slf4j.");
+    return !name.startsWith(OWN) && !name.startsWith("org.slf4j.") && !name.equals(SERVER_LOG);
   }
 
   private static String text(StackWalker.StackFrame frame) {

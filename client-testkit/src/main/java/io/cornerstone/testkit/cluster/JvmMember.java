@@ -64,7 +64,11 @@ final class JvmMember extends TestMember {
     return running().server();
   }
 
-  /** Other members print the reason; the log of this JVM may not be at hand. */
+  @Override
+  List<String> lastOutput(int lines) {
+    return faults.log().last(lines);
+  }
+
   @Override
   String absence() {
     Running current = running;
@@ -119,9 +123,13 @@ final class JvmMember extends TestMember {
     if (isRunning()) {
       throw new IllegalStateException("member " + name() + " is already running");
     }
+    faults.log().during(() -> launch(config));
+    recordRecovery();
+  }
+
+  private void launch(ServerConfig config) {
     ServerRun run = ServerRun.start(config, faults);
     running = new Running(ServerAccess.server(config, run), run);
-    recordRecovery();
   }
 
   @Override
@@ -145,7 +153,7 @@ final class JvmMember extends TestMember {
       if (!current.hasStopped()) {
         recordOutage(how);
       }
-      action.accept(current.server());
+      faults.log().during(() -> action.accept(current.server()));
     }
   }
 

@@ -199,7 +199,11 @@ public final class TestCluster implements AutoCloseable {
 
   /** Waits until all running members serve clients. */
   public void awaitReady() {
-    members.forEach(TestMember::awaitReady);
+    try {
+      members.forEach(TestMember::awaitReady);
+    } catch (IllegalStateException e) {
+      throw described(e);
+    }
   }
 
   /** Returns all members, running or not. Members that the cluster starts are named m1, m2, ... */
@@ -337,13 +341,18 @@ public final class TestCluster implements AutoCloseable {
     try {
       Polling.await(deadline, what, condition);
     } catch (IllegalStateException e) {
-      throw new IllegalStateException(e.getMessage() + "\n" + describe(), e);
+      throw described(e);
     }
+  }
+
+  private IllegalStateException described(IllegalStateException failure) {
+    return new IllegalStateException(failure.getMessage() + "\n" + describe(), failure);
   }
 
   /**
    * Returns the state of all members in lines for people, with the last faults, and with the last
-   * output of members that are processes. Takes ten seconds if a member does not answer.
+   * log lines of the members that this cluster has started. Takes ten seconds if a member does not
+   * answer.
    */
   public String describe() {
     StringBuilder text = new StringBuilder();

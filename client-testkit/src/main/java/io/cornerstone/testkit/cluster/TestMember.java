@@ -169,7 +169,7 @@ public abstract sealed class TestMember
     return "not running";
   }
 
-  /** Returns the last lines that the member has printed; empty if its log is not its own. */
+  /** Returns the last lines that the member has printed; empty if they are not accessible. */
   List<String> lastOutput(int lines) {
     return List.of();
   }

@@ -6,6 +6,7 @@ import io.cornerstone.server.env.Clock;
 import io.cornerstone.server.env.Disk;
 import io.cornerstone.server.env.FileDisk;
 import io.cornerstone.server.env.Scheduler;
+import io.cornerstone.server.peer.EventLoops;
 import io.cornerstone.server.peer.PeerIdentity;
 import io.cornerstone.server.peer.PeerNetwork;
 import io.cornerstone.testkit.wire.Lanes;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class MemberFaults implements ServerSeams {
   private final World world;
   private final FaultyDisk disk = new FaultyDisk(new FileDisk());
+  private final MemberLog log = new MemberLog();
   private final AtomicLong jumpNanos = new AtomicLong();
   private volatile @Nullable MemberThreads threads; // Of the current run.
 
@@ -70,7 +72,7 @@ public final class MemberFaults implements ServerSeams {
 
   @Override
   public Scheduler scheduler(Scheduler system) {
-    MemberThreads started = new MemberThreads(system, world.time());
+    MemberThreads started = new MemberThreads(system, world.time(), log);
     threads = started;
     return started;
   }
@@ -86,6 +88,16 @@ public final class MemberFaults implements ServerSeams {
           String to = world.names().getOrDefault(other, "");
           return new FaultyPeers.Pair(lanes.lane(name, to), lanes.lane(to, name));
         });
+  }
+
+  @Override
+  public void started(EventLoops loops) {
+    loops.onEachThread(() -> log::attach);
+  }
+
+  /** Returns the last log lines. */
+  public MemberLog log() {
+    return log;
   }
 
   /** Returns the disk. */

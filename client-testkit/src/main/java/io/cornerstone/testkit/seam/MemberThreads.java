@@ -27,6 +27,7 @@ final class MemberThreads implements Scheduler {
 
   private final Scheduler threads;
   private final MovableTime time;
+  private final MemberLog log;
 
   @GuardedBy("this")
   private final Set<SerialExecutor> executors = new HashSet<>();
@@ -35,14 +36,16 @@ final class MemberThreads implements Scheduler {
   @GuardedBy("this")
   private @Nullable CountDownLatch suspension;
 
-  MemberThreads(Scheduler threads, MovableTime time) {
+  MemberThreads(Scheduler threads, MovableTime time, MemberLog log) {
     this.threads = threads;
     this.time = time;
+    this.log = log;
   }
 
   @Override
   public synchronized SerialExecutor serial(String name) {
     SerialExecutor executor = threads.serial(name);
+    executor.execute(log::attach);
     executors.add(executor);
     CountDownLatch until = suspension;
     if (until != null) {

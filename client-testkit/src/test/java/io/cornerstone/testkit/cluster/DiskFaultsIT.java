@@ -58,6 +58,8 @@ class DiskFaultsIT {
       assertThat(cluster.describe())
           .contains(follower.name() + " at " + follower.endpoint() + ": has stopped by itself: ")
           .contains("No space left on device");
+      assertThat(String.join("\n", follower.lastOutput(50)))
+          .containsPattern("ERROR member stops: .*No space left on device");
     }
     cluster.awaitReady();
     cluster.awaitAllApplied();

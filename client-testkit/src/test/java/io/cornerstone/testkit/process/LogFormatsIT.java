@@ -37,7 +37,9 @@ class LogFormatsIT {
                 assertThat(entry.keySet()).startsWith("level", "ts", "caller", "msg");
                 assertThat(entry.get("level").getAsString()).isIn("debug", "info", "warn", "error");
                 assertThat(entry.get("ts").getAsString()).matches(TIME);
-                assertThat(entry.get("caller").getAsString()).matches("[\\w/]+(\\.java:\\d+)?");
+                assertThat(entry.get("caller").getAsString())
+                    .matches("[\\w/]+(\\.java:\\d+)?")
+                    .doesNotContain("ServerLog");
               })
           .noneMatch(line -> line.contains("precious"));
       assertThat(lines.stream().map(LogFormatsIT::message))

@@ -1,15 +1,14 @@
 package io.cornerstone.server.boot;
 
+import io.cornerstone.server.env.ServerLog;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The resources of a start, closed in reverse order if the start fails. */
 final class CloseableStack implements Closeable {
-  private static final Logger log = LoggerFactory.getLogger(CloseableStack.class);
+  private static final ServerLog log = ServerLog.of(CloseableStack.class);
 
   private final Deque<Closeable> resources = new ArrayDeque<>();
 

@@ -3,6 +3,7 @@ package io.cornerstone.server.boot;
 import io.cornerstone.protocol.Member;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.env.SerialExecutor;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.member.MemberStart;
 import io.cornerstone.server.peer.ClusterIntroduction;
 import io.cornerstone.server.peer.EventLoops;
@@ -21,8 +22,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Joins a running cluster, to which this member must already have been added. Requests the list of
@@ -33,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 record JoinPlan(String name, Map<String, List<URI>> members, EventLoops loops, SerialExecutor timer)
     implements MemberStart.Origin {
-  private static final Logger log = LoggerFactory.getLogger(JoinPlan.class);
+  private static final ServerLog log = ServerLog.of(JoinPlan.class);
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration PAUSE = Duration.ofMillis(200);
 

@@ -1,5 +1,6 @@
 package io.cornerstone.server.boot;
 
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.x509.CertificateAuthority;
 import io.cornerstone.server.x509.CertificateTerms;
 import io.cornerstone.server.x509.HostNames;
@@ -19,15 +20,13 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The certificate that a server creates for itself, in {@code cert.pem} and {@code key.pem} of a
  * directory.
  */
 record SelfSigned(Path directory) {
-  private static final Logger log = LoggerFactory.getLogger(SelfSigned.class);
+  private static final ServerLog log = ServerLog.of(SelfSigned.class);
 
   Path certificate() {
     return directory.resolve("cert.pem");

@@ -8,6 +8,7 @@ import io.cornerstone.server.ServerStartException;
 import io.cornerstone.server.env.Disk;
 import io.cornerstone.server.env.Invariant.InvariantViolation;
 import io.cornerstone.server.env.Scheduler;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.env.SystemClock;
 import io.cornerstone.server.env.ThreadScheduler;
 import io.cornerstone.server.http.SharedPort;
@@ -39,15 +40,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A started server with its event loops, listeners and member. It ends exactly once: it is closed
  * or killed, or the member stops by itself.
  */
 public final class ServerRun {
-  private static final Logger log = LoggerFactory.getLogger(ServerRun.class);
+  private static final ServerLog log = ServerLog.of(ServerRun.class);
   private static final Duration HAND_OVER_MAX = Duration.ofSeconds(7);
   private static final Duration LAST_ANSWERS_MAX = Duration.ofSeconds(2);
 
@@ -87,6 +86,7 @@ public final class ServerRun {
       }
       final EventLoops plainLoops = EventLoops.start(config.name());
       opened.push(plainLoops::close);
+      seams.started(plainLoops);
       final TlsSetup tls = new TlsSetup(config, dataDir, new SystemClock(), scheduler);
       loops = tls.dialing(plainLoops);
       clientPorts = new ClientPorts(config, loops, tls.clients(), metrics, opened);

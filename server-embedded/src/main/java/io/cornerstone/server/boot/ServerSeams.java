@@ -5,6 +5,7 @@ import io.cornerstone.server.env.Disk;
 import io.cornerstone.server.env.FileDisk;
 import io.cornerstone.server.env.Scheduler;
 import io.cornerstone.server.env.SystemClock;
+import io.cornerstone.server.peer.EventLoops;
 import io.cornerstone.server.peer.PeerIdentity;
 import io.cornerstone.server.peer.PeerNetwork;
 
@@ -34,6 +35,9 @@ public interface ServerSeams {
   default Scheduler scheduler(Scheduler threads) {
     return threads;
   }
+
+  /** Called with the threads of the server's sockets, before they have any work. */
+  default void started(EventLoops loops) {}
 
   /** Returns the network that the member uses instead of {@code network}. */
   default PeerNetwork network(PeerIdentity self, PeerNetwork network) {

@@ -7,6 +7,7 @@ import io.cornerstone.server.TlsConfig;
 import io.cornerstone.server.TlsIdentity;
 import io.cornerstone.server.env.Clock;
 import io.cornerstone.server.env.Scheduler;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.peer.EventLoops;
 import io.cornerstone.server.tls.Source;
 import io.cornerstone.server.tls.TlsAcceptor;
@@ -32,8 +33,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Creates the TLS parts of a server from its configuration, if it has {@code https} URLs. */
 final class TlsSetup {
@@ -42,7 +41,7 @@ final class TlsSetup {
 
   private static final Set<String> LOCAL_HOSTS = Set.of("localhost", "127.0.0.1", "::1");
 
-  private static final Logger log = LoggerFactory.getLogger(TlsSetup.class);
+  private static final ServerLog log = ServerLog.of(TlsSetup.class);
 
   private final ServerConfig config;
   private final Path dataDir;

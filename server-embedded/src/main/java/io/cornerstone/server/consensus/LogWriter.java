@@ -4,6 +4,7 @@ import io.cornerstone.server.env.Clock;
 import io.cornerstone.server.env.FailStop;
 import io.cornerstone.server.env.Meter;
 import io.cornerstone.server.env.SerialExecutor;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.raft.Entry;
 import io.cornerstone.server.raft.HardState;
 import io.cornerstone.server.raft.Ready;
@@ -17,8 +18,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes the log on the disk thread, so that the raft thread does not wait for the disk. Steps that
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * <p>Raft thread, unless stated otherwise. Only the disk thread accesses the log.
  */
 final class LogWriter {
-  private static final Logger log = LoggerFactory.getLogger(LogWriter.class);
+  private static final ServerLog log = ServerLog.of(LogWriter.class);
   private static final long SLOW_SYNC_NANOS = 1_000_000_000L;
 
   /**

@@ -9,6 +9,7 @@ import io.cornerstone.server.env.FailStop;
 import io.cornerstone.server.env.Invariant;
 import io.cornerstone.server.env.Meter;
 import io.cornerstone.server.env.SerialExecutor;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.peer.Connections;
 import io.cornerstone.server.peer.PeerNetwork;
 import io.cornerstone.server.raft.ClusterConfig;
@@ -38,8 +39,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Drives the Raft core on the raft thread: feeds it all waiting input, then carries out its
@@ -50,7 +49,7 @@ import org.slf4j.LoggerFactory;
  * for followers are sent before the sync; votes, acknowledgements and commits wait for it.
  */
 public final class RaftLoop {
-  private static final Logger log = LoggerFactory.getLogger(RaftLoop.class);
+  private static final ServerLog log = ServerLog.of(RaftLoop.class);
   private static final int EXPIRY_TICKS = 5;
 
   /**

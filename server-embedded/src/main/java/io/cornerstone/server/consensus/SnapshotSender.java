@@ -1,6 +1,7 @@
 package io.cornerstone.server.consensus;
 
 import io.cornerstone.server.env.Clock;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.peer.PeerNetwork;
 import io.cornerstone.server.raft.SnapshotMeta;
 import io.cornerstone.server.replica.ApplyLoop;
@@ -11,8 +12,6 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends snapshots to followers that are too far behind. The log after a snapshot is kept while it
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * at once. Raft thread, unless stated otherwise.
  */
 final class SnapshotSender {
-  private static final Logger log = LoggerFactory.getLogger(SnapshotSender.class);
+  private static final ServerLog log = ServerLog.of(SnapshotSender.class);
   private static final long HOLD_NANOS = Duration.ofSeconds(30).toNanos();
 
   /** Receives the result of a transfer. */

@@ -11,6 +11,7 @@ import io.cornerstone.server.apply.Command;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.apply.MalformedCommandException;
 import io.cornerstone.server.auth.Identity;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.raft.Entry;
 import io.cornerstone.server.raft.HardState;
 import io.cornerstone.server.raft.LogPosition;
@@ -21,8 +22,6 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Turns one member of a cluster that has permanently lost its quorum into a cluster of its own. The
@@ -35,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * <p>If the lost members are still running, this violates the guarantees of consensus.
  */
 public final class NewCluster {
-  private static final Logger log = LoggerFactory.getLogger(NewCluster.class);
+  private static final ServerLog log = ServerLog.of(NewCluster.class);
 
   private final DataDirectory.Opened opened;
   private final long self;

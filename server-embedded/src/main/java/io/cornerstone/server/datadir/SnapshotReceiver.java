@@ -3,6 +3,7 @@ package io.cornerstone.server.datadir;
 import com.google.protobuf.ByteString;
 import io.cornerstone.server.env.Clock;
 import io.cornerstone.server.env.SerialExecutor;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.env.StoreMeter;
 import io.cornerstone.server.raft.SnapshotMeta;
 import io.cornerstone.server.snapshot.IncomingFile;
@@ -13,8 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Receives snapshots from the leader. Each is written to a file, verified, and restored into a
@@ -22,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * which decides whether it replaces the one in use. All file work runs on the snapshot thread.
  */
 public final class SnapshotReceiver {
-  private static final Logger log = LoggerFactory.getLogger(SnapshotReceiver.class);
+  private static final ServerLog log = ServerLog.of(SnapshotReceiver.class);
 
   private final DataDirectory directory;
   private final SerialExecutor executor;

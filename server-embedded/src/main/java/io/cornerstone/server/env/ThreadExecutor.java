@@ -13,8 +13,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A serial executor with its own thread.
@@ -26,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * accesses.
  */
 final class ThreadExecutor implements SerialExecutor {
-  private static final Logger LOG = LoggerFactory.getLogger(ThreadExecutor.class);
+  private static final ServerLog LOG = ServerLog.of(ThreadExecutor.class);
   // 73 years, so that sums do not overflow.
   private static final long NANOS_MAX = Long.MAX_VALUE / 4;
   private static final int TURN_TASKS = 64; // Tasks between two checks of the clock.

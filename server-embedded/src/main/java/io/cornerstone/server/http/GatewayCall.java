@@ -9,6 +9,7 @@ import com.google.gson.stream.JsonReader;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
+import io.cornerstone.server.env.ServerLog;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Metadata;
@@ -25,8 +26,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Adapts an HTTP request with a JSON body to the handler of a gRPC method. The handler may respond
@@ -36,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * @param <R> response message
  */
 final class GatewayCall<Q, R> extends ServerCall<Q, R> implements RequestBody {
-  private static final Logger log = LoggerFactory.getLogger(GatewayCall.class);
+  private static final ServerLog log = ServerLog.of(GatewayCall.class);
   private static final long QUEUED_CHARS_MAX = 256 << 10;
   private static final JsonFormat.Parser PARSER = JsonFormat.parser().ignoringUnknownFields();
   private static final JsonFormat.Printer PRINTER =

@@ -1,5 +1,6 @@
 package io.cornerstone.server.http;
 
+import io.cornerstone.server.env.ServerLog;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
@@ -30,8 +31,6 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Handles one HTTP/1.1 connection. Processes requests one at a time, in order.
@@ -46,7 +45,7 @@ final class HttpConnection extends ChannelDuplexHandler {
   static final int CHECK_SECONDS = 30;
   static final int CHECKS_MAX = 4;
 
-  private static final Logger log = LoggerFactory.getLogger(HttpConnection.class);
+  private static final ServerLog log = ServerLog.of(HttpConnection.class);
 
   private final Routes routes;
   private final HttpRules rules;

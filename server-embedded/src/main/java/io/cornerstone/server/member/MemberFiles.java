@@ -4,18 +4,17 @@ import io.cornerstone.server.datadir.DataDirectory;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.datadir.NewCluster;
 import io.cornerstone.server.env.Disk;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.mvcc.Engine;
 import io.cornerstone.server.replica.Replica;
 import io.cornerstone.server.wal.Wal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The files of a running member: opened at its start, closed at its end. */
 final class MemberFiles {
-  private static final Logger log = LoggerFactory.getLogger(MemberFiles.class);
+  private static final ServerLog log = ServerLog.of(MemberFiles.class);
 
   private final DataDirectory directory;
   private final DataDirectory.Opened opened;

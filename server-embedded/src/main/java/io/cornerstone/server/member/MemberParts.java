@@ -9,6 +9,7 @@ import io.cornerstone.server.env.FailStop;
 import io.cornerstone.server.env.Meter;
 import io.cornerstone.server.env.Scheduler;
 import io.cornerstone.server.env.SerialExecutor;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.membership.MembershipUpdater;
 import io.cornerstone.server.peer.PeerHandler;
 import io.cornerstone.server.peer.PeerNetwork;
@@ -19,15 +20,13 @@ import io.cornerstone.server.replica.StoreSync;
 import io.cornerstone.server.request.OpenRequests;
 import io.cornerstone.server.watch.WatchHub;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Creates, starts and stops the loops of a member. Each part gets the parts below it in its
  * constructor.
  */
 final class MemberParts {
-  private static final Logger log = LoggerFactory.getLogger(MemberParts.class);
+  private static final ServerLog log = ServerLog.of(MemberParts.class);
 
   private final String name;
   private final MemberFiles files;

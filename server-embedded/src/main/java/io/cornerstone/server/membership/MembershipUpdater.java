@@ -3,19 +3,18 @@ package io.cornerstone.server.membership;
 import io.cornerstone.server.apply.Applier;
 import io.cornerstone.server.env.FailStop;
 import io.cornerstone.server.env.SerialExecutor;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.peer.PeerNetwork;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Brings an applied change of the members into effect on this member: updates its links to peers,
  * and stops it if it was removed.
  */
 public final class MembershipUpdater {
-  private static final Logger log = LoggerFactory.getLogger(MembershipUpdater.class);
+  private static final ServerLog log = ServerLog.of(MembershipUpdater.class);
 
   /** A removed member stops after this delay, in which its callers and peers get their answers. */
   private static final Duration LINGER = Duration.ofSeconds(1);

@@ -1,6 +1,7 @@
 package io.cornerstone.server.membership;
 
 import io.cornerstone.protocol.Member;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.peer.SocketFiles;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -8,8 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The peer URLs of a cluster, as one of its members uses them.
@@ -18,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * @param others the URLs of the other members, by member id; a list may be empty
  */
 public record PeerUrls(List<String> own, SortedMap<Long, List<URI>> others) {
-  private static final Logger log = LoggerFactory.getLogger(PeerUrls.class);
+  private static final ServerLog log = ServerLog.of(PeerUrls.class);
 
   /**
    * @param ownDefault the own URLs if {@code self} is not a member yet

@@ -2,6 +2,7 @@ package io.cornerstone.server.peer;
 
 import io.cornerstone.server.env.PeerMeter;
 import io.cornerstone.server.env.SerialExecutor;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.peer.wire.PeerBatch;
 import io.cornerstone.server.peer.wire.PeerGrpc;
 import io.cornerstone.server.peer.wire.PeerWelcome;
@@ -13,8 +14,6 @@ import io.grpc.stub.ClientResponseObserver;
 import java.util.ArrayDeque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends messages to one peer over a long-lived gRPC stream, which is reopened whenever it breaks.
@@ -35,7 +34,7 @@ final class PeerLink {
   static final long QUEUED_BYTES_MAX = 64L << 20;
   private static final long BATCH_BYTES_MAX = 1 << 20;
 
-  private static final Logger log = LoggerFactory.getLogger(PeerLink.class);
+  private static final ServerLog log = ServerLog.of(PeerLink.class);
 
   private final long member;
   private final PeerChannel channel;

@@ -2,6 +2,7 @@ package io.cornerstone.server.peer;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.LeaseTimeToLiveResponse;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.peer.wire.HashAnswer;
 import io.cornerstone.server.peer.wire.HashCall;
 import io.cornerstone.server.peer.wire.IntroduceCall;
@@ -31,12 +32,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** gRPC service for other members on the peer port. */
 final class PeerService extends PeerGrpc.PeerImplBase {
-  private static final Logger log = LoggerFactory.getLogger(PeerService.class);
+  private static final ServerLog log = ServerLog.of(PeerService.class);
 
   private final PeerHandler handler;
   private final PeerSeams seams;

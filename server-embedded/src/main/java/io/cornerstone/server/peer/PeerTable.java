@@ -1,6 +1,7 @@
 package io.cornerstone.server.peer;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.cornerstone.server.env.ServerLog;
 import io.grpc.Channel;
 import io.grpc.Metadata;
 import java.net.URI;
@@ -14,8 +15,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The peers that a member communicates with: all other members according to its applied state, and
@@ -26,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * that this member lacks or need this member's vote. Thread-safe.
  */
 final class PeerTable {
-  private static final Logger log = LoggerFactory.getLogger(PeerTable.class);
+  private static final ServerLog log = ServerLog.of(PeerTable.class);
   private static final int STRANGERS_MAX = 16;
 
   /** Relation of a caller to this member. */

@@ -1,5 +1,6 @@
 package io.cornerstone.server.peer;
 
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.peer.wire.SnapshotHeader;
 import io.cornerstone.server.peer.wire.SnapshotPart;
 import io.cornerstone.server.peer.wire.SnapshotStored;
@@ -10,12 +11,10 @@ import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Receives one snapshot from a peer. Requests the next part once the previous one is written. */
 final class SnapshotDownload implements StreamObserver<SnapshotPart> {
-  private static final Logger log = LoggerFactory.getLogger(SnapshotDownload.class);
+  private static final ServerLog log = ServerLog.of(SnapshotDownload.class);
 
   private final long from;
   private final PeerHandler handler;

@@ -1,5 +1,6 @@
 package io.cornerstone.server.peer;
 
+import io.cornerstone.server.env.ServerLog;
 import java.io.IOException;
 import java.net.SocketException;
 import java.net.StandardProtocolFamily;
@@ -10,8 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * URLs of Unix domain sockets. As in etcd, authority and path together are the name of the socket
@@ -21,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * <p>Peer URLs may also be {@code unixs://...}. As in etcd, members do not encrypt there either.
  */
 public final class SocketFiles {
-  private static final Logger log = LoggerFactory.getLogger(SocketFiles.class);
+  private static final ServerLog log = ServerLog.of(SocketFiles.class);
 
   private SocketFiles() {}
 

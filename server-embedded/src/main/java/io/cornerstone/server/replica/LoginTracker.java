@@ -5,16 +5,15 @@ import io.cornerstone.protocol.AuthUserDeleteRequest;
 import io.cornerstone.server.apply.Command;
 import io.cornerstone.server.auth.AccessState;
 import io.cornerstone.server.auth.Login;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.token.Tokens;
 import java.io.IOException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Activates and revokes the tokens of this member when logins and users change. Apply thread only.
  */
 record LoginTracker(Tokens tokens) {
-  private static final Logger log = LoggerFactory.getLogger(LoginTracker.class);
+  private static final ServerLog log = ServerLog.of(LoginTracker.class);
 
   /** A command was applied and not refused. */
   void applied(Command command) {

@@ -4,18 +4,17 @@ import io.cornerstone.server.apply.Command;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.apply.Outcome;
 import io.cornerstone.server.env.SerialExecutor;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.env.Warnings;
 import io.cornerstone.server.raft.LogPosition;
 import java.time.Duration;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Logs commands that took long to apply, since they delay all later ones. Logs sizes, but no keys
  * or values.
  */
 final class SlowApplies {
-  private static final Logger log = LoggerFactory.getLogger(SlowApplies.class);
+  private static final ServerLog log = ServerLog.of(SlowApplies.class);
 
   private final String member;
   private final Duration limit;

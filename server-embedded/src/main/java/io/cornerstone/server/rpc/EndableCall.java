@@ -1,19 +1,18 @@
 package io.cornerstone.server.rpc;
 
+import io.cornerstone.server.env.ServerLog;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.grpc.SynchronizationContext;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A call that another thread can end while the service is sending. Later messages of the service
  * are discarded. Thread-safe.
  */
 final class EndableCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
-  private static final Logger LOG = LoggerFactory.getLogger(EndableCall.class);
+  private static final ServerLog LOG = ServerLog.of(EndableCall.class);
 
   // gRPC calls are not thread-safe.
   private final SynchronizationContext sending =

@@ -1,6 +1,7 @@
 package io.cornerstone.server.rpc;
 
 import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.member.MemberApi;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -8,8 +9,6 @@ import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Rejects calls while there is no leader, for clients that request it with the metadata {@code
@@ -21,7 +20,7 @@ final class LeaderGuard implements ServerInterceptor {
   private static final Metadata.Key<String> HAS_LEADER =
       Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
 
-  private static final Logger LOG = LoggerFactory.getLogger(LeaderGuard.class);
+  private static final ServerLog LOG = ServerLog.of(LeaderGuard.class);
 
   private final MemberApi member;
 

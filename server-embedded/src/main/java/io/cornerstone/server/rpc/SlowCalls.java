@@ -3,6 +3,7 @@ package io.cornerstone.server.rpc;
 import com.google.protobuf.MessageLite;
 import io.cornerstone.server.env.Clock;
 import io.cornerstone.server.env.SerialExecutor;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.env.Warnings;
 import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.raft.RaftStatus;
@@ -17,15 +18,13 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Logs slow unary calls with the most likely reason. The log contains sizes, but never keys or
  * values. Calls to the Lock and Election services are excluded, since they wait by design.
  */
 public final class SlowCalls implements ServerInterceptor {
-  private static final Logger log = LoggerFactory.getLogger(SlowCalls.class);
+  private static final ServerLog log = ServerLog.of(SlowCalls.class);
   private static final int LARGE_BYTES = 1 << 20;
   private static final long BACKLOG = 100;
 

@@ -2,17 +2,16 @@ package io.cornerstone.server.rpc;
 
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.server.env.ServerLog;
 import io.grpc.Status;
 import java.util.Locale;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Converts failures to gRPC statuses. */
 final class Statuses {
-  private static final Logger LOG = LoggerFactory.getLogger(Statuses.class);
+  private static final ServerLog LOG = ServerLog.of(Statuses.class);
 
   private Statuses() {}
 

@@ -1,6 +1,7 @@
 package io.cornerstone.server.store;
 
 import io.cornerstone.server.env.Invariant;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.mvcc.Engine;
 import io.cornerstone.server.mvcc.Revision;
 import java.io.IOException;
@@ -9,8 +10,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Releases the space of dead revisions: copies the live changes of adjacent sealed segments to one
@@ -52,7 +51,7 @@ final class Reclaimer {
   /** Copying pauses while more than this much of the new file is not durable. */
   private static final long UNSYNCED_BYTES_MAX = 8 << 20;
 
-  private static final Logger log = LoggerFactory.getLogger(Reclaimer.class);
+  private static final ServerLog log = ServerLog.of(Reclaimer.class);
 
   /** Writing the new file failed. The sources are intact. */
   private static final class OutputFailedException extends IOException {

@@ -1,6 +1,7 @@
 package io.cornerstone.server.tls;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.cornerstone.server.env.ServerLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,8 +11,6 @@ import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A value that is read from files, and read again when they have changed. If that fails, for
@@ -19,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  */
 final class Reloaded<T> {
-  private static final Logger log = LoggerFactory.getLogger(Reloaded.class);
+  private static final ServerLog log = ServerLog.of(Reloaded.class);
 
   private final Source<T> source;
 

@@ -1,5 +1,6 @@
 package io.cornerstone.server.tls;
 
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.env.Warnings;
 import io.cornerstone.server.x509.HostNames;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
@@ -20,14 +21,12 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Accepts the encrypted connections of one kind of callers: clients, or other members. Thread-safe.
  */
 public final class TlsAcceptor {
-  private static final Logger log = LoggerFactory.getLogger(TlsAcceptor.class);
+  private static final ServerLog log = ServerLog.of(TlsAcceptor.class);
 
   private final Reloaded<SslContext> context;
   private final OpenHandshakes open;

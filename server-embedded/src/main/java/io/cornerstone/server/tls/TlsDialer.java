@@ -1,5 +1,6 @@
 package io.cornerstone.server.tls;
 
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.env.Warnings;
 import io.grpc.ChannelCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcHttp2ConnectionHandler;
@@ -20,12 +21,10 @@ import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Opens encrypted connections to other members. Thread-safe. */
 public final class TlsDialer {
-  private static final Logger log = LoggerFactory.getLogger(TlsDialer.class);
+  private static final ServerLog log = ServerLog.of(TlsDialer.class);
   private static final int HTTPS_PORT = 443;
 
   private final Reloaded<SslContext> context;

@@ -6,6 +6,7 @@ import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.env.Clock;
+import io.cornerstone.server.env.ServerLog;
 import java.security.Key;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -16,8 +17,6 @@ import org.jose4j.jwa.AlgorithmConstraints;
 import org.jose4j.jwa.AlgorithmConstraints.ConstraintType;
 import org.jose4j.jws.JsonWebSignature;
 import org.jose4j.lang.JoseException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * JSON Web Tokens with etcd's claims: {@code username}, {@code revision}, {@code exp} and {@code
@@ -35,7 +34,7 @@ public final class JwtTokens implements Tokens {
   /** Larger than the headers that the server accepts by default. */
   static final int TOKEN_CHARS_MAX = 16_384;
 
-  private static final Logger log = LoggerFactory.getLogger(JwtTokens.class);
+  private static final ServerLog log = ServerLog.of(JwtTokens.class);
   private static final String USER = "username";
   private static final String REVISION = "revision";
   private static final String EXPIRES = "exp";

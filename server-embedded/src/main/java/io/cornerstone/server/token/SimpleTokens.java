@@ -3,6 +3,7 @@ package io.cornerstone.server.token;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.env.Clock;
+import io.cornerstone.server.env.ServerLog;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -12,8 +13,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tokens in etcd's simple format: 16 random letters, a dot, and an index of the log. Every member
@@ -29,7 +28,7 @@ import org.slf4j.LoggerFactory;
 public final class SimpleTokens implements Tokens {
   static final int TOKENS_PER_USER_MAX = 10_000;
 
-  private static final Logger log = LoggerFactory.getLogger(SimpleTokens.class);
+  private static final ServerLog log = ServerLog.of(SimpleTokens.class);
   private static final String LETTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
   private static final int LETTERS_PER_TOKEN = 16;
   private static final int EXAMINED_PER_LOGIN = 8;

@@ -7,17 +7,16 @@ import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.env.Clock;
 import io.cornerstone.server.env.SerialExecutor;
+import io.cornerstone.server.env.ServerLog;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Compacts the store automatically. The policy runs on every member, so that each can take over as
  * leader; only the leader compacts.
  */
 public final class AutoCompaction {
-  private static final Logger log = LoggerFactory.getLogger(AutoCompaction.class);
+  private static final ServerLog log = ServerLog.of(AutoCompaction.class);
 
   private final MaintainedMember member;
   private final CompactionPolicy policy;

@@ -6,6 +6,7 @@ import io.cornerstone.protocol.AlarmType;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.env.SerialExecutor;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.peer.PeerHash;
 import java.io.IOException;
 import java.time.Duration;
@@ -13,8 +14,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Compares the data of all members by checksum. Equal logs produce equal data, so a difference
@@ -22,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * operator disarms it.
  */
 public final class CorruptionCheck {
-  private static final Logger log = LoggerFactory.getLogger(CorruptionCheck.class);
+  private static final ServerLog log = ServerLog.of(CorruptionCheck.class);
 
   private final MaintainedMember member;
   private final HashCalls hashes;

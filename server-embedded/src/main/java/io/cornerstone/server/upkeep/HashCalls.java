@@ -1,6 +1,7 @@
 package io.cornerstone.server.upkeep;
 
 import io.cornerstone.protocol.Member;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.mvcc.KvHash;
 import io.cornerstone.server.mvcc.MvccStore;
 import io.cornerstone.server.peer.PeerHash;
@@ -10,14 +11,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Computes checksums of this member's data, and requests those of the other members. Any thread.
  */
 public final class HashCalls {
-  private static final Logger log = LoggerFactory.getLogger(HashCalls.class);
+  private static final ServerLog log = ServerLog.of(HashCalls.class);
 
   private final MaintainedMember member;
   private final PeerNetwork peers;

@@ -4,13 +4,12 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.protocol.Event;
 import io.cornerstone.protocol.WatchRequest;
 import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.server.env.ServerLog;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One client stream: its watchers and its queue of outgoing responses.
@@ -24,7 +23,7 @@ final class ClientStream implements WatchStream {
   /** Maximum queue length at which events are accepted; as in etcd. */
   private static final int QUEUE_MAX = 128;
 
-  private static final Logger LOG = LoggerFactory.getLogger(ClientStream.class);
+  private static final ServerLog LOG = ServerLog.of(ClientStream.class);
 
   /** The result of offering events. */
   enum Offer {

@@ -1,0 +1,102 @@
+package io.cornerstone.server.env;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+import org.slf4j.helpers.FormattingTuple;
+import org.slf4j.helpers.MessageFormatter;
+import org.slf4j.spi.LocationAwareLogger;
+
+/**
+ * The logger of the server's classes. It writes to SLF4J, whose patterns it takes, and copies lines
+ * from level info up to the {@link Sink} of the current thread, if that has one. Each thread
+ * belongs to one member, so the test kit gets the lines of each member, whatever the provider and
+ * its level. Thread-safe.
+ */
+public final class ServerLog {
+  private static final ThreadLocal<@Nullable Sink> SINK = new ThreadLocal<>();
+
+  private final Logger logger;
+
+  /** Receives lines on the thread that logs them. Must not block or throw. */
+  @FunctionalInterface
+  public interface Sink {
+    void accept(String level, String message, @Nullable Throwable failure);
+  }
+
+  ServerLog(Logger logger) {
+    this.logger = logger;
+  }
+
+  public static ServerLog of(Class<?> owner) {
+    return new ServerLog(LoggerFactory.getLogger(owner));
+  }
+
+  /** Sets the sink of the current thread, or removes it; returns the previous one. */
+  public static @Nullable Sink copyTo(@Nullable Sink sink) {
+    final Sink previous = SINK.get();
+    SINK.set(sink);
+    return previous;
+  }
+
+  public boolean isDebugEnabled() {
+    return logger.isDebugEnabled();
+  }
+
+  public void debug(String pattern, @Nullable Object... arguments) {
+    if (logger.isDebugEnabled()) {
+      write(Level.DEBUG, pattern, arguments);
+    }
+  }
+
+  public void info(String pattern, @Nullable Object... arguments) {
+    copy(Level.INFO, pattern, arguments);
+    if (logger.isInfoEnabled()) {
+      write(Level.INFO, pattern, arguments);
+    }
+  }
+
+  public void warn(String pattern, @Nullable Object... arguments) {
+    copy(Level.WARN, pattern, arguments);
+    if (logger.isWarnEnabled()) {
+      write(Level.WARN, pattern, arguments);
+    }
+  }
+
+  public void error(String pattern, @Nullable Object... arguments) {
+    copy(Level.ERROR, pattern, arguments);
+    if (logger.isErrorEnabled()) {
+      write(Level.ERROR, pattern, arguments);
+    }
+  }
+
+  private static void copy(Level level, String pattern, @Nullable Object[] arguments) {
+    final Sink sink = SINK.get();
+    if (sink != null) {
+      final FormattingTuple line = MessageFormatter.arrayFormat(pattern, arguments);
+      sink.accept(level.name(), line.getMessage(), line.getThrowable());
+    }
+  }
+
+  private void write(Level level, String pattern, @Nullable Object[] arguments) {
+    if (logger instanceof LocationAwareLogger located) {
+      // The provider then reports our caller as the source. Some ignore arguments in this call.
+      final FormattingTuple line = MessageFormatter.arrayFormat(pattern, arguments);
+      located.log(
+          null,
+          ServerLog.class.getName(),
+          level.toInt(),
+          line.getMessage(),
+          null,
+          line.getThrowable());
+      return;
+    }
+    switch (level) {
+      case ERROR -> logger.error(pattern, arguments);
+      case WARN -> logger.warn(pattern, arguments);
+      case INFO -> logger.info(pattern, arguments);
+      case DEBUG, TRACE -> logger.debug(pattern, arguments);
+    }
+  }
+}
