@@ -29,7 +29,7 @@ public final class StoreSync {
       engine.sync();
     } catch (Engine.ClosedEngineException e) {
       // A snapshot has replaced the store: there is nothing left to sync.
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       failStop.fail(e);
       return;
     }
