@@ -70,6 +70,7 @@ public final class ServerRun {
   private final ClientPorts clientPorts;
   private final Port peerPort;
   private final RunningMember member;
+  private boolean arePortsClosed; // Used only by the thread that ends the server.
 
   private ServerRun(ServerConfig config, ServerSeams seams) {
     this.config = config;
@@ -180,8 +181,6 @@ public final class ServerRun {
           clientPorts.leave();
           awaitAnswers();
           member.close(); // Before the listeners, so that waiting callers get the reason.
-          closePorts();
-          loops.close();
         },
         () -> stopped.complete(null));
   }
@@ -218,7 +217,6 @@ public final class ServerRun {
           loops.dropConnections(); // First, so that no caller gets an answer.
           closePorts();
           member.kill();
-          loops.close();
         },
         () -> stopped.complete(null));
   }
@@ -304,17 +302,7 @@ public final class ServerRun {
 
   private void endInBackground(Runnable stopMember, Runnable report) {
     if (!isEnding.get()) {
-      scheduler
-          .serial("stop-" + config.name())
-          .execute(
-              () ->
-                  end(
-                      () -> {
-                        stopMember.run();
-                        closePorts();
-                        loops.close();
-                      },
-                      report));
+      scheduler.serial("stop-" + config.name()).execute(() -> end(stopMember, report));
     }
   }
 
@@ -325,7 +313,7 @@ public final class ServerRun {
       return;
     }
     try {
-      actions.run();
+      closeSocketsAfter(actions);
     } finally {
       scheduler.close();
       if (config.storage().dataDir().isEmpty()) {
@@ -336,9 +324,22 @@ public final class ServerRun {
     }
   }
 
+  private void closeSocketsAfter(Runnable actions) {
+    try (loops) {
+      try {
+        actions.run();
+      } finally {
+        closePorts();
+      }
+    }
+  }
+
   private void closePorts() {
-    clientPorts.close();
-    peerPort.closeNow();
+    if (!arePortsClosed) {
+      arePortsClosed = true;
+      clientPorts.close();
+      peerPort.closeNow();
+    }
   }
 
   private RunningMember openMember() {

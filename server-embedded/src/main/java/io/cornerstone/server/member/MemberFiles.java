@@ -86,10 +86,16 @@ final class MemberFiles {
 
   /** Makes all applied entries durable and unlocks the directory. */
   void close(Replica replica) {
-    try {
-      replica.checkpoint();
-      replica.stateMachine().engine().close();
-      opened.wal().close();
+    final Wal wal = opened.wal();
+    final Engine engine = replica.stateMachine().engine();
+    try (wal) {
+      try {
+        replica.checkpoint();
+        engine.close();
+      } catch (RuntimeException | Error e) {
+        engine.abort();
+        throw e;
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } finally {

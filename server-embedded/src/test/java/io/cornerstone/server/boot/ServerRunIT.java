@@ -1,0 +1,86 @@
+package io.cornerstone.server.boot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.cornerstone.server.FreePorts;
+import io.cornerstone.server.ListenerConfig;
+import io.cornerstone.server.ServerConfig;
+import io.cornerstone.server.Waits;
+import io.cornerstone.server.env.Disk;
+import io.cornerstone.server.env.DiskFile;
+import io.cornerstone.server.env.FileDisk;
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.net.ConnectException;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ServerRunIT {
+  private final Set<Object> openFiles = ConcurrentHashMap.newKeySet();
+  private volatile @Nullable Thread failingThread;
+
+  @Test
+  void aFailureOfTheLastSyncLeavesNoPortOrFileOpen(@TempDir Path dataDir) {
+    URI clients = URI.create("http://127.0.0.1:" + FreePorts.one());
+    URI peers = URI.create("http://127.0.0.1:" + FreePorts.one());
+    ServerRun run =
+        ServerRun.start(
+            ServerConfig.singleMember(dataDir)
+                .withListeners(
+                    ListenerConfig.DEFAULT
+                        .withClientUrls(List.of(clients))
+                        .withPeerUrls(List.of(peers))),
+            new ServerSeams() {
+              @Override
+              public Disk disk() {
+                return observed(Disk.class, new FileDisk());
+              }
+            });
+    Waits.get(run.ready(), Duration.ofMinutes(1));
+    failingThread = Thread.currentThread();
+
+    assertThatThrownBy(run::close).hasStackTraceContaining("the disk is gone");
+
+    for (URI url : List.of(clients, peers)) {
+      assertThatThrownBy(() -> new Socket(url.getHost(), url.getPort()).close())
+          .isInstanceOf(ConnectException.class);
+    }
+    assertThat(openFiles).isEmpty();
+  }
+
+  /** Tracks open files. Syncs and closes report a failure to the failing thread. */
+  private <T> T observed(Class<T> type, T target) {
+    InvocationHandler handler =
+        (proxy, method, arguments) -> {
+          final Object result;
+          try {
+            result = method.invoke(target, arguments);
+          } catch (InvocationTargetException e) {
+            throw e.getTargetException();
+          }
+          if (method.getName().equals("close")) {
+            openFiles.remove(target);
+          }
+          if (Thread.currentThread() == failingThread && method.getName().matches("sync|close")) {
+            throw new IOException("the disk is gone");
+          }
+          if (result instanceof DiskFile file) {
+            openFiles.add(file);
+            return observed(DiskFile.class, file);
+          }
+          return result;
+        };
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+  }
+}
