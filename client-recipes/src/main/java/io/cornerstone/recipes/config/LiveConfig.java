@@ -49,6 +49,10 @@ import org.slf4j.LoggerFactory;
  * cluster is unreachable uses the value of the file until it can read the current one. If the key
  * is deleted, the last value stays in use.
  *
+ * <p><b>Refusals.</b> If the cluster refuses to serve the key, for instance for lack of a
+ * permission, the last value stays in use, and the key is requested again at intervals that grow to
+ * 30 seconds. Only a refusal before the first value is final; {@link #ready} reports it.
+ *
  * <p>Safe for any number of threads.
  *
  * @param <T> the type of the configuration
@@ -201,6 +205,15 @@ public final class LiveConfig<T> implements AutoCloseable {
                 modRevision = kv.modRevision();
                 changed(kv);
               });
+    }
+
+    @Override
+    public boolean continuesAfter(EtcdException refusal) {
+      if (value == null) {
+        return false; // The caller of ready() gets the refusal.
+      }
+      LOG.warn("the configuration cannot be read, trying again: error={}", refusal.getMessage());
+      return true;
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.protocol.StatusCode;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,11 +24,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a local copy of the keys in a range: lists them at one revision, and watches from the next
- * one. Continues after lost connections and compactions. Ends if the cluster refuses a request or
- * the client is closed.
+ * one. Continues after lost connections and compactions. Ends if the client is closed, and by
+ * default if the cluster refuses a request.
  */
 public final class RangeFollower implements Registration {
   private static final Logger LOG = LoggerFactory.getLogger(RangeFollower.class);
+  private static final long PAUSE_MILLIS = 500;
+  private static final long PAUSE_MILLIS_MAX = 30_000;
 
   private final Client client;
   private final KeyRange range;
@@ -35,6 +38,7 @@ public final class RangeFollower implements Registration {
   private final Slot watcher = new Slot();
   private final Map<Bytes, KeyValue> keys = new TreeMap<>(); // Calls come one after the other.
   private volatile boolean isClosed;
+  private long pauseMillis = PAUSE_MILLIS; // After the next refusal.
 
   /**
    * Receives the keys on the callback executor, one call at a time. If a call throws an exception,
@@ -50,6 +54,11 @@ public final class RangeFollower implements Registration {
 
     /** Whether {@link #onKeys} is called for each revision, even if several arrive together. */
     default boolean needsEachRevision() {
+      return false;
+    }
+
+    /** Called for each refusal; if true, the follower lists the keys again after a pause. */
+    default boolean continuesAfter(EtcdException refusal) {
       return false;
     }
 
@@ -110,6 +119,9 @@ public final class RangeFollower implements Registration {
   }
 
   private void list() {
+    if (isClosed) {
+      return;
+    }
     var unused =
         Retry.untilAnswered(client, () -> client.kv().get(range), failure -> isClosed)
             .whenComplete(
@@ -149,7 +161,14 @@ public final class RangeFollower implements Registration {
   }
 
   private void end(EtcdException cause) {
-    call(() -> listener.onEnded(cause));
+    boolean isClientClosed = cause.code() == StatusCode.CANCELLED;
+    if (isClientClosed || !listener.continuesAfter(cause)) {
+      call(() -> listener.onEnded(cause));
+      return;
+    }
+    Duration pause = Duration.ofMillis(pauseMillis);
+    pauseMillis = Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX);
+    Delays.after(pause, client.callbackExecutor()).execute(this::list);
   }
 
   private void call(Runnable listenerCall) {
@@ -172,6 +191,7 @@ public final class RangeFollower implements Registration {
   private final class Events implements WatchListener {
     @Override
     public void onEvents(WatchBatch batch) {
+      pauseMillis = PAUSE_MILLIS;
       long revision = 0;
       for (WatchEvent event : batch.events()) {
         if (listener.needsEachRevision() && isNext(event, revision)) {

@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.auth.Permission;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.junit.WithCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -68,6 +72,27 @@ class LiveConfigIT {
 
       assertThatThrownBy(() -> ready.get(30, SECONDS))
           .hasCauseInstanceOf(CancellationException.class);
+    }
+  }
+
+  @Test
+  @WithCluster(accessControl = true)
+  void continuesWhenARefusedKeyIsPermittedAgain(TestCluster cluster, Client root) throws Exception {
+    Path lastGood = Files.writeString(directory.resolve("threads"), "6");
+    root.kv().withTimeout(TestCluster.PATIENCE).put("threads", "7").join();
+    try (Client anna = cluster.newClient("anna");
+        LiveConfig<Long> saved = LiveConfig.open(anna, "threads", Codec.DECIMAL, lastGood);
+        LiveConfig<Long> empty = LiveConfig.open(anna, "threads", Codec.DECIMAL)) {
+      assertThatThrownBy(() -> empty.ready().get(60, SECONDS))
+          .hasMessageContaining("permission denied");
+      assertThat(saved.get()).isEqualTo(6);
+
+      root.auth()
+          .withTimeout(TestCluster.PATIENCE)
+          .roleGrant("anna", Permission.read(KeyRange.all()))
+          .join();
+
+      cluster.await(Duration.ofMinutes(1), "the current value", () -> saved.get() == 7);
     }
   }
 }
