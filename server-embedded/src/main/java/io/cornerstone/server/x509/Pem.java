@@ -7,11 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.InvalidKeyException;
 import java.security.KeyFactory;
 import java.security.KeyStore.PrivateKeyEntry;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
+import java.security.SignatureException;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -122,12 +124,16 @@ public final class Pem {
               case "EC" -> "SHA256withECDSA";
               default -> key.getAlgorithm();
             });
-    signature.initSign(key);
-    signature.update((byte) 1);
-    final byte[] signed = signature.sign();
-    signature.initVerify(publicKey);
-    signature.update((byte) 1);
-    return signature.verify(signed);
+    try {
+      signature.initSign(key);
+      signature.update((byte) 1);
+      final byte[] signed = signature.sign();
+      signature.initVerify(publicKey);
+      signature.update((byte) 1);
+      return signature.verify(signed);
+    } catch (InvalidKeyException | SignatureException | ArithmeticException e) {
+      return false; // The numbers of a damaged key do not fit together.
+    }
   }
 
   /**

@@ -61,6 +61,8 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
@@ -407,5 +409,39 @@ class AccessServiceTest {
     String token = "applied.later";
     at.member.onBarrier = () -> at.member.tokens.activate(token, "anna");
     assertThat(kv(token).range(get("a1")).getCount()).isZero();
+  }
+
+  @Test
+  void randomHeadersLogNobodyIn() {
+    SplittableRandom random = new SplittableRandom(Long.getLong("seed", 1));
+    List<String> names = List.of("token", "authorization", "grpcgateway-authorization", "user");
+    List<String> parts =
+        List.of(
+            "Bearer ",
+            "Basic ",
+            " ",
+            ".",
+            "-1",
+            "9".repeat(30),
+            "root",
+            "%00",
+            root.substring(1),
+            root + "x");
+    for (int i = 0; i < Integer.getInteger("rounds", 200); i++) {
+      Metadata headers = new Metadata();
+      for (int count = random.nextInt(4); count >= 0; count--) {
+        String name = names.get(random.nextInt(names.size()));
+        List<String> value =
+            random.ints(random.nextInt(4), 0, parts.size()).mapToObj(parts::get).toList();
+        headers.put(
+            Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER), String.join("", value));
+      }
+      boolean hasToken =
+          headers.keys().contains("token") || headers.keys().contains("authorization");
+      KVBlockingStub kv =
+          at.kv().withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
+      assertRefused(
+          hasToken ? EtcdError.INVALID_AUTH_TOKEN : EtcdError.USER_EMPTY, () -> kv.put(put("a1")));
+    }
   }
 }

@@ -21,6 +21,7 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponseStatus;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpVersion;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.LastHttpContent;
 import io.grpc.netty.shaded.io.netty.handler.ssl.OpenSsl;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -29,12 +30,18 @@ import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore.PrivateKeyEntry;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
@@ -303,5 +310,39 @@ class TlsAcceptorIT {
     log.clear();
     assertNoAnswer(context);
     awaitLog(" revoked");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void refusesCertificatesWithRandomDamage(Provider provider) throws Exception {
+    start(provider, rules(Set.of(), Set.of(), false));
+    final PrivateKeyEntry good = authority.issue("client", "client.example.com", "127.0.0.1");
+    final SplittableRandom random = new SplittableRandom(Long.getLong("seed", 1));
+    for (int sent = 0; sent < Integer.getInteger("rounds", 8); ) {
+      final Optional<PrivateKeyEntry> damaged = damaged(good, random);
+      if (damaged.isPresent()) {
+        assertNoAnswer(authority.client(damaged.get()));
+        sent++;
+      }
+    }
+    assertThat(ask(authority.client(good))).endsWith("hello");
+  }
+
+  /** Flips a bit of the signed part; empty if the JDK's client could not send the result. */
+  private static Optional<PrivateKeyEntry> damaged(PrivateKeyEntry good, SplittableRandom random)
+      throws CertificateException {
+    final X509Certificate original = (X509Certificate) good.getCertificate();
+    final byte[] bytes = original.getEncoded();
+    final int headerBytes = 8;
+    bytes[random.nextInt(headerBytes, original.getTBSCertificate().length)] ^=
+        (byte) (1 << random.nextInt(8));
+    try {
+      final Certificate parsed =
+          CertificateFactory.getInstance("X.509")
+              .generateCertificate(new ByteArrayInputStream(bytes));
+      return Optional.of(new PrivateKeyEntry(good.getPrivateKey(), new Certificate[] {parsed}));
+    } catch (CertificateException | RuntimeException e) {
+      return Optional.empty();
+    }
   }
 }
