@@ -43,6 +43,7 @@ public final class TlsConfig {
     @Nullable Path revocationList;
     Set<String> allowedNames = Set.of();
     Set<String> allowedHosts = Set.of();
+    @Nullable String serverName;
     boolean checksAddress = true;
     @Nullable Duration selfSignedValidity;
     List<String> protocols = PROTOCOLS;
@@ -120,6 +121,14 @@ public final class TlsConfig {
    */
   public boolean checksAddress() {
     return settings.checksAddress;
+  }
+
+  /**
+   * Returns the name for which the certificate of a called member must be valid; empty means the
+   * host of its URL. Default empty.
+   */
+  public Optional<String> serverName() {
+    return Optional.ofNullable(settings.serverName);
   }
 
   /**
@@ -217,6 +226,19 @@ public final class TlsConfig {
     final Draft changed = settings.copy();
     changed.allowedHosts = Check.names("allowedHosts", hosts);
     changed.allowedNames = Set.of();
+    return new TlsConfig(changed);
+  }
+
+  /**
+   * Sets the name for which the certificate of a called member must be valid, instead of the host
+   * of its URL. Use it if the URLs come from a source that can be forged, such as DNS.
+   */
+  public TlsConfig withServerName(String name) {
+    if (Check.notNull("serverName", name).isBlank()) {
+      throw new IllegalArgumentException("serverName must not be empty");
+    }
+    final Draft changed = settings.copy();
+    changed.serverName = name;
     return new TlsConfig(changed);
   }
 

@@ -41,8 +41,9 @@ final class Bootstrap {
    *
    * @throws ServerStartException if discovery fails
    */
-  static ServerConfig complete(ServerConfig config, FlagValues values) {
+  static ServerConfig complete(ServerConfig configured, FlagValues values) {
     final DiscoverySettings settings = DiscoverySettings.of(values);
+    final ServerConfig config = verifyingDomain(configured, settings.srvDomain());
     final Bootstrap bootstrap = new Bootstrap(values, config);
     if (!settings.isOn()) {
       return config;
@@ -58,6 +59,18 @@ final class Bootstrap {
     } catch (IOException e) {
       throw new ServerStartException(OneLine.of(e), e);
     }
+  }
+
+  /**
+   * Without a CA of their own, members must have a certificate for the domain: a forged record can
+   * name any host that has a public certificate. This also holds after a restart, since the stored
+   * URLs came from the records.
+   */
+  private static ServerConfig verifyingDomain(ServerConfig config, String domain) {
+    final String name = domain.replaceFirst("\\.$", "");
+    return name.isBlank() || config.peerTls().trustedCaFile().isPresent()
+        ? config
+        : config.withPeerTls(config.peerTls().withServerName(name));
   }
 
   private boolean hasData() {

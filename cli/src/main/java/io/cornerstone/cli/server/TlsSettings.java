@@ -101,9 +101,10 @@ final class TlsSettings {
           "AllowedCNs and AllowedHostnames are mutually exclusive (cns=[%s], hostnames=[%s])"
               .formatted(quoted(names), quoted(hosts)));
     }
+    // A member without an https URL of its own still verifies the members that it calls.
     final TlsConfig config =
         settings
-            .config(TlsFlags.PEERS, url.isPresent())
+            .withRules(TlsFlags.PEERS, settings.config(TlsFlags.PEERS, url.isPresent()))
             .withAddressCheck(!values.get(TlsFlags.PEER_SKIP_CLIENT_SAN_VERIFICATION));
     return names.isEmpty() ? config : config.withAllowedNames(names);
   }

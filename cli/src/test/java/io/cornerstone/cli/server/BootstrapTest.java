@@ -105,4 +105,17 @@ class BootstrapTest {
     Files.createFile(log.resolve("0000000000000000-0000000000000001.wal"));
     assertThat(complete(all).cluster().initialMembers()).isEmpty();
   }
+
+  @Test
+  void membersFromDnsAreVerifiedForTheDomainUnlessTheyHaveACa() throws IOException {
+    assertThat(complete().peerTls().serverName()).isEmpty();
+    assertThat(complete(flags(12)).peerTls().serverName()).contains("example.com");
+
+    List<String> withCa = new ArrayList<>(List.of(flags(12)));
+    withCa.addAll(List.of("--peer-cert-file=c", "--peer-key-file=k", "--peer-trusted-ca-file=ca"));
+    assertThat(complete(withCa.toArray(String[]::new)).peerTls().serverName()).isEmpty();
+
+    Files.createFile(Files.createDirectories(dir.resolve("member/wal")).resolve("0-1.wal"));
+    assertThat(complete(flags(12)).peerTls().serverName()).contains("example.com");
+  }
 }

@@ -134,7 +134,8 @@ final class TlsSetup {
         "peer",
         () ->
             loops.withTls(
-                new TlsDialer(settings("peer", tls, hosts), threads("peer")).credentials()));
+                new TlsDialer(settings("peer", tls, hosts), threads("peer"))
+                    .credentials(tls.serverName().orElse(null))));
   }
 
   private static boolean isHttps(URI url) {

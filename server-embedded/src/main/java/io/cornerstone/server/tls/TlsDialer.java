@@ -21,6 +21,7 @@ import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
 
 /** Opens encrypted connections to other members. Thread-safe. */
 public final class TlsDialer {
@@ -57,13 +58,15 @@ public final class TlsDialer {
   /**
    * Returns credentials for gRPC channels. Each connection uses the certificates that the files
    * contain when it is opened.
+   *
+   * @param serverName name for which certificates must be valid; null for the called host
    */
-  public ChannelCredentials credentials() {
+  public ChannelCredentials credentials(@Nullable String serverName) {
     return InternalNettyChannelCredentials.create(
         new InternalProtocolNegotiator.ClientFactory() {
           @Override
           public InternalProtocolNegotiator.ProtocolNegotiator newNegotiator() {
-            return new Negotiator();
+            return new Negotiator(serverName);
           }
 
           @Override
@@ -74,6 +77,12 @@ public final class TlsDialer {
   }
 
   private final class Negotiator implements InternalProtocolNegotiator.ProtocolNegotiator {
+    private final @Nullable String serverName;
+
+    Negotiator(@Nullable String serverName) {
+      this.serverName = serverName;
+    }
+
     @Override
     public AsciiString scheme() {
       return AsciiString.of("https");
@@ -82,7 +91,7 @@ public final class TlsDialer {
     @Override
     public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
       return InternalProtocolNegotiators.waitUntilActiveHandler(
-          new Dial(grpc), grpc.getNegotiationLogger());
+          new Dial(grpc, serverName), grpc.getNegotiationLogger());
     }
 
     @Override
@@ -95,10 +104,13 @@ public final class TlsDialer {
   private final class Dial extends ChannelInboundHandlerAdapter implements Handshake.Outcome {
     private final GrpcHttp2ConnectionHandler grpc;
     private final URI authority;
+    private final String verifiedName;
 
-    Dial(GrpcHttp2ConnectionHandler grpc) {
+    Dial(GrpcHttp2ConnectionHandler grpc, @Nullable String serverName) {
       this.grpc = grpc;
       this.authority = URI.create("https://" + grpc.getAuthority());
+      final String host = authority.getHost().replaceAll("[\\[\\]]", ""); // Of an IPv6 address.
+      this.verifiedName = serverName == null ? host : serverName;
     }
 
     /** Called with gRPC's event that starts its handlers. */
@@ -114,12 +126,11 @@ public final class TlsDialer {
     }
 
     private SslHandler newSslHandler(ChannelHandlerContext context) {
-      final String host = authority.getHost().replaceAll("[\\[\\]]", ""); // Of an IPv6 address.
       final SslHandler handler =
           TlsDialer.this
               .context
               .get()
-              .newHandler(context.alloc(), host, authority.getPort(), threads.handshakes());
+              .newHandler(context.alloc(), verifiedName, authority.getPort(), threads.handshakes());
       final SSLEngine engine = handler.engine();
       final SSLParameters parameters = engine.getSSLParameters();
       parameters.setEndpointIdentificationAlgorithm(verifiesServers ? "HTTPS" : "");

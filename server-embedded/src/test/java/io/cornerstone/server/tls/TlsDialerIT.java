@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,6 +36,7 @@ class TlsDialerIT {
       new ThreadScheduler((name, failure) -> log.add("uncaught " + failure));
   private final TlsThreads threads =
       new TlsThreads(scheduler.serial("handshakes"), scheduler.serial("background"));
+  private @Nullable String serverName;
 
   @AfterEach
   void stop() {
@@ -74,7 +76,9 @@ class TlsDialerIT {
             .build()
             .start();
     final ManagedChannel channel =
-        NettyChannelBuilder.forAddress("127.0.0.1", server.getPort(), dialer.credentials()).build();
+        NettyChannelBuilder.forAddress(
+                "127.0.0.1", server.getPort(), dialer.credentials(serverName))
+            .build();
     try {
       final KVGrpc.KVBlockingStub stub =
           KVGrpc.newBlockingStub(channel).withDeadlineAfter(30, TimeUnit.SECONDS);
@@ -112,5 +116,15 @@ class TlsDialerIT {
         authority.issue(MEMBER, "10.0.0.1"),
         prefersJdk,
         "x509: certificate is valid for 10.0.0.1, not 127.0.0.1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aServerNameReplacesTheHost(boolean prefersJdk) throws Exception {
+    serverName = "example.com";
+    final PrivateKeyEntry ofHost = authority.issue(MEMBER, "127.0.0.1");
+    assertThat(call(ofHost, authority.issue(MEMBER, "example.com"), prefersJdk))
+        .isEqualTo(Status.Code.UNIMPLEMENTED);
+    assertRefused(ofHost, ofHost, prefersJdk, "is valid for 127.0.0.1, not example.com");
   }
 }
