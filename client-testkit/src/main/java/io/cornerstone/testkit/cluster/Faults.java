@@ -3,6 +3,7 @@ package io.cornerstone.testkit.cluster;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.CompactedException;
+import io.cornerstone.client.Credentials;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.internal.GrpcClient;
 import io.cornerstone.client.kv.GetOptions;
@@ -339,6 +340,16 @@ public final class Faults implements Timeline.Source {
             .orElseThrow(
                 () -> new IllegalStateException("no key has the fencing token " + fencingToken));
     expire(lease);
+  }
+
+  /**
+   * Ends all tokens of a user now, so that its clients must log in again. It does so by setting the
+   * user's password to the given one. Needs {@link TestClusterConfig#withAccessControl}.
+   */
+  public void expireTokens(Credentials user) {
+    note("the tokens of " + user.user() + " expire");
+    var auth = cluster.admin().auth().withTimeout(TestCluster.PATIENCE);
+    auth.userChangePassword(user.user(), user.password()).join();
   }
 
   /** Compacts the store at the current revision. Older revisions are gone. */

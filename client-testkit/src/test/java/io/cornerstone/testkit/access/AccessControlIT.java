@@ -20,6 +20,10 @@ import io.cornerstone.testkit.cluster.TestMember;
 import io.cornerstone.testkit.junit.MachineBackends;
 import io.cornerstone.testkit.junit.WithCluster;
 import io.cornerstone.testkit.namespace.TestNamespace;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -182,5 +186,32 @@ class AccessControlIT {
       }
       throw e;
     }
+  }
+
+  @Test
+  @WithCluster(accessControl = true)
+  void expiredTokensAreRefusedAndClientsLogInAgain(TestCluster cluster, Client root)
+      throws Exception {
+    root.kv().withTimeout(TestCluster.PATIENCE).put("a", "b").join();
+    String login =
+        post(cluster, "auth/authenticate", "{\"name\":\"root\",\"password\":\"root\"}", "");
+    String token = login.replaceAll("(?s).*\"token\":\"([^\"]+)\".*", "$1");
+    assertThat(post(cluster, "auth/user/list", "{}", token)).contains("root");
+
+    cluster.faults().expireTokens(TestClusterConfig.ROOT);
+
+    assertThat(post(cluster, "auth/user/list", "{}", token)).contains("invalid auth token");
+    assertThat(root.kv().withTimeout(TestCluster.PATIENCE).get("a").join().count()).isEqualTo(1);
+  }
+
+  private static String post(TestCluster cluster, String path, String body, String token)
+      throws Exception {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(cluster.endpoints().get(0) + "/v3/" + path))
+            .version(HttpClient.Version.HTTP_1_1)
+            .header("Authorization", token)
+            .POST(HttpRequest.BodyPublishers.ofString(body))
+            .build();
+    return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString()).body();
   }
 }
