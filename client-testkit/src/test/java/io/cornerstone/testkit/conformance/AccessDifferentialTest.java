@@ -25,6 +25,7 @@ class AccessDifferentialTest {
     int operations = Integer.getInteger("operations", 400);
     RandomAccess commands = new RandomAccess(new Random(Long.getLong("seed", 1)));
     Deque<String> last = new ArrayDeque<>();
+    int denied = 0;
     try (Target.Running ours = Target.CORNERSTONE.start();
         Target.Running theirs = Target.ETCD.start();
         ScriptRun left = new ScriptRun(ours, ours.wipe());
@@ -37,6 +38,7 @@ class AccessDifferentialTest {
           last.removeFirst();
         }
         List<String> response = left.run(lines);
+        denied += response.toString().contains("permission denied") ? 1 : 0;
         var isSame = assertThat(response).as("command %s, after %s", i, last);
         if (response.toString().contains("role permissions=")) {
           // etcd lists permissions from the same key in no order.
@@ -46,5 +48,7 @@ class AccessDifferentialTest {
         }
       }
     }
+    System.out.printf(
+        "%d operations with equal responses, %d of them denied%n", operations, denied);
   }
 }

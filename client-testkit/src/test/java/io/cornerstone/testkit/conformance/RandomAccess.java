@@ -30,7 +30,6 @@ final class RandomAccess {
   private static final int NAMES = 3;
 
   private final Random random;
-  private int streams;
 
   RandomAccess(Random random) {
     this.random = random;
@@ -59,6 +58,9 @@ final class RandomAccess {
 
   private List<String> administration() {
     String role = name("r");
+    if (random.nextInt(25) == 0) { // Otherwise each role would soon permit nearly everything.
+      return List.of("role delete " + role, "role add " + role);
+    }
     return switch (random.nextInt(6)) {
       case 0, 1, 2 -> {
         String range = permitted();
@@ -139,8 +141,8 @@ final class RandomAccess {
     };
   }
 
+  /** Closes the stream: otherwise each write would send events to all earlier watchers. */
   private List<String> watch() {
-    String name = "s" + streams++;
-    return List.of("stream " + name, name + " create " + range(), name + " take 1");
+    return List.of("stream s", "s create " + range(), "s take 1", "s close");
   }
 }

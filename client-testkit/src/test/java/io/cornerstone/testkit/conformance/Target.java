@@ -35,9 +35,11 @@ enum Target {
       TestCluster cluster = TestCluster.start(1);
       return new Running(cluster.endpoints().get(0), cluster);
     }
+    // Members in this JVM do not sync either.
     ServerProcess process =
         ServerProcess.start(
-            new ServerBinary("etcd", List.of(Judge.find().orElseThrow().binary().toString())));
+            new ServerBinary("etcd", List.of(Judge.find().orElseThrow().binary().toString())),
+            "--unsafe-no-fsync");
     return new Running(process.clientUrl().toString(), process);
   }
 

@@ -12,6 +12,7 @@ import io.cornerstone.protocol.WatchRequest;
 import io.cornerstone.protocol.WatchResponse;
 import io.grpc.Context;
 import io.grpc.Context.CancellableContext;
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,7 +25,8 @@ import java.util.Objects;
 /**
  * Commands for the Watch service. {@code stream NAME} opens a stream; {@code NAME create KEY ...},
  * {@code NAME cancel ID} and {@code NAME progress} send requests on it. {@code NAME take N} returns
- * N responses; {@code NAME events N} waits for N events and returns only these.
+ * N responses; {@code NAME events N} waits for N events and returns only these. {@code NAME close}
+ * ends the stream.
  */
 final class WatchCommands {
   private record Stream(StreamObserver<WatchRequest> requests, Received<WatchResponse> received) {}
@@ -71,6 +73,11 @@ final class WatchCommands {
                       .build());
       case "nothing" -> stream.requests().onNext(WatchRequest.getDefaultInstance());
       case "half-close" -> stream.requests().onCompleted();
+      case "close" -> {
+        stream.requests().onError(Status.CANCELLED.asException());
+        streams.remove(words.command());
+        created.remove(words.command());
+      }
       case "take" -> {
         return take(words.command(), stream.received(), words.number(2), show);
       }
