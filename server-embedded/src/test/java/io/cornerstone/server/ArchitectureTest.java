@@ -130,7 +130,7 @@ class ArchitectureTest {
           Layer.of("request", "apply", "mvcc"),
           Layer.of("watch", "mvcc"),
           Layer.of("backup", "bolt", "mvcc", "raft"),
-          Layer.of("peer", "snapshot", "raft"),
+          Layer.of("peer", "snapshot", "auth", "raft"),
           Layer.of("tls", "x509"),
           Layer.of("snapshot", "raft"),
           Layer.of("store", "mvcc", "raft"),

@@ -2,6 +2,7 @@ package io.cornerstone.testkit.seam;
 
 import io.cornerstone.protocol.LeaseTimeToLiveResponse;
 import io.cornerstone.protocol.MemberPromoteResponse;
+import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.peer.PeerHandler;
 import io.cornerstone.server.peer.PeerHash;
 import io.cornerstone.server.peer.PeerNetwork;
@@ -126,8 +127,8 @@ final class FaultyPeers implements PeerNetwork {
 
   @Override
   public CompletableFuture<MemberPromoteResponse> promote(
-      long leader, long memberId, Duration timeout) {
-    return call(leader, timeout, () -> network.promote(leader, memberId, timeout));
+      long leader, long memberId, Identity caller, Duration timeout) {
+    return call(leader, timeout, () -> network.promote(leader, memberId, caller, timeout));
   }
 
   private <T> CompletableFuture<T> call(

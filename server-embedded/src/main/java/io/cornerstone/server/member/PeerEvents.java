@@ -74,9 +74,8 @@ record PeerEvents(
   }
 
   @Override
-  public CompletableFuture<MemberPromoteResponse> promote(long memberId) {
-    // The other member has checked its caller.
-    return changes.promoteHere(memberId, Identity.SERVER);
+  public CompletableFuture<MemberPromoteResponse> promote(long memberId, Identity caller) {
+    return changes.promoteHere(memberId, caller);
   }
 
   @Override

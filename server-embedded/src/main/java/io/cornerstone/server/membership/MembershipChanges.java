@@ -189,7 +189,7 @@ public final class MembershipChanges implements MembershipApi {
     final CompletableFuture<MemberPromoteResponse> answer =
         status.leader() == status.memberId()
             ? promoteHere(memberId, identity)
-            : peers.promote(status.leader(), memberId, left);
+            : peers.promote(status.leader(), memberId, identity, left);
     answer.whenComplete(
         (response, failure) -> {
           if (failure == null) {

@@ -2,6 +2,7 @@ package io.cornerstone.server.peer;
 
 import io.cornerstone.protocol.LeaseTimeToLiveResponse;
 import io.cornerstone.protocol.MemberPromoteResponse;
+import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.env.PeerMeter;
 import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.server.peer.wire.HashAnswer;
@@ -185,12 +186,15 @@ public final class GrpcPeerNetwork implements PeerNetwork {
 
   @Override
   public CompletableFuture<MemberPromoteResponse> promote(
-      long leader, long memberId, Duration timeout) {
+      long leader, long memberId, Identity caller, Duration timeout) {
+    final PromoteCall request =
+        PromoteCall.newBuilder()
+            .setId(memberId)
+            .setUser(caller.user())
+            .setAuthRevision(caller.authRevision())
+            .build();
     return this.<PromoteAnswer, MemberPromoteResponse>call(
-        leader,
-        timeout,
-        (stub, answers) -> stub.promote(PromoteCall.newBuilder().setId(memberId).build(), answers),
-        PromoteAnswers::decode);
+        leader, timeout, (stub, answers) -> stub.promote(request, answers), PromoteAnswers::decode);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.cornerstone.server.peer;
 
 import io.cornerstone.protocol.LeaseTimeToLiveResponse;
 import io.cornerstone.protocol.MemberPromoteResponse;
+import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.raft.Message;
 import io.cornerstone.server.raft.SnapshotMeta;
 import io.cornerstone.server.snapshot.IncomingSnapshot;
@@ -34,7 +35,7 @@ public interface PeerHandler {
   CompletableFuture<ClusterIntroduction> introduce();
 
   /** Promotes a learner to voter if this member is the leader. Fails like {@link #renewLease}. */
-  CompletableFuture<MemberPromoteResponse> promote(long memberId);
+  CompletableFuture<MemberPromoteResponse> promote(long memberId, Identity caller);
 
   /**
    * Renews a lease if this member is the leader. Fails with a {@link

@@ -2,6 +2,7 @@ package io.cornerstone.server.peer;
 
 import io.cornerstone.protocol.LeaseTimeToLiveResponse;
 import io.cornerstone.protocol.MemberPromoteResponse;
+import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.raft.Message;
 import io.cornerstone.server.snapshot.SnapshotSource;
 import java.io.IOException;
@@ -69,7 +70,7 @@ public interface PeerNetwork extends AutoCloseable {
    * #renewLease}.
    */
   default CompletableFuture<MemberPromoteResponse> promote(
-      long leader, long memberId, Duration timeout) {
+      long leader, long memberId, Identity caller, Duration timeout) {
     return CompletableFuture.failedFuture(new IOException("the leader cannot be reached"));
   }
 

@@ -2,6 +2,7 @@ package io.cornerstone.server.peer;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.LeaseTimeToLiveResponse;
+import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.peer.wire.HashAnswer;
 import io.cornerstone.server.peer.wire.HashCall;
@@ -124,8 +125,11 @@ final class PeerService extends PeerGrpc.PeerImplBase {
 
   @Override
   public void promote(PromoteCall call, StreamObserver<PromoteAnswer> answers) {
+    final Identity caller = new Identity(call.getUser(), call.getAuthRevision());
     answer(
-        PromoteAnswers.orRefusal(handler.promote(call.getId())), PromoteAnswers::encode, answers);
+        PromoteAnswers.orRefusal(handler.promote(call.getId(), caller)),
+        PromoteAnswers::encode,
+        answers);
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.cornerstone.protocol.MemberPromoteResponse;
 import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.FreePorts;
 import io.cornerstone.server.Waits;
+import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.env.PeerMeter;
 import io.cornerstone.server.env.SystemClock;
 import io.cornerstone.server.env.ThreadScheduler;
@@ -206,10 +207,14 @@ class GrpcPeerNetworkIT {
     one.talkTo(two, 7, 7);
     two.talkTo(one, 7, 7);
     Waits.until("connected", () -> one.network().isConnected(2));
-    assertThat(Waits.get(one.network().promote(2, 77, TIMEOUT), TIMEOUT).getMembers(0).getID())
+    assertThat(
+            Waits.get(one.network().promote(2, 77, Identity.NONE, TIMEOUT), TIMEOUT)
+                .getMembers(0)
+                .getID())
         .isEqualTo(77);
     two.refuses = true;
-    assertThatThrownBy(() -> one.network().promote(2, 77, TIMEOUT).get(10, TimeUnit.SECONDS))
+    assertThatThrownBy(
+            () -> one.network().promote(2, 77, Identity.NONE, TIMEOUT).get(10, TimeUnit.SECONDS))
         .hasRootCauseInstanceOf(RefusedException.class)
         .hasStackTraceContaining(EtcdError.LEARNER_NOT_READY.message());
   }
@@ -432,7 +437,7 @@ class GrpcPeerNetworkIT {
     }
 
     @Override
-    public CompletableFuture<MemberPromoteResponse> promote(long learner) {
+    public CompletableFuture<MemberPromoteResponse> promote(long learner, Identity caller) {
       return refuses
           ? CompletableFuture.failedFuture(new RefusedException(EtcdError.LEARNER_NOT_READY))
           : CompletableFuture.completedFuture(

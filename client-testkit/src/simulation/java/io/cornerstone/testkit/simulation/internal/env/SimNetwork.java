@@ -3,6 +3,7 @@ package io.cornerstone.testkit.simulation.internal.env;
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.LeaseTimeToLiveResponse;
 import io.cornerstone.protocol.MemberPromoteResponse;
+import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.peer.ClusterIntroduction;
 import io.cornerstone.server.peer.PeerHandler;
 import io.cornerstone.server.peer.PeerHash;
@@ -328,8 +329,8 @@ public final class SimNetwork {
 
     @Override
     public CompletableFuture<MemberPromoteResponse> promote(
-        long leader, long memberId, Duration timeout) {
-      return ask(leader, () -> handler(leader).promote(memberId));
+        long leader, long memberId, Identity caller, Duration timeout) {
+      return ask(leader, () -> handler(leader).promote(memberId, caller));
     }
 
     @Override
