@@ -130,7 +130,7 @@ class ArchitectureTest {
           Layer.of("request", "apply", "mvcc"),
           Layer.of("watch", "mvcc"),
           Layer.of("backup", "bolt", "mvcc", "raft"),
-          Layer.of("peer", "snapshot", "raft"),
+          Layer.of("peer", "snapshot", "auth", "raft"),
           Layer.of("tls", "x509"),
           Layer.of("snapshot", "raft"),
           Layer.of("store", "mvcc", "raft"),
@@ -327,6 +327,20 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .resideInAPackage("java.util.logging..")
+        .check(CLASSES);
+  }
+
+  @Test
+  void allClassesLogThroughServerLog() {
+    noClasses()
+        .that()
+        .resideInAPackage(SERVER + "..")
+        .and()
+        .haveNameNotMatching(".*\\.ServerLog(\\$.*)?")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("org.slf4j..")
+        .because("the report of a failed test gets the lines of a member from ServerLog")
         .check(CLASSES);
   }
 }

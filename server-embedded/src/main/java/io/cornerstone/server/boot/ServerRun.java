@@ -8,6 +8,7 @@ import io.cornerstone.server.ServerStartException;
 import io.cornerstone.server.env.Disk;
 import io.cornerstone.server.env.Invariant.InvariantViolation;
 import io.cornerstone.server.env.Scheduler;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.env.SystemClock;
 import io.cornerstone.server.env.ThreadScheduler;
 import io.cornerstone.server.http.SharedPort;
@@ -39,15 +40,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A started server with its event loops, listeners and member. It ends exactly once: it is closed
  * or killed, or the member stops by itself.
  */
 public final class ServerRun {
-  private static final Logger log = LoggerFactory.getLogger(ServerRun.class);
+  private static final ServerLog log = ServerLog.of(ServerRun.class);
   private static final Duration HAND_OVER_MAX = Duration.ofSeconds(7);
   private static final Duration LAST_ANSWERS_MAX = Duration.ofSeconds(2);
 
@@ -71,6 +70,7 @@ public final class ServerRun {
   private final ClientPorts clientPorts;
   private final Port peerPort;
   private final RunningMember member;
+  private boolean arePortsClosed; // Used only by the thread that ends the server.
 
   private ServerRun(ServerConfig config, ServerSeams seams) {
     this.config = config;
@@ -87,6 +87,7 @@ public final class ServerRun {
       }
       final EventLoops plainLoops = EventLoops.start(config.name());
       opened.push(plainLoops::close);
+      seams.started(plainLoops);
       final TlsSetup tls = new TlsSetup(config, dataDir, new SystemClock(), scheduler);
       loops = tls.dialing(plainLoops);
       clientPorts = new ClientPorts(config, loops, tls.clients(), metrics, opened);
@@ -180,8 +181,6 @@ public final class ServerRun {
           clientPorts.leave();
           awaitAnswers();
           member.close(); // Before the listeners, so that waiting callers get the reason.
-          closePorts();
-          loops.close();
         },
         () -> stopped.complete(null));
   }
@@ -218,7 +217,6 @@ public final class ServerRun {
           loops.dropConnections(); // First, so that no caller gets an answer.
           closePorts();
           member.kill();
-          loops.close();
         },
         () -> stopped.complete(null));
   }
@@ -305,17 +303,7 @@ public final class ServerRun {
 
   private void endInBackground(Runnable stopMember, Runnable report) {
     if (!isEnding.get()) {
-      scheduler
-          .serial("stop-" + config.name())
-          .execute(
-              () ->
-                  end(
-                      () -> {
-                        stopMember.run();
-                        closePorts();
-                        loops.close();
-                      },
-                      report));
+      scheduler.serial("stop-" + config.name()).execute(() -> end(stopMember, report));
     }
   }
 
@@ -326,7 +314,7 @@ public final class ServerRun {
       return;
     }
     try {
-      actions.run();
+      closeSocketsAfter(actions);
     } finally {
       scheduler.close();
       if (config.storage().dataDir().isEmpty()) {
@@ -337,9 +325,22 @@ public final class ServerRun {
     }
   }
 
+  private void closeSocketsAfter(Runnable actions) {
+    try (loops) {
+      try {
+        actions.run();
+      } finally {
+        closePorts();
+      }
+    }
+  }
+
   private void closePorts() {
-    clientPorts.close();
-    peerPort.closeNow();
+    if (!arePortsClosed) {
+      arePortsClosed = true;
+      clientPorts.close();
+      peerPort.closeNow();
+    }
   }
 
   private RunningMember openMember() {

@@ -4,18 +4,17 @@ import io.cornerstone.server.datadir.DataDirectory;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.datadir.NewCluster;
 import io.cornerstone.server.env.Disk;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.mvcc.Engine;
 import io.cornerstone.server.replica.Replica;
 import io.cornerstone.server.wal.Wal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The files of a running member: opened at its start, closed at its end. */
 final class MemberFiles {
-  private static final Logger log = LoggerFactory.getLogger(MemberFiles.class);
+  private static final ServerLog log = ServerLog.of(MemberFiles.class);
 
   private final DataDirectory directory;
   private final DataDirectory.Opened opened;
@@ -87,10 +86,16 @@ final class MemberFiles {
 
   /** Makes all applied entries durable and unlocks the directory. */
   void close(Replica replica) {
-    try {
-      replica.checkpoint();
-      replica.stateMachine().engine().close();
-      opened.wal().close();
+    final Wal wal = opened.wal();
+    final Engine engine = replica.stateMachine().engine();
+    try (wal) {
+      try {
+        replica.checkpoint();
+        engine.close();
+      } catch (RuntimeException | Error e) {
+        engine.abort();
+        throw e;
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } finally {

@@ -2,6 +2,8 @@ package io.cornerstone.server.peer;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.LeaseTimeToLiveResponse;
+import io.cornerstone.server.auth.Identity;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.peer.wire.HashAnswer;
 import io.cornerstone.server.peer.wire.HashCall;
 import io.cornerstone.server.peer.wire.IntroduceCall;
@@ -31,12 +33,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** gRPC service for other members on the peer port. */
 final class PeerService extends PeerGrpc.PeerImplBase {
-  private static final Logger log = LoggerFactory.getLogger(PeerService.class);
+  private static final ServerLog log = ServerLog.of(PeerService.class);
 
   private final PeerHandler handler;
   private final PeerSeams seams;
@@ -125,8 +125,11 @@ final class PeerService extends PeerGrpc.PeerImplBase {
 
   @Override
   public void promote(PromoteCall call, StreamObserver<PromoteAnswer> answers) {
+    final Identity caller = new Identity(call.getUser(), call.getAuthRevision());
     answer(
-        PromoteAnswers.orRefusal(handler.promote(call.getId())), PromoteAnswers::encode, answers);
+        PromoteAnswers.orRefusal(handler.promote(call.getId(), caller)),
+        PromoteAnswers::encode,
+        answers);
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.cornerstone.protocol.KVGrpc;
 import io.cornerstone.protocol.MaintenanceGrpc;
 import io.cornerstone.protocol.Member;
 import io.cornerstone.protocol.RangeRequest;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.member.MemberApi;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -13,8 +14,6 @@ import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Refuses calls that the member cannot serve in its current role.
@@ -35,7 +34,7 @@ final class RoleGuard implements ServerInterceptor {
   private static final MethodDescriptor<?, ?> STATUS = MaintenanceGrpc.getStatusMethod();
   private static final MethodDescriptor<?, ?> SNAPSHOT = MaintenanceGrpc.getSnapshotMethod();
 
-  private static final Logger LOG = LoggerFactory.getLogger(RoleGuard.class);
+  private static final ServerLog LOG = ServerLog.of(RoleGuard.class);
 
   private final MemberApi member;
 

@@ -1,5 +1,6 @@
 package io.cornerstone.server.tls;
 
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.env.Warnings;
 import io.grpc.ChannelCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcHttp2ConnectionHandler;
@@ -20,12 +21,11 @@ import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
 
 /** Opens encrypted connections to other members. Thread-safe. */
 public final class TlsDialer {
-  private static final Logger log = LoggerFactory.getLogger(TlsDialer.class);
+  private static final ServerLog log = ServerLog.of(TlsDialer.class);
   private static final int HTTPS_PORT = 443;
 
   private final Reloaded<SslContext> context;
@@ -58,13 +58,15 @@ public final class TlsDialer {
   /**
    * Returns credentials for gRPC channels. Each connection uses the certificates that the files
    * contain when it is opened.
+   *
+   * @param serverName name for which certificates must be valid; null for the called host
    */
-  public ChannelCredentials credentials() {
+  public ChannelCredentials credentials(@Nullable String serverName) {
     return InternalNettyChannelCredentials.create(
         new InternalProtocolNegotiator.ClientFactory() {
           @Override
           public InternalProtocolNegotiator.ProtocolNegotiator newNegotiator() {
-            return new Negotiator();
+            return new Negotiator(serverName);
           }
 
           @Override
@@ -75,6 +77,12 @@ public final class TlsDialer {
   }
 
   private final class Negotiator implements InternalProtocolNegotiator.ProtocolNegotiator {
+    private final @Nullable String serverName;
+
+    Negotiator(@Nullable String serverName) {
+      this.serverName = serverName;
+    }
+
     @Override
     public AsciiString scheme() {
       return AsciiString.of("https");
@@ -83,7 +91,7 @@ public final class TlsDialer {
     @Override
     public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
       return InternalProtocolNegotiators.waitUntilActiveHandler(
-          new Dial(grpc), grpc.getNegotiationLogger());
+          new Dial(grpc, serverName), grpc.getNegotiationLogger());
     }
 
     @Override
@@ -96,10 +104,13 @@ public final class TlsDialer {
   private final class Dial extends ChannelInboundHandlerAdapter implements Handshake.Outcome {
     private final GrpcHttp2ConnectionHandler grpc;
     private final URI authority;
+    private final String verifiedName;
 
-    Dial(GrpcHttp2ConnectionHandler grpc) {
+    Dial(GrpcHttp2ConnectionHandler grpc, @Nullable String serverName) {
       this.grpc = grpc;
       this.authority = URI.create("https://" + grpc.getAuthority());
+      final String host = authority.getHost().replaceAll("[\\[\\]]", ""); // Of an IPv6 address.
+      this.verifiedName = serverName == null ? host : serverName;
     }
 
     /** Called with gRPC's event that starts its handlers. */
@@ -115,12 +126,11 @@ public final class TlsDialer {
     }
 
     private SslHandler newSslHandler(ChannelHandlerContext context) {
-      final String host = authority.getHost().replaceAll("[\\[\\]]", ""); // Of an IPv6 address.
       final SslHandler handler =
           TlsDialer.this
               .context
               .get()
-              .newHandler(context.alloc(), host, authority.getPort(), threads.handshakes());
+              .newHandler(context.alloc(), verifiedName, authority.getPort(), threads.handshakes());
       final SSLEngine engine = handler.engine();
       final SSLParameters parameters = engine.getSSLParameters();
       parameters.setEndpointIdentificationAlgorithm(verifiesServers ? "HTTPS" : "");
