@@ -86,8 +86,7 @@ final class TlsSetup {
         FoundingPlan.peerUrls(config, List.of()));
   }
 
-  private Optional<TlsAcceptor> acceptor(
-      String kind, TlsConfig tls, List<URI> urls, List<URI> advertised) {
+  Optional<TlsAcceptor> acceptor(String kind, TlsConfig tls, List<URI> urls, List<URI> advertised) {
     final Optional<URI> encrypted = urls.stream().filter(TlsSetup::isHttps).findFirst();
     if (tls.identity().isPresent() && tls.selfSignedValidity().isPresent()) {
       log.warn("ignoring {} auto TLS since certs given", kind);

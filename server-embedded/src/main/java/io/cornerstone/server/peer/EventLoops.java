@@ -127,7 +127,7 @@ public final class EventLoops implements AutoCloseable {
    * Returns a builder for a client channel. Callbacks run on the event loops too and must not
    * block.
    */
-  NettyChannelBuilder channel(URI url, Duration connectTimeout) {
+  public NettyChannelBuilder channel(URI url, Duration connectTimeout) {
     return (SocketFiles.isSocketFile(url) ? channel(SocketFiles.file(url)) : channel(url))
         .eventLoopGroup(group)
         .withOption(

@@ -8,10 +8,10 @@ import io.grpc.Metadata;
  * Records whether a call was assigned to a live connection. It is set before the first byte is
  * written, so "not sent" is certain, and "sent" means that the request may have been sent.
  */
-final class SentMark extends ClientStreamTracer.Factory {
+public final class SentMark extends ClientStreamTracer.Factory {
   private volatile boolean sent;
 
-  boolean isSent() {
+  public boolean isSent() {
     return sent;
   }
 

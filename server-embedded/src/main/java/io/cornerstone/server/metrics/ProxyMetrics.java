@@ -1,0 +1,42 @@
+package io.cornerstone.server.metrics;
+
+import io.cornerstone.server.env.Clock;
+import io.grpc.ServerInterceptor;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.util.function.DoubleSupplier;
+
+/**
+ * The metrics of a proxy: those of the process and of calls, as for a member, and its own.
+ * Thread-safe.
+ */
+public final class ProxyMetrics {
+  private final PrometheusRegistry registry = new PrometheusRegistry();
+  private final Instruments instruments = new Instruments(registry);
+  private final CallMeter calls;
+
+  public ProxyMetrics(Clock clock) {
+    calls = new CallMeter(instruments, clock, false);
+    ProcessGauges.register(instruments);
+    JvmGauges.register(instruments);
+  }
+
+  /** Returns an interceptor that counts calls. */
+  public ServerInterceptor calls() {
+    return calls;
+  }
+
+  /** Adds a counter whose value is read on each scrape. */
+  public void counter(String name, String help, DoubleSupplier value) {
+    instruments.counter(name, help, value);
+  }
+
+  /** Adds a gauge whose value is read on each scrape. */
+  public void gauge(String name, String help, DoubleSupplier value) {
+    instruments.gauge(name, help, value);
+  }
+
+  /** Returns the current values in the Prometheus text format. */
+  public String text() {
+    return TextFormat.of(registry.scrape(), instruments::isCounter);
+  }
+}
