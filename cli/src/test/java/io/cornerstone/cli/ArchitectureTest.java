@@ -24,6 +24,7 @@ class ArchitectureTest {
   @Test
   void packagesHaveNoCycles() {
     slices().matching(CLI + ".(*)..").should().beFreeOfCycles().check(CLASSES);
+    slices().matching(CLI + ".proxy.(*)..").should().beFreeOfCycles().check(CLASSES);
     slices().matching(CLI + ".ctl.(*)..").should().beFreeOfCycles().check(CLASSES);
   }
 
@@ -32,6 +33,8 @@ class ArchitectureTest {
     noClasses()
         .that()
         .resideInAPackage(CLI + "..")
+        .and()
+        .resideOutsideOfPackage(CLI + ".proxy..")
         .and()
         .haveNameNotMatching(".*\\.(UtlCommand|SnapshotCommand|StatusView|HashView|Bootstrap)")
         .should()

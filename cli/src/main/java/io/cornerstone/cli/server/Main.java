@@ -51,6 +51,9 @@ public final class Main {
         case "gateway" -> {
           return GatewayCommand.run(arguments.subList(1, arguments.size()), out, err);
         }
+        case "grpc-proxy" -> {
+          return ProxyCommand.run(arguments.subList(1, arguments.size()), out, err);
+        }
         case "prepare" -> {
           LogSetup.apply(LogSetup.TOOL, out, err);
           return SharedArchive.prepare(out, err);

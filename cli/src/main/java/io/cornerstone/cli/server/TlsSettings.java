@@ -85,6 +85,16 @@ final class TlsSettings {
     return settings.config(TlsFlags.CLIENTS, url.isPresent() || hasMetrics);
   }
 
+  /** Like {@link #clients}, for a proxy. It uses TLS if it has a certificate. */
+  static TlsConfig proxyClients(FlagValues values) {
+    final TlsSettings settings = new TlsSettings(values);
+    final boolean isUsed = !settings.hasNoCertificate(TlsFlags.CLIENTS);
+    if (!isUsed && !values.get(TlsFlags.CLIENTS.trustedCa()).isEmpty()) {
+      throw new BadUsageException("--trusted-ca-file needs --cert-file and --key-file");
+    }
+    return settings.config(TlsFlags.CLIENTS, isUsed);
+  }
+
   /** Like {@link #clients}, for other members. */
   static TlsConfig peers(FlagValues values) {
     final TlsSettings settings = new TlsSettings(values);

@@ -1,0 +1,193 @@
+package io.cornerstone.cli.proxy;
+
+import io.cornerstone.cli.proxy.cluster.EndpointSync;
+import io.cornerstone.cli.proxy.cluster.OwnCalls;
+import io.cornerstone.cli.proxy.cluster.ProxyRegistry;
+import io.cornerstone.cli.proxy.upstream.Upstreams;
+import io.cornerstone.protocol.Member;
+import io.cornerstone.server.env.Scheduler;
+import io.cornerstone.server.env.SerialExecutor;
+import io.cornerstone.server.env.SystemClock;
+import io.cornerstone.server.env.ThreadScheduler;
+import io.cornerstone.server.http.ProxyPages;
+import io.cornerstone.server.peer.EventLoops;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A proxy that serves the etcd v3 API to many clients. Their watchers share few watches at the
+ * members, their keep-alives share streams, and serializable reads are cached. The members check
+ * the token of each client. The proxy stores nothing. Thread-safe.
+ *
+ * <pre>{@code
+ * try (GrpcProxy proxy = GrpcProxy.start(ProxyConfig.DEFAULT.withEndpoints(members));
+ *     Client client = Client.connect(proxy.endpoint())) {
+ *   client.kv().put("greeting", "hello").join();
+ * }
+ * }</pre>
+ */
+public final class GrpcProxy implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(GrpcProxy.class);
+
+  private final ProxyConfig.Settings settings;
+  private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+  private final EventLoops loops = EventLoops.start("proxy");
+  private final Scheduler scheduler = new ThreadScheduler(this::fail);
+  private final ProxyPorts ports;
+  private final AtomicBoolean isClosed = new AtomicBoolean();
+  private volatile @Nullable Upstreams members;
+  private volatile Runnable deregister = () -> {};
+
+  private GrpcProxy(ProxyConfig.Settings settings) {
+    this.settings = settings;
+    this.ports = new ProxyPorts(settings, loops);
+  }
+
+  /**
+   * Starts a proxy. It accepts clients when this method returns, and does not wait for a member.
+   *
+   * @throws IOException with a single line, if a port cannot be bound or a TLS file is unusable
+   */
+  public static GrpcProxy start(ProxyConfig config) throws IOException {
+    GrpcProxy proxy = new GrpcProxy(config.settings);
+    try {
+      proxy.open();
+      return proxy;
+    } catch (IOException | RuntimeException e) {
+      proxy.close();
+      throw e;
+    }
+  }
+
+  /** Returns the URL for clients, which also serves {@code /metrics} and {@code /health}. */
+  public String endpoint() {
+    return ports.urls().get(0);
+  }
+
+  /** Returns the further URL for metrics and health, if one is configured. */
+  public Optional<String> metricsEndpoint() {
+    return ports.urls().stream().skip(1).findFirst();
+  }
+
+  /**
+   * Completes when the proxy is closed. Fails if an internal error has stopped it; it must then
+   * still be closed.
+   */
+  public CompletableFuture<Void> stopped() {
+    return stopped.copy();
+  }
+
+  /** Removes the registration, closes all connections and ends the threads. Idempotent. */
+  @Override
+  public void close() {
+    if (isClosed.getAndSet(true)) {
+      return;
+    }
+    ports.close();
+    deregister.run();
+    scheduler.close();
+    // Clients retry after a lost connection, whereas some give up after a cancelled call.
+    loops.dropConnections();
+    Optional.ofNullable(members).ifPresent(Upstreams::close);
+    loops.close();
+    stopped.complete(null);
+  }
+
+  private void open() throws IOException {
+    Upstreams upstreams = MemberChannels.open(settings, loops, scheduler);
+    members = upstreams;
+    OwnCalls calls = new OwnCalls(upstreams, settings.credentials);
+    ProxyServices services = new ProxyServices(settings, upstreams, scheduler, new SystemClock());
+    ports.bind(
+        services.definitions(), new ProxyPages(services.metrics(), calls::checkHealth), scheduler);
+    for (URI member : upstreams.urls()) {
+      refuseOwnAddress(member);
+    }
+    SerialExecutor control = scheduler.serial("proxy-control");
+    upstreams.startProbes(control);
+    if (!settings.endpointSyncInterval.isZero()) {
+      control.execute(
+          new EndpointSync(upstreams, calls, control, settings.endpointSyncInterval)::start);
+    }
+    advertise(services, calls, control);
+    services.start();
+    ports.open();
+    log.info(
+        "listening for gRPC proxy client requests: address={} endpoints={}",
+        endpoint(),
+        upstreams.urls());
+    metricsEndpoint()
+        .ifPresent(url -> log.info("gRPC proxy listening for metrics: address={}", url));
+  }
+
+  /** A proxy that is its own member would forward each call without end. */
+  private void refuseOwnAddress(URI member) throws IOException {
+    URI own = URI.create(endpoint());
+    InetAddress target =
+        member.getPort() == own.getPort()
+            ? new InetSocketAddress(member.getHost(), member.getPort()).getAddress()
+            : null;
+    if (target == null) {
+      return;
+    }
+    InetAddress bound = InetAddress.getByName(own.getHost());
+    boolean isLocal =
+        target.isLoopbackAddress() || NetworkInterface.getByInetAddress(target) != null;
+    if (target.equals(bound) || (bound.isAnyLocalAddress() && isLocal)) {
+      throw new IOException("endpoint " + member + " is the address of the proxy itself");
+    }
+  }
+
+  private void advertise(ProxyServices services, OwnCalls calls, SerialExecutor control) {
+    if (!settings.resolverPrefix.isEmpty()) {
+      ProxyRegistry registry =
+          new ProxyRegistry(calls, control, settings.resolverPrefix, settings.resolverTtl, self());
+      services.listInsteadOfMembers(registry::list);
+      control.execute(registry::start);
+      deregister =
+          () -> {
+            control.close();
+            registry.leave();
+          };
+    } else if (!settings.advertisedUrl.isEmpty()) {
+      List<Member> self = List.of(self());
+      services.listInsteadOfMembers(() -> CompletableFuture.completedFuture(self));
+    }
+  }
+
+  private Member self() {
+    return Member.newBuilder()
+        .setName(hostName())
+        .addClientURLs(settings.advertisedUrl.isEmpty() ? endpoint() : settings.advertisedUrl)
+        .build();
+  }
+
+  private static String hostName() {
+    try {
+      return InetAddress.getLocalHost().getHostName();
+    } catch (UnknownHostException e) {
+      return "grpc-proxy"; // Clients ignore members without a name.
+    }
+  }
+
+  /** After a bug, watchers could miss events without noticing. So all clients must go elsewhere. */
+  private void fail(String thread, Throwable failure) {
+    log.error("internal error, the proxy stops: thread={}", thread, failure);
+    if (!isClosed.get()) {
+      ports.close();
+      loops.dropConnections();
+      stopped.completeExceptionally(failure);
+    }
+  }
+}

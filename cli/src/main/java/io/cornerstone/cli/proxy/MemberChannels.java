@@ -1,0 +1,116 @@
+package io.cornerstone.cli.proxy;
+
+import com.google.protobuf.ByteString;
+import io.cornerstone.cli.proxy.upstream.Upstream;
+import io.cornerstone.cli.proxy.upstream.Upstreams;
+import io.cornerstone.client.TlsFiles;
+import io.cornerstone.client.internal.address.EndpointSpec;
+import io.cornerstone.server.TlsConfig;
+import io.cornerstone.server.env.Scheduler;
+import io.cornerstone.server.env.SerialExecutor;
+import io.cornerstone.server.peer.EventLoops;
+import io.cornerstone.server.tls.Source;
+import io.cornerstone.server.tls.TlsDialer;
+import io.cornerstone.server.tls.TlsSettings;
+import io.cornerstone.server.tls.TlsThreads;
+import io.cornerstone.server.x509.HostNames;
+import io.cornerstone.server.x509.Pem;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore.PrivateKeyEntry;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** Creates the connections to the members. */
+final class MemberChannels {
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+
+  /** Fixed, because gRPC adapts a window by sending pings, of which members permit only few. */
+  private static final int WINDOW_BYTES = 4 << 20;
+
+  private MemberChannels() {}
+
+  /**
+   * @throws IOException if a TLS file is unusable
+   */
+  static Upstreams open(ProxyConfig.Settings settings, EventLoops loops, Scheduler scheduler)
+      throws IOException {
+    boolean hasTls = !settings.memberTls.equals(TlsFiles.DEFAULT) || !settings.memberVerification;
+    EventLoops dialing = hasTls ? loops.withTls(dialer(settings, scheduler).credentials()) : loops;
+    ByteString namespace = ByteString.copyFromUtf8(settings.namespace);
+    Upstreams members =
+        new Upstreams(url -> new Upstream(url, channel(settings, dialing, url), namespace));
+    members.set(
+        settings.endpoints.stream()
+            .map(endpoint -> hasTls && !endpoint.contains("://") ? "https://" + endpoint : endpoint)
+            .map(endpoint -> URI.create(EndpointSpec.parseAddress(endpoint).toString()))
+            .toList());
+    return members;
+  }
+
+  private static ManagedChannel channel(ProxyConfig.Settings settings, EventLoops loops, URI url) {
+    NettyChannelBuilder builder =
+        loops
+            .channel(url, CONNECT_TIMEOUT)
+            .disableServiceConfigLookUp()
+            .flowControlWindow(WINDOW_BYTES)
+            .maxInboundMessageSize(settings.responseBytesMax);
+    if (!settings.pingInterval.isZero()) {
+      builder
+          .keepAliveTime(settings.pingInterval.toNanos(), TimeUnit.NANOSECONDS)
+          .keepAliveTimeout(settings.pingTimeout.toNanos(), TimeUnit.NANOSECONDS)
+          .keepAliveWithoutCalls(settings.pingsWithoutCalls);
+    }
+    return builder.build();
+  }
+
+  private static TlsDialer dialer(ProxyConfig.Settings settings, Scheduler scheduler)
+      throws IOException {
+    TlsFiles files = settings.memberTls;
+    Source<List<X509Certificate>> trusted =
+        files
+            .trustedCa()
+            .map(file -> new Source<>(List.of(file), () -> Pem.certificates(file)))
+            .orElse(null);
+    Source<PrivateKeyEntry> key =
+        files.certificate().map(file -> namelessKey(file, files.key().orElseThrow())).orElse(null);
+    TlsSettings.Rules rules =
+        new TlsSettings.Rules(
+            trusted, false, settings.memberVerification, Set.of(), Set.of(), null, false);
+    SerialExecutor thread = scheduler.serial("proxy-dial");
+    try {
+      return new TlsDialer(
+          new TlsSettings(null, key, rules, TlsConfig.DEFAULT.protocols(), List.of(), false),
+          new TlsThreads(thread, thread));
+    } catch (NoSuchFileException e) {
+      throw new IOException("TLS for members: no such file: " + e.getFile(), e);
+    } catch (GeneralSecurityException e) {
+      throw new IOException("TLS for members: " + e.getMessage(), e);
+    }
+  }
+
+  /** Checks the name whenever the files are read, so also for a renewed certificate. */
+  private static Source<PrivateKeyEntry> namelessKey(Path certificate, Path key) {
+    return new Source<>(
+        List.of(certificate, key),
+        () -> {
+          PrivateKeyEntry entry = Pem.keyEntry(certificate, key);
+          String name =
+              HostNames.commonName(
+                  ((X509Certificate) entry.getCertificate()).getSubjectX500Principal());
+          if (!name.isEmpty()) {
+            throw new IOException(
+                "cert has non empty Common Name (%s): %s".formatted(name, certificate));
+          }
+          return entry;
+        });
+  }
+}

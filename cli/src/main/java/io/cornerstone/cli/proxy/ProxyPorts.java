@@ -1,0 +1,134 @@
+package io.cornerstone.cli.proxy;
+
+import io.cornerstone.server.LimitConfig;
+import io.cornerstone.server.ServerStartException;
+import io.cornerstone.server.TlsConfig;
+import io.cornerstone.server.boot.ProxyTls;
+import io.cornerstone.server.env.Scheduler;
+import io.cornerstone.server.http.ProxyPages;
+import io.cornerstone.server.http.SharedPort;
+import io.cornerstone.server.peer.AcceptGate;
+import io.cornerstone.server.peer.EventLoops;
+import io.cornerstone.server.rpc.RpcServices;
+import io.cornerstone.server.tls.TlsAcceptor;
+import io.grpc.Server;
+import io.grpc.ServerCredentials;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** The listeners of a proxy. */
+final class ProxyPorts {
+  private static final long CLOSE_MILLIS = 200;
+
+  private final ProxyConfig.Settings settings;
+  private final EventLoops loops;
+  private final AcceptGate gate = new AcceptGate();
+  private final List<Server> servers = new ArrayList<>();
+  private final List<String> urls = new ArrayList<>();
+
+  ProxyPorts(ProxyConfig.Settings settings, EventLoops loops) {
+    this.settings = settings;
+    this.loops = loops;
+  }
+
+  /** Binds the ports. Connections wait until {@link #open}. */
+  void bind(List<ServerServiceDefinition> services, ProxyPages pages, Scheduler scheduler)
+      throws IOException {
+    TlsConfig tls = settings.clientTls;
+    // Rules for certificates without a certificate of our own must fail, and not be ignored.
+    boolean hasTls =
+        tls.identity().isPresent()
+            || tls.selfSignedValidity().isPresent()
+            || tls.trustedCaFile().isPresent()
+            || !tls.trustedCas().isEmpty()
+            || tls.requiresCertificate();
+    List<URI> wanted =
+        Stream.of((hasTls ? "https://" : "http://") + settings.listenAddress, settings.metricsUrl)
+            .filter(url -> !url.isEmpty())
+            .map(ProxyConfig::listenUrl)
+            .toList();
+    Optional<TlsAcceptor> acceptor;
+    try {
+      acceptor = ProxyTls.acceptor(tls, wanted, settings.dataDir, scheduler);
+    } catch (ServerStartException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+    for (URI url : wanted) {
+      SharedPort port =
+          servers.isEmpty()
+              ? SharedPort.ofBoth(pages::newConnection)
+              : SharedPort.ofHttp(pages::newConnection);
+      bind(
+          url,
+          url.getScheme().equals("https")
+              ? port.encrypted(acceptor.orElseThrow())
+              : port.plaintext(),
+          services);
+    }
+  }
+
+  private void bind(URI url, ServerCredentials credentials, List<ServerServiceDefinition> services)
+      throws IOException {
+    try {
+      SocketAddress address =
+          new InetSocketAddress(InetAddress.getByName(url.getHost()), url.getPort());
+      Server server =
+          configure(loops.server(address, credentials, gate)).addServices(services).build().start();
+      servers.add(server);
+      urls.add(url.getScheme() + "://" + url.getHost() + ":" + server.getPort());
+    } catch (IOException e) {
+      throw new IOException(
+          "cannot listen on "
+              + url
+              + ": "
+              + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
+          e);
+    }
+  }
+
+  private NettyServerBuilder configure(NettyServerBuilder builder) {
+    LimitConfig limits = settings.clientLimits;
+    if (limits.pingInterval().isZero() || limits.pingTimeout().isZero()) {
+      builder.keepAliveTime(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
+    } else {
+      builder
+          .keepAliveTime(limits.pingInterval().toNanos(), TimeUnit.NANOSECONDS)
+          .keepAliveTimeout(limits.pingTimeout().toNanos(), TimeUnit.NANOSECONDS);
+    }
+    return RpcServices.configure(SharedPort.configure(builder), limits.requestBytesMax())
+        .maxConcurrentCallsPerConnection(limits.callsPerConnectionMax())
+        .permitKeepAliveTime(limits.clientPingIntervalMin().toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  /** Returns the URL for clients, followed by that for metrics if there is one. */
+  List<String> urls() {
+    return urls;
+  }
+
+  void open() {
+    gate.open();
+  }
+
+  /** Asks clients to connect elsewhere, and waits briefly for calls in progress. */
+  void close() {
+    servers.forEach(Server::shutdown);
+    try {
+      for (Server server : servers) {
+        server.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,84 @@
+package io.cornerstone.cli.proxy.cluster;
+
+import io.cornerstone.cli.proxy.upstream.Upstreams;
+import io.cornerstone.client.internal.address.EndpointSpec;
+import io.cornerstone.protocol.ClusterGrpc;
+import io.cornerstone.protocol.MemberListRequest;
+import io.cornerstone.protocol.MemberListResponse;
+import io.cornerstone.server.env.SerialExecutor;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Periodically adds the client URLs of the voting members to the configured endpoints. Those stay
+ * in use, since members may announce addresses that the proxy cannot reach.
+ */
+public final class EndpointSync {
+  private static final Logger log = LoggerFactory.getLogger(EndpointSync.class);
+
+  private final Upstreams members;
+  private final OwnCalls calls;
+  private final SerialExecutor executor;
+  private final Duration interval;
+  private final List<URI> configured;
+  private boolean isFailing;
+
+  public EndpointSync(
+      Upstreams members, OwnCalls calls, SerialExecutor executor, Duration interval) {
+    this.members = members;
+    this.calls = calls;
+    this.executor = executor;
+    this.interval = interval;
+    this.configured = members.urls();
+  }
+
+  /** Reads the member list until the executor is closed. */
+  public void start() {
+    var unused =
+        calls
+            .call(
+                ClusterGrpc.getMemberListMethod(),
+                MemberListRequest.newBuilder().setLinearizable(true).build())
+            .thenAcceptAsync(this::adopt, executor)
+            .whenCompleteAsync(
+                (any, failure) -> {
+                  if (failure != null && !isFailing) {
+                    log.warn("cannot read the member list: error={}", failure.getMessage());
+                  }
+                  isFailing = failure != null;
+                  executor.schedule(interval, this::start);
+                },
+                executor);
+  }
+
+  private void adopt(MemberListResponse list) {
+    Stream<URI> announced =
+        list.getMembersList().stream()
+            .filter(member -> !member.getIsLearner())
+            .flatMap(member -> member.getClientURLsList().stream())
+            .flatMap(url -> usable(url).stream());
+    List<URI> urls = Stream.concat(configured.stream(), announced).distinct().toList();
+    if (!urls.equals(members.urls())) {
+      members.set(urls);
+      log.info("updated the endpoints: endpoints={}", urls);
+    }
+  }
+
+  /** Accepts only the schemes of configured endpoints, so that tokens stay encrypted. */
+  private Optional<URI> usable(String announced) {
+    try {
+      URI url = URI.create(EndpointSpec.parseAddress(announced).toString());
+      return configured.stream().anyMatch(known -> known.getScheme().equals(url.getScheme()))
+          ? Optional.of(url)
+          : Optional.empty();
+    } catch (IllegalArgumentException e) {
+      log.debug("a member announces an invalid address: url={}", announced);
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,164 @@
+package io.cornerstone.cli.proxy.upstream;
+
+import com.google.protobuf.ByteString;
+import io.cornerstone.client.internal.transport.SentMark;
+import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.protocol.HealthGrpc;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptors;
+import io.grpc.ConnectivityState;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.net.URI;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The connection to one member, and the health of that member. Thread-safe. */
+public final class Upstream {
+  private static final Logger log = LoggerFactory.getLogger(Upstream.class);
+  private static final MethodDescriptor<byte[], byte[]> CHECK =
+      Wire.raw(HealthGrpc.getCheckMethod());
+  private static final long PROBE_SECONDS = 2;
+
+  /** One failed probe does not move streams, since it may have met an election. */
+  private static final int FAILURES_TO_LEAVE = 2;
+
+  private final URI url;
+  private final ManagedChannel connection;
+  private final Channel channel;
+  private final AtomicBoolean isProbing = new AtomicBoolean();
+  private final AtomicInteger failures = new AtomicInteger();
+
+  /**
+   * @param namespace prefix of all keys; empty for none
+   */
+  public Upstream(URI url, ManagedChannel connection, ByteString namespace) {
+    this.url = url;
+    this.connection = connection;
+    this.channel =
+        namespace.isEmpty()
+            ? connection
+            : ClientInterceptors.intercept(connection, new KeyPrefix(namespace));
+  }
+
+  public URI url() {
+    return url;
+  }
+
+  /** Creates a call that has the deadline of the current gRPC context and is cancelled with it. */
+  public ClientCall<byte[], byte[]> newCall(MethodDescriptor<byte[], byte[]> method) {
+    return channel.newCall(method, CallOptions.DEFAULT);
+  }
+
+  /**
+   * Sends one request. The future never fails. A request that was never sent gets etcd's error "no
+   * leader", which tells clients that it was not applied.
+   */
+  public CompletableFuture<Reply> call(
+      MethodDescriptor<byte[], byte[]> method,
+      Metadata headers,
+      byte[] request,
+      CallOptions options) {
+    SentMark mark = new SentMark();
+    Collector collector = new Collector(mark);
+    ClientCall<byte[], byte[]> call =
+        channel.newCall(method, options.withStreamTracerFactory(mark));
+    call.start(collector, Wire.copy(headers));
+    call.request(2);
+    try {
+      call.sendMessage(request);
+      call.halfClose();
+    } catch (StatusRuntimeException e) {
+      collector.reply.complete(Reply.failed(e.getStatus()));
+      call.cancel("malformed request", e);
+    }
+    return collector.reply;
+  }
+
+  boolean isConnected() {
+    return connection.getState(true) == ConnectivityState.READY;
+  }
+
+  boolean isHealthy() {
+    return failures.get() == 0 && isConnected();
+  }
+
+  boolean keepsFailing() {
+    return failures.get() >= FAILURES_TO_LEAVE || connection.isShutdown();
+  }
+
+  /** Asks whether the member has a leader. gRPC's health service answers that without a login. */
+  void probe() {
+    if (connection.getState(true) == ConnectivityState.TRANSIENT_FAILURE) {
+      connection.resetConnectBackoff(); // gRPC's own pause grows to two minutes.
+    }
+    if (isProbing.compareAndSet(false, true)) {
+      CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(PROBE_SECONDS, TimeUnit.SECONDS);
+      var unused =
+          call(CHECK, new Caller(null, true).headers(), new byte[0], options)
+              .thenAccept(reply -> probed(reply.status()));
+    }
+  }
+
+  private void probed(Status status) {
+    if (status.isOk() || status.getCode() == Status.Code.UNIMPLEMENTED) {
+      if (failures.getAndSet(0) >= FAILURES_TO_LEAVE) {
+        log.info("member is healthy again: endpoint={}", url);
+      }
+    } else if (failures.incrementAndGet() == FAILURES_TO_LEAVE && !connection.isShutdown()) {
+      log.warn(
+          "member is unhealthy: endpoint={} error={}",
+          url,
+          status.getCause() == null ? status.getDescription() : status.getCause().toString());
+    }
+    isProbing.set(false);
+  }
+
+  /** Accepts no new calls. Calls in progress continue. */
+  void retire() {
+    connection.shutdown();
+  }
+
+  void close() {
+    connection.shutdownNow();
+  }
+
+  private static final class Collector extends ClientCall.Listener<byte[]> {
+    final CompletableFuture<Reply> reply = new CompletableFuture<>();
+    private final SentMark mark;
+    private Metadata headers = new Metadata();
+    private byte[] message = new byte[0];
+
+    Collector(SentMark mark) {
+      this.mark = mark;
+    }
+
+    @Override
+    public void onHeaders(Metadata headers) {
+      this.headers = headers;
+    }
+
+    @Override
+    public void onMessage(byte[] message) {
+      this.message = message;
+    }
+
+    @Override
+    public void onClose(Status status, Metadata trailers) {
+      boolean isUnsent = !mark.isSent() && status.getCode() == Status.Code.UNAVAILABLE;
+      reply.complete(
+          isUnsent
+              ? Reply.failed(Wire.status(EtcdError.NO_LEADER).withCause(status.getCause()))
+              : new Reply(Wire.forClient(status), headers, message, trailers));
+    }
+  }
+}

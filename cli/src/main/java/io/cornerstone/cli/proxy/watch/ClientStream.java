@@ -1,0 +1,104 @@
+package io.cornerstone.cli.proxy.watch;
+
+import io.cornerstone.cli.proxy.upstream.Caller;
+import io.cornerstone.protocol.ResponseHeader;
+import io.cornerstone.protocol.WatchCreateRequest;
+import io.cornerstone.protocol.WatchResponse;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.Status;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The watch stream of a client. Its requests are handled one at a time, and only while it reads the
+ * responses.
+ */
+final class ClientStream {
+  static final long NO_LIMIT = Long.MAX_VALUE;
+
+  final Caller caller;
+  final Map<Long, Watcher> watchers = new HashMap<>(2);
+
+  /** Watchers that continue when the client reads again, in turn. */
+  final Set<Watcher> blocked = new LinkedHashSet<>(2);
+
+  /** The create request that waits for a member; or null. */
+  @Nullable WatchCreateRequest creating;
+
+  /** The feed that was opened for {@link #creating}; or null. */
+  @Nullable Feed trial;
+
+  /** How often {@link #creating} was sent. */
+  int attempts;
+
+  /** The highest revision after which the client would resume one of its watchers. */
+  long reported;
+
+  /** Events from this revision on are held back, until a progress request is answered. */
+  long limit = NO_LIMIT;
+
+  private final ServerCall<byte[], byte[]> call;
+  private long nextId;
+  private boolean wantsRequest;
+  private boolean hasEnded;
+
+  ClientStream(ServerCall<byte[], byte[]> call, Caller caller) {
+    this.call = call;
+    this.caller = caller;
+  }
+
+  long pickId() {
+    while (watchers.containsKey(nextId)) {
+      nextId++;
+    }
+    return nextId++;
+  }
+
+  boolean isReady() {
+    return call.isReady();
+  }
+
+  boolean hasEnded() {
+    return hasEnded;
+  }
+
+  void send(WatchResponse.Builder response) {
+    send(response.build().toByteArray());
+  }
+
+  void send(byte[] response) {
+    if (!hasEnded) {
+      call.sendMessage(response);
+    }
+  }
+
+  /** Reports that all events up to the revision in the header were sent. */
+  void sendProgress(long watchId, ResponseHeader header) {
+    reported = Math.max(reported, header.getRevision());
+    send(WatchResponse.newBuilder().setHeader(header).setWatchId(watchId));
+  }
+
+  void requestDone() {
+    creating = null;
+    trial = null;
+    attempts = 0;
+    wantsRequest = true;
+    resumeRequests();
+  }
+
+  void resumeRequests() {
+    if (wantsRequest && isReady()) {
+      wantsRequest = false;
+      call.request(1);
+    }
+  }
+
+  void close(Status status) {
+    hasEnded = true;
+    call.close(status, new Metadata());
+  }
+}

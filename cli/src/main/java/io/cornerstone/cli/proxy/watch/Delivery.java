@@ -1,0 +1,191 @@
+package io.cornerstone.cli.proxy.watch;
+
+import io.cornerstone.cli.proxy.upstream.Span;
+import io.cornerstone.protocol.WatchResponse;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Assigns watchers to feeds, and sends them events as fast as their clients read. */
+final class Delivery {
+  /**
+   * A feed with this many watchers joins the revisions that wait, since a message costs more than
+   * an event.
+   */
+  private static final int CROWD = 32;
+
+  private static final int JOINED_BYTES_MAX = 16 << 10;
+
+  /** A watcher does not join a feed that has to catch up on more revisions before it gets there. */
+  private static final long LAG_MAX = 1000;
+
+  /** A feed that is wider than its watchers need is replaced after this many useless events. */
+  private static final long UNWANTED_MAX = 1000;
+
+  private record Cached(Feed feed, Backlog.Query query, Backlog.Slice slice) {}
+
+  private final Feeds feeds;
+  private final WatchCounts counts;
+  private final long backlogBytesMax;
+  private final Set<Feed> due = new LinkedHashSet<>();
+
+  /** One element for each batch in any backlog, the oldest first. */
+  private final Deque<Backlog> batches = new ArrayDeque<>();
+
+  private long backlogBytes;
+
+  /** The next watcher usually needs the same response as the last one. */
+  private @Nullable Cached last;
+
+  Delivery(Feeds feeds, WatchCounts counts, long backlogBytesMax) {
+    this.feeds = feeds;
+    this.counts = counts;
+    this.backlogBytesMax = backlogBytesMax;
+  }
+
+  /** Starts a new watcher, on the feed that has checked its permission if there is no other. */
+  void begin(Watcher watcher, Feed trial) {
+    if (watcher.next <= trial.createdRevision) {
+      // Backlogs are not used for past revisions: only the member knows what is compacted.
+      place(watcher, feed -> !feed.isCreated() && feed.backlog.first() == watcher.next);
+      feeds.close(trial);
+      return;
+    }
+    Feed existing = feeds.find(watcher.stream.caller, trial.span, watcher.next, Feed::isLive);
+    if (existing == null) {
+      feeds.share(trial, watcher.next);
+      attach(watcher, trial);
+    } else {
+      feeds.close(trial);
+      attach(watcher, existing);
+    }
+  }
+
+  /** Finds feeds for watchers that have none, in an order that lets them share. */
+  void place(Collection<Watcher> watchers) {
+    watchers.stream()
+        .sorted(
+            Comparator.<Watcher>comparingLong(watcher -> watcher.next)
+                .thenComparing(watcher -> watcher.selection.span(), Span.OUTER_FIRST))
+        .forEachOrdered(this::deliver);
+  }
+
+  private void place(Watcher watcher, Predicate<Feed> isSuitable) {
+    Span span = watcher.selection.span();
+    Feed feed = feeds.find(watcher.stream.caller, span, watcher.next, isSuitable);
+    if (feed == null) {
+      // Starts one revision early: a member reports no progress while a watch starts in its future.
+      feed = feeds.open(watcher.stream.caller, span, Math.max(watcher.floor, watcher.next - 1));
+      feeds.share(feed, watcher.next);
+    }
+    attach(watcher, feed);
+  }
+
+  private void attach(Watcher watcher, Feed feed) {
+    feed.add(watcher);
+    deliver(watcher);
+  }
+
+  /** Stores events until the next {@link #flush}. */
+  void append(Feed feed, WatchResponse response) {
+    long bytes = feed.append(response);
+    if (bytes > 0) {
+      backlogBytes += bytes;
+      batches.add(feed.backlog);
+      due.add(feed);
+    }
+  }
+
+  /** Sends the new events, then drops the oldest ones that exceed the limit. */
+  void flush() {
+    due.forEach(feed -> feed.takeDue().forEach(this::deliver));
+    due.clear();
+    last = null;
+    while (backlogBytes > backlogBytesMax) {
+      backlogBytes -= batches.remove().dropOldest();
+    }
+  }
+
+  /** Continues the blocked watchers of a stream. */
+  void resume(ClientStream stream) {
+    for (int left = stream.blocked.size(); left > 0 && stream.isReady(); left--) {
+      Watcher watcher = stream.blocked.iterator().next();
+      stream.blocked.remove(watcher);
+      deliver(watcher);
+    }
+  }
+
+  /** Afterwards the watcher is up to date with a feed, or it is blocked. */
+  private void deliver(Watcher watcher) {
+    ClientStream stream = watcher.stream;
+    Feed feed = watcher.feed();
+    watcher.next = watcher.position();
+    watcher.isBehind = true;
+    if (feed == null || watcher.next < feed.backlog.first()) {
+      feeds.detach(watcher);
+      if (stream.isReady()) {
+        place(watcher, other -> other.isLive() || watcher.next - other.backlog.next() <= LAG_MAX);
+      } else {
+        stream.blocked.add(watcher);
+      }
+      return;
+    }
+    watcher.next = Math.max(watcher.next, Math.min(watcher.start, feed.backlog.next()));
+    while (watcher.next < feed.backlog.next()) {
+      if (watcher.next >= stream.limit || !stream.isReady()) {
+        stream.blocked.add(watcher);
+        return;
+      }
+      sendSlice(watcher, feed);
+    }
+    watcher.isBehind = false;
+  }
+
+  private void sendSlice(Watcher watcher, Feed feed) {
+    ClientStream stream = watcher.stream;
+    Backlog.Query query =
+        new Backlog.Query(
+            watcher.selection,
+            watcher.next,
+            Math.min(feed.backlog.next(), stream.limit),
+            feed.size() >= CROWD ? JOINED_BYTES_MAX : 0);
+    if (last == null || last.feed != feed || !last.query.equals(query)) {
+      last = new Cached(feed, query, feed.backlog.read(query));
+    }
+    Backlog.Slice slice = last.slice;
+    counts.sharedEvents.add(feed.size() > 1 ? slice.events() : 0);
+    slice.fragments().forEach(fragment -> stream.send(watcher.addressed(fragment)));
+    stream.reported = Math.max(stream.reported, slice.lastRevision());
+    watcher.next = slice.next();
+    watcher.isActive |= slice.events() > 0;
+  }
+
+  /**
+   * Ends a feed if another one can serve its watchers, if it is too wide, or if all its clients
+   * have stopped reading.
+   */
+  void review(Feed feed) {
+    long from = Long.MAX_VALUE;
+    for (Watcher watcher : feed.watchers()) {
+      if (watcher.position() < feed.backlog.first()) {
+        feeds.detach(watcher); // It is blocked, and gets another feed when its client reads again.
+      } else {
+        from = Math.min(from, watcher.position());
+      }
+    }
+    if (feed.unwanted > UNWANTED_MAX && !feed.hasWatcherOfWholeRange()) {
+      place(feeds.close(feed));
+    } else if (feed.hasAdvanced || feed.isLive()) {
+      Feed target =
+          feeds.find(feed.link.caller, feed.span, from, other -> other != feed && other.isLive());
+      if (target != null) {
+        feeds.close(feed).forEach(watcher -> attach(watcher, target));
+      }
+    }
+  }
+}

@@ -1,0 +1,369 @@
+package io.cornerstone.cli.proxy.watch;
+
+import static java.util.Objects.requireNonNull;
+
+import io.cornerstone.cli.proxy.upstream.Caller;
+import io.cornerstone.cli.proxy.upstream.NewestRevision;
+import io.cornerstone.cli.proxy.upstream.Span;
+import io.cornerstone.cli.proxy.upstream.Upstreams;
+import io.cornerstone.cli.proxy.upstream.Wire;
+import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.protocol.ResponseHeader;
+import io.cornerstone.protocol.WatchCreateRequest;
+import io.cornerstone.protocol.WatchRequest;
+import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.server.env.SerialExecutor;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The Watch service of the proxy. All state of this package belongs to one serial executor.
+ *
+ * <p>Every create request goes to a member with the token of its client, so the member checks range
+ * and permission, and supplies the revision. If a {@link Feed} already covers the range, the
+ * watcher joins it, and its own watch is cancelled.
+ *
+ * <p>A {@link Watcher} knows the first revision that it has not received, and reads only from a
+ * feed that has all events from there on. So it can change feeds at any time without losing or
+ * repeating an event: when a member fails, when feeds are merged, or when its client was too slow
+ * for the {@link Backlog}.
+ */
+public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
+  private static final Duration TICK = Duration.ofMillis(100);
+
+  /** Progress keeps quiet feeds ahead of compactions, and lets them be merged. */
+  private static final int TICKS_PER_POLL = 50;
+
+  /** Without a member for this long, the streams end, so that clients can try another proxy. */
+  private static final int DISCONNECTED_TICKS_MAX = 100;
+
+  private static final int CREATE_ATTEMPTS_MAX = 10;
+
+  /** A stream takes no further events while this much waits for its connection. */
+  private static final int UNSENT_BYTES_MAX = 8 << 10;
+
+  private static final String DUPLICATE_ID = "mvcc: duplicate watch ID provided on the WatchStream";
+  private static final Status NO_MEMBER =
+      Status.UNAVAILABLE.withDescription("grpc-proxy: no member is reachable");
+  private static final Status NOT_RESUMED =
+      Status.UNAVAILABLE.withDescription("grpc-proxy: a member refused to continue a watch");
+
+  /**
+   * @param fragmentBytes size at which responses are split for watchers that allow it
+   * @param backlogBytesMax memory for the recent events of all feeds
+   * @param progressInterval interval of the proxy's own progress notifications
+   */
+  public record Options(int fragmentBytes, long backlogBytesMax, Duration progressInterval) {}
+
+  private final Upstreams members;
+  private final NewestRevision newest;
+  private final SerialExecutor executor;
+  private final Options options;
+  private final WatchCounts counts = new WatchCounts();
+  private final FromMembers fromMembers = new FromMembers();
+  private final Feeds feeds;
+  private final Delivery delivery;
+  private final ProgressRequests progress;
+  private final Set<ClientStream> streams = new LinkedHashSet<>();
+
+  // Work for the next tick: watchers and create requests of lost links, and feeds to review.
+  private final Set<Watcher> orphans = new LinkedHashSet<>();
+  private final Set<ClientStream> retries = new LinkedHashSet<>();
+  private final Set<Feed> changed = new LinkedHashSet<>();
+
+  private ResponseHeader lastHeader = ResponseHeader.getDefaultInstance();
+  private boolean isFlushQueued;
+  private long ticks;
+  private long disconnectedTicks;
+
+  public SharedWatches(
+      Upstreams members, NewestRevision newest, SerialExecutor executor, Options options) {
+    this.members = members;
+    this.newest = newest;
+    this.executor = executor;
+    this.options = options;
+    this.feeds = new Feeds(members, executor, fromMembers, counts);
+    this.delivery = new Delivery(feeds, counts, options.backlogBytesMax);
+    this.progress = new ProgressRequests(delivery, this::header);
+  }
+
+  /** Starts the timers. */
+  public void start() {
+    executor.schedule(TICK, this::tick);
+    executor.schedule(options.progressInterval, this::notifyIdleWatchers);
+  }
+
+  public WatchCounts counts() {
+    return counts;
+  }
+
+  @Override
+  public ServerCall.Listener<byte[]> startCall(ServerCall<byte[], byte[]> call, Metadata headers) {
+    ClientStream stream = new ClientStream(call, Caller.of(headers));
+    call.setOnReadyThreshold(UNSENT_BYTES_MAX);
+    call.sendHeaders(new Metadata());
+    call.request(1);
+    return new ServerCall.Listener<>() {
+      @Override
+      public void onMessage(byte[] message) {
+        try {
+          WatchRequest request = Wire.parse(WatchRequest.parser(), message);
+          executor.execute(() -> serve(stream, request));
+        } catch (StatusRuntimeException e) {
+          executor.execute(() -> end(stream, e.getStatus()));
+        }
+      }
+
+      @Override
+      public void onReady() {
+        executor.execute(
+            () -> {
+              stream.resumeRequests();
+              delivery.resume(stream);
+            });
+      }
+
+      @Override
+      public void onCancel() {
+        executor.execute(() -> end(stream, Status.CANCELLED));
+      }
+
+      @Override
+      public void onComplete() {
+        onCancel(); // gRPC itself closes a call after a request that is too large.
+      }
+    };
+  }
+
+  private void serve(ClientStream stream, WatchRequest request) {
+    if (stream.hasEnded()) {
+      return;
+    }
+    if (request.hasCreateRequest()) {
+      streams.add(stream);
+      stream.creating = request.getCreateRequest();
+      askMember(stream);
+      return;
+    }
+    if (request.hasCancelRequest()) {
+      Watcher watcher = stream.watchers.get(request.getCancelRequest().getWatchId());
+      if (watcher != null) {
+        cancel(watcher, WatchResponse.newBuilder().setHeader(header(newest.get())));
+      }
+    } else if (request.hasProgressRequest()) {
+      progress.add(stream);
+      flushSoon();
+    }
+    stream.requestDone();
+  }
+
+  /** Opens a watch from now on. A negative start revision is passed on for the member to refuse. */
+  private void askMember(ClientStream stream) {
+    WatchCreateRequest request = requireNonNull(stream.creating);
+    Feed trial =
+        feeds.open(stream.caller, Span.of(request), Math.min(0, request.getStartRevision()));
+    trial.applicant = stream;
+    stream.trial = trial;
+    stream.attempts++;
+  }
+
+  private void create(ClientStream stream, Feed trial, WatchResponse answer) {
+    WatchCreateRequest request = requireNonNull(stream.creating);
+    long wanted = request.getWatchId();
+    if (answer.getCanceled() || (wanted != 0 && stream.watchers.containsKey(wanted))) {
+      feeds.close(trial);
+      stream.send(
+          answer.toBuilder()
+              .setWatchId(Link.NO_WATCHER)
+              .setCanceled(true)
+              .setCancelReason(answer.getCanceled() ? answer.getCancelReason() : DUPLICATE_ID));
+      return;
+    }
+    long id = wanted == 0 ? stream.pickId() : wanted;
+    Watcher watcher =
+        new Watcher(stream, id, request, trial.createdRevision, options.fragmentBytes);
+    stream.watchers.put(id, watcher);
+    stream.reported = Math.max(stream.reported, trial.createdRevision);
+    counts.watchers.increment();
+    stream.send(answer.toBuilder().setWatchId(id));
+    delivery.begin(watcher, trial);
+  }
+
+  private void cancel(Watcher watcher, WatchResponse.Builder last) {
+    remove(watcher);
+    watcher.stream.send(last.setWatchId(watcher.id).setCanceled(true));
+  }
+
+  private void remove(Watcher watcher) {
+    feeds.detach(watcher);
+    orphans.remove(watcher);
+    watcher.stream.blocked.remove(watcher);
+    watcher.stream.watchers.remove(watcher.id);
+    counts.watchers.decrement();
+  }
+
+  private void end(ClientStream stream, Status status) {
+    if (stream.hasEnded()) {
+      return;
+    }
+    List.copyOf(stream.watchers.values()).forEach(this::remove);
+    if (stream.trial != null) {
+      feeds.close(stream.trial);
+    }
+    streams.remove(stream);
+    retries.remove(stream);
+    stream.close(status);
+  }
+
+  /** Flushes after the responses that already wait for the executor, so that load makes batches. */
+  private void flushSoon() {
+    if (!isFlushQueued) {
+      isFlushQueued = true;
+      executor.execute(
+          () -> {
+            isFlushQueued = false;
+            delivery.flush();
+            progress.answer();
+          });
+    }
+  }
+
+  private void tick() {
+    ticks++;
+    for (Link link : feeds.links()) {
+      link.tick();
+      if (members.shouldLeave(link.member())) {
+        fromMembers.onLost(link, NO_MEMBER);
+      } else if (ticks % TICKS_PER_POLL == 0) {
+        progress.ask(link);
+      }
+    }
+    reconnect();
+    changed.forEach(delivery::review);
+    changed.removeIf(feed -> !feed.link.has(feed) || feed.isLive() || feed.link.lacksProgress());
+    changed.forEach(feed -> progress.ask(feed.link)); // Only progress shows that history has ended.
+    progress.tick();
+    flushSoon();
+    executor.schedule(TICK, this::tick);
+  }
+
+  private void reconnect() {
+    if (members.isConnected()) {
+      disconnectedTicks = 0;
+      delivery.place(orphans);
+      orphans.clear();
+      retries.forEach(this::askMember);
+      retries.clear();
+    } else if (++disconnectedTicks > DISCONNECTED_TICKS_MAX) {
+      List.copyOf(streams).forEach(stream -> end(stream, NO_MEMBER));
+    }
+  }
+
+  /** A member sends no notifications on a busy feed, although some of its watchers may be idle. */
+  private void notifyIdleWatchers() {
+    for (ClientStream stream : streams) {
+      for (Watcher watcher : stream.watchers.values()) {
+        if (!watcher.isActive) {
+          progress.notifyOfProgress(watcher);
+        }
+        watcher.isActive = false;
+      }
+    }
+    executor.schedule(options.progressInterval, this::notifyIdleWatchers);
+  }
+
+  private ResponseHeader header(long revision) {
+    return lastHeader.toBuilder().setRevision(revision).build();
+  }
+
+  private final class FromMembers implements Link.Listener {
+    @Override
+    public void onCreated(Feed feed, WatchResponse response) {
+      saw(feed, response.getHeader());
+      feed.createdRevision = response.getHeader().getRevision();
+      ClientStream applicant = feed.applicant;
+      feed.applicant = null;
+      if (applicant != null) {
+        create(applicant, feed, response);
+        applicant.requestDone();
+      } else if (response.getCanceled()) {
+        // Usually the token has expired. Only the clients can log in again; they then resume.
+        endStreams(feed, NOT_RESUMED);
+      }
+    }
+
+    @Override
+    public void onResponse(Feed feed, WatchResponse response) {
+      if (response.getCompactRevision() != 0) {
+        compacted(feed, response);
+      } else if (response.getCanceled()) {
+        endStreams(feed, NOT_RESUMED);
+      } else if (response.getEventsCount() == 0) {
+        onProgress(feed, response.getHeader());
+        feed.watchers().forEach(progress::notifyOfProgress);
+      } else {
+        saw(feed, response.getHeader());
+        feed.hasAdvanced = true;
+        delivery.append(feed, response);
+        flushSoon();
+      }
+    }
+
+    @Override
+    public void onProgress(Feed feed, ResponseHeader header) {
+      saw(feed, header);
+      feed.hasAdvanced = true;
+      feed.backlog.advance(header.getRevision());
+      flushSoon();
+    }
+
+    @Override
+    public void onLost(Link link, Status status) {
+      boolean isFinal = Wire.is(status, EtcdError.NO_LEADER) && !members.shouldLeave(link.member());
+      for (Feed feed : link.feeds()) {
+        ClientStream applicant = feed.applicant;
+        if (applicant != null && (isFinal || applicant.attempts >= CREATE_ATTEMPTS_MAX)) {
+          end(applicant, status);
+        } else if (applicant != null) {
+          retries.add(applicant);
+        }
+        if (isFinal) {
+          endStreams(feed, status);
+        } else {
+          orphans.addAll(feeds.close(feed));
+        }
+      }
+    }
+
+    /** Cancels the watchers that need compacted revisions. The others get a new feed. */
+    private void compacted(Feed feed, WatchResponse response) {
+      long revision = response.getCompactRevision();
+      for (Watcher watcher : feeds.close(feed)) {
+        if (Math.max(watcher.next, watcher.start) < revision) {
+          cancel(watcher, response.toBuilder());
+        } else {
+          watcher.next = Math.max(watcher.next, revision);
+          watcher.floor = revision;
+          orphans.add(watcher);
+        }
+      }
+    }
+
+    private void endStreams(Feed feed, Status status) {
+      feeds.close(feed).forEach(watcher -> end(watcher.stream, status));
+    }
+
+    private void saw(Feed feed, ResponseHeader header) {
+      lastHeader = header;
+      newest.raise(header.getRevision());
+      changed.add(feed);
+    }
+  }
+}

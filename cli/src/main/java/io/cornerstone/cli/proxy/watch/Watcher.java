@@ -1,0 +1,71 @@
+package io.cornerstone.cli.proxy.watch;
+
+import io.cornerstone.protocol.WatchCreateRequest;
+import io.cornerstone.protocol.WatchResponse;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** A watcher of a client. It has no queue of events, only a position. */
+final class Watcher {
+  final ClientStream stream;
+  final long id;
+  final Selection selection;
+  final boolean wantsProgress;
+
+  /** The requested start revision; 0 for none. Earlier events are skipped. */
+  final long start;
+
+  private final byte[] encodedId;
+
+  /**
+   * All events before this revision were sent. Lags while there are none; see {@link #position}.
+   */
+  long next;
+
+  /** A new feed for this watcher must not start before this revision, which may be compacted. */
+  long floor;
+
+  /** Null while the watcher has no feed. */
+  Feed.@Nullable Group group;
+
+  /** Whether its feed may have events from {@link #next} on, which the client could not take. */
+  boolean isBehind;
+
+  /** Whether events were sent since the last progress interval. */
+  boolean isActive;
+
+  /**
+   * @param revision revision of the store when the watcher was created
+   */
+  Watcher(
+      ClientStream stream, long id, WatchCreateRequest request, long revision, int fragmentBytes) {
+    this.stream = stream;
+    this.id = id;
+    this.selection = Selection.of(request, fragmentBytes);
+    this.wantsProgress = request.getProgressNotify();
+    // Old releases of etcd accept a negative start, and send the whole history.
+    this.start = request.getStartRevision() < 0 ? 1 : request.getStartRevision();
+    this.encodedId = WatchResponse.newBuilder().setWatchId(id).build().toByteArray();
+    this.next = start == 0 ? revision + 1 : Math.min(start, revision + 1);
+    this.floor = Math.min(next, revision);
+  }
+
+  @Nullable Feed feed() {
+    return group == null ? null : group.feed;
+  }
+
+  /** Returns the first revision that may have an event that was not sent. */
+  long position() {
+    return group == null || isBehind ? next : Math.max(next, group.firstUnsent());
+  }
+
+  /** Adds the watch id to an encoded response. */
+  byte[] addressed(byte[] response) {
+    return encodedId.length == 0
+        ? response
+        : ByteBuffer.allocate(response.length + encodedId.length)
+            .put(response)
+            .put(encodedId)
+            .array();
+  }
+}
