@@ -2,6 +2,7 @@ package io.cornerstone.testkit.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.testkit.proxy.Proxies;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Compares the responses to random commands of several users, whose permissions change all the
@@ -19,13 +21,23 @@ class AccessDifferentialTest {
 
   @Test
   void permitsWhatEtcdPermits() throws InterruptedException {
+    run(Target.CORNERSTONE, Integer.getInteger("operations", 400));
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = Proxies.ALL, matches = "true")
+  void permitsWhatEtcdPermitsThroughTheProxy() throws InterruptedException {
+    run(Target.PROXY, Integer.getInteger("operations", 400));
+  }
+
+  private void run(Target target, int operations) throws InterruptedException {
     Optional<Judge> judge = Judge.find();
     Assumptions.assumeTrue(judge.isPresent(), Judge.MISSING);
     Assumptions.assumeFalse(judge.orElseThrow().isOlder(), "etcd before 3.6 checks less");
-    int operations = Integer.getInteger("operations", 400);
+
     RandomAccess commands = new RandomAccess(new Random(Long.getLong("seed", 1)));
     Deque<String> last = new ArrayDeque<>();
-    try (Target.Running ours = Target.CORNERSTONE.start();
+    try (Target.Running ours = target.start();
         Target.Running theirs = Target.ETCD.start();
         ScriptRun left = new ScriptRun(ours, ours.wipe());
         ScriptRun right = new ScriptRun(theirs, theirs.wipe())) {

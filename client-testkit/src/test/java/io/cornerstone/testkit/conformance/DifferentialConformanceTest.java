@@ -2,6 +2,7 @@ package io.cornerstone.testkit.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.testkit.proxy.Proxies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,10 +33,21 @@ class DifferentialConformanceTest {
 
   @Test
   void respondsLikeEtcd() throws InterruptedException {
+    run(Target.CORNERSTONE, Integer.getInteger("operations", 2000));
+  }
+
+  @Test
+  void respondsLikeEtcdThroughTheProxy() throws InterruptedException {
+    run(
+        Target.PROXY,
+        Integer.getInteger("operations", Boolean.getBoolean(Proxies.ALL) ? 2000 : 300));
+  }
+
+  private void run(Target target, int operations) throws InterruptedException {
     Assumptions.assumeTrue(judge.isPresent(), Judge.MISSING);
-    int operations = Integer.getInteger("operations", 2000);
+
     long seed = Long.getLong("seed", 1);
-    try (Target.Running ours = Target.CORNERSTONE.start();
+    try (Target.Running ours = target.start();
         Target.Running theirs = Target.ETCD.start()) {
       int done = 0;
       for (long round = Long.getLong("round", 0); done < operations; round++) {

@@ -2,8 +2,11 @@ package io.cornerstone.testkit.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.testkit.proxy.Proxies;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
@@ -11,6 +14,7 @@ import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Runs all scripts against Cornerstone and, if one is installed, a real etcd. {@code
@@ -24,18 +28,42 @@ class ServerConformanceTest {
   /** etcd before 3.6 stops at one of its requests, and checks fewer of the others. */
   private static final String NEW = "fresh-access.txt";
 
+  private static final Set<String> SHORT_SHARE =
+      Set.of("watch.txt", "watch-history.txt", "range-stream.txt", "services.txt", NEW);
+
   private static final List<Target.Running> STARTED = new ArrayList<>();
 
   @TestFactory
   Stream<DynamicNode> cornerstone() {
     Assumptions.assumeFalse("ETCD".equals(System.getProperty("rewrite")), "recording etcd");
-    return scripts(Target.CORNERSTONE);
+    return scripts(Target.CORNERSTONE, name -> true);
   }
 
   @TestFactory
   Stream<DynamicNode> etcd() {
     Assumptions.assumeTrue(Judge.find().isPresent(), Judge.MISSING);
-    return scripts(Target.ETCD);
+    return scripts(Target.ETCD, name -> true);
+  }
+
+  @TestFactory
+  Stream<DynamicNode> throughTheProxy() {
+    return scripts(
+        Target.PROXY, name -> Boolean.getBoolean(Proxies.ALL) || SHORT_SHARE.contains(name));
+  }
+
+  /** Permissions are not translated by a namespace. */
+  @TestFactory
+  Stream<DynamicNode> inANamespaceOfTheProxy() {
+    return scripts(
+        Target.NAMESPACE,
+        name -> Boolean.getBoolean(Proxies.ALL) ? !name.equals(NEW) : name.equals("nested.txt"));
+  }
+
+  @TestFactory
+  @EnabledIfSystemProperty(named = Proxies.ALL, matches = "true")
+  Stream<DynamicNode> etcdThroughTheProxy() {
+    Assumptions.assumeTrue(Judge.find().isPresent() && !isOlder(Target.ETCD), "needs etcd 3.6");
+    return scripts(Target.PROXIED_ETCD, name -> true);
   }
 
   @AfterAll
@@ -44,9 +72,10 @@ class ServerConformanceTest {
     STARTED.clear();
   }
 
-  private static Stream<DynamicNode> scripts(Target target) {
+  private static Stream<DynamicNode> scripts(Target target, Predicate<String> isWanted) {
     Target.Running shared = start(target);
     return Script.all().stream()
+        .filter(script -> isWanted.test(script.name()))
         .filter(script -> script.name().contains(System.getProperty("script", "")))
         .filter(script -> !script.name().equals(NEW) || !isOlder(target))
         .map(
@@ -94,8 +123,11 @@ class ServerConformanceTest {
     } finally {
       answers.add(answer);
     }
-    if (!target.name().equals(System.getProperty("rewrite"))) {
-      assertThat(answer).isEqualTo(test.expected(target));
+    if (target == Target.PROXIED_ETCD) {
+// The proxy itself refuses unknown methods and oversized messages, with the texts of our server.
+assertThat(answer).isIn(test.expected(), test.etcd());
+} else if (!target.name().equals(System.getProperty("rewrite"))) {
+      assertThat(answer).isEqualTo(test.expected(target.server()));
     }
   }
 }

@@ -1,6 +1,8 @@
 package io.cornerstone.testkit.conformance;
 
 import com.google.protobuf.ByteString;
+import io.cornerstone.cli.proxy.GrpcProxy;
+import io.cornerstone.cli.proxy.ProxyConfig;
 import io.cornerstone.protocol.DeleteRangeRequest;
 import io.cornerstone.protocol.KVGrpc;
 import io.cornerstone.protocol.LeaseGrpc;
@@ -10,6 +12,7 @@ import io.cornerstone.protocol.LeaseStatus;
 import io.cornerstone.testkit.cluster.ServerBinary;
 import io.cornerstone.testkit.cluster.ServerProcess;
 import io.cornerstone.testkit.cluster.TestCluster;
+import io.cornerstone.testkit.proxy.Proxies;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.Grpc;
@@ -26,11 +29,37 @@ import java.util.concurrent.TimeUnit;
 /** The servers that the scripts run against, with one member each. */
 enum Target {
   CORNERSTONE,
+  /** Cornerstone behind a gRPC proxy. */
+  PROXY,
+  /** The same with a namespace. */
+  NAMESPACE,
+  /** The real etcd behind our proxy. */
+  PROXIED_ETCD,
   ETCD;
 
   private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
+  /** Returns the server that answers. */
+  Target server() {
+    return this == ETCD || this == PROXIED_ETCD ? ETCD : CORNERSTONE;
+  }
+
   Running start() {
+    if (this != server()) {
+      Running member = server().start();
+      GrpcProxy proxy =
+          Proxies.start(
+              ProxyConfig.DEFAULT
+                  .withEndpoints(List.of(member.channel.authority()))
+                  .withNamespace(this == NAMESPACE ? "tenant/" : ""));
+      return new Running(
+          proxy.endpoint(),
+          () -> {
+            try (member) {
+              proxy.close();
+            }
+          });
+    }
     if (this == CORNERSTONE) {
       TestCluster cluster = TestCluster.start(1);
       return new Running(cluster.endpoints().get(0), cluster);

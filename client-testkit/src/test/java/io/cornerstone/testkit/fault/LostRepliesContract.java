@@ -49,11 +49,16 @@ abstract class LostRepliesContract {
 
   abstract LiveTarget target();
 
+  /** Returns the endpoint through which the client reaches the link with the faults. */
+  String entrance(FaultProxy link) {
+    return link.endpoint();
+  }
+
   @Test
   void putsWithoutAReplyAreIndeterminateAndLinearizable(TestReporter reporter) {
     Client direct = history.record("direct", target().client());
     try (FaultProxy proxy = FaultProxy.before(target().endpoints().get(0));
-        Client client = history.record("behind the proxy", connect(proxy.endpoint()))) {
+        Client client = history.record("behind the proxy", connect(entrance(proxy)))) {
       await(direct.watch().prefix("lost/").listen(this::saw).created());
       int unknown = 0;
       while (unknown < PUTS) {
