@@ -25,7 +25,7 @@ class ProxyProcessIT {
   private final String address = "127.0.0.1:" + TestPorts.some(1).get(0);
 
   @Test
-  void aClientLosesNoEventAndNoLeaseWhenItsProxyIsKilled() {
+  void aClientLosesNoEventWhenItsProxyIsKilled() {
     List<String> seen = new CopyOnWriteArrayList<>();
     try (TestCluster cluster = TestCluster.start(1);
         Client direct = cluster.newClient();

@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
  * may depend on the port that the system picks, and because a port in use must be detected before
  * data is written. No connection is accepted before the services are set.
  */
-final class LateServices extends HandlerRegistry {
+public final class LateServices extends HandlerRegistry {
   private volatile Map<String, ServerMethodDefinition<?, ?>> methods = Map.of();
 
   /** Sets the services. */
-  void serve(List<ServerServiceDefinition> services) {
+  public void serve(List<ServerServiceDefinition> services) {
     final Map<String, ServerMethodDefinition<?, ?>> byName = new HashMap<>();
     for (ServerServiceDefinition service : services) {
       for (ServerMethodDefinition<?, ?> method : service.getMethods()) {

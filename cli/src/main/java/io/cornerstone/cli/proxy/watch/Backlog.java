@@ -110,7 +110,10 @@ final class Backlog {
     return bytes;
   }
 
-  /** Drops the events of the oldest call of {@link #add}, and returns their memory. */
+  /** Returns the last revision that {@link #dropOldest} would drop. */
+long oldest() { return batches.firstKey(); }
+
+/** Drops the events of the oldest call of {@link #add}, and returns their memory. */
   long dropOldest() {
     Map.Entry<Long, Batch> oldest = requireNonNull(batches.pollFirstEntry());
     first = oldest.getKey() + 1;

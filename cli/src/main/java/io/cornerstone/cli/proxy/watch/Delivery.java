@@ -1,5 +1,9 @@
 package io.cornerstone.cli.proxy.watch;
 
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.cli.proxy.upstream.Span;
 import io.cornerstone.protocol.WatchResponse;
 import java.util.ArrayDeque;
@@ -27,23 +31,31 @@ final class Delivery {
   /** A feed that is wider than its watchers need is replaced after this many useless events. */
   private static final long UNWANTED_MAX = 1000;
 
-  private record Cached(Feed feed, Backlog.Query query, Backlog.Slice slice) {}
+  /**
+ * One write to each of thousands of connections takes long, and costs about the same for one event as for many. So a large feed first waits for further events, for about a tenth of that time.
+ */
+private static final Duration LINGER_PER_1000_WATCHERS = Duration.ofMillis(3);
+
+private record Cached(Feed feed, Backlog.Query query, Backlog.Slice slice) {}
 
   private final Feeds feeds;
+private final SerialExecutor executor;
   private final WatchCounts counts;
   private final long backlogBytesMax;
   private final Set<Feed> due = new LinkedHashSet<>();
 
-  /** One element for each batch in any backlog, the oldest first. */
-  private final Deque<Backlog> batches = new ArrayDeque<>();
+  /** Feeds that wait for further events, with the first revision that they hold back. */
+private final Map<Feed, Long> lingering = new HashMap<>();
+
+/** One element for each batch in any backlog, the oldest first. */
+  private final Deque<Feed> batches = new ArrayDeque<>();
 
   private long backlogBytes;
 
   /** The next watcher usually needs the same response as the last one. */
   private @Nullable Cached last;
 
-  Delivery(Feeds feeds, WatchCounts counts, long backlogBytesMax) {
-    this.feeds = feeds;
+  Delivery(Feeds feeds, SerialExecutor executor, WatchCounts counts, long backlogBytesMax) { this.feeds = feeds; this.executor = executor;
     this.counts = counts;
     this.backlogBytesMax = backlogBytesMax;
   }
@@ -91,25 +103,27 @@ final class Delivery {
     deliver(watcher);
   }
 
-  /** Stores events until the next {@link #flush}. */
+  /** Stores events until the next {@link #flush}, or until a large feed has waited for more. */
   void append(Feed feed, WatchResponse response) {
-    long bytes = feed.append(response);
-    if (bytes > 0) {
-      backlogBytes += bytes;
-      batches.add(feed.backlog);
-      due.add(feed);
-    }
-  }
+    long from = feed.backlog.next();
+long bytes = feed.append(response);
+if (bytes == 0) { return; }
+backlogBytes += bytes; batches.add(feed);
+int thousands = feed.size() / 1000;
+if (thousands == 0) { due.add(feed); } else if (lingering.putIfAbsent(feed, from) == null) {
+executor.schedule(LINGER_PER_1000_WATCHERS.multipliedBy(thousands), () -> sendDue(feed)); } }
 
   /** Sends the new events, then drops the oldest ones that exceed the limit. */
   void flush() {
-    due.forEach(feed -> feed.takeDue().forEach(this::deliver));
+    due.forEach(this::sendDue);
     due.clear();
     last = null;
     while (backlogBytes > backlogBytesMax) {
-      backlogBytes -= batches.remove().dropOldest();
-    }
-  }
+      Feed feed = batches.remove();
+if (feed.backlog.oldest() >= lingering.getOrDefault(feed, Long.MAX_VALUE)) { sendDue(feed); }
+backlogBytes -= feed.backlog.dropOldest(); } }
+
+private void sendDue(Feed feed) { lingering.remove(feed); feed.takeDue().forEach(this::deliver); }
 
   /** Continues the blocked watchers of a stream. */
   void resume(ClientStream stream) {

@@ -47,7 +47,7 @@ final class Feeds {
   /** Creates a watch at a member, with the token of a caller. */
   Feed open(Caller caller, Span span, long startRevision) {
     Link link = newestLinks.get(caller);
-    if (link == null || (startRevision != 0 && !link.acceptsHistory())) {
+    if (link == null || link.isCongested() || (startRevision != 0 && !link.acceptsHistory())) {
       link = new Link(caller, members.pick(), executor, listener);
       link.start();
       links.add(link);

@@ -34,7 +34,8 @@ final class Link {
 
   private static final MethodDescriptor<byte[], byte[]> STATUS =
       Wire.raw(MaintenanceGrpc.getStatusMethod());
-  private static final long STATUS_SECONDS = 10;
+  private static final int CREATING_MAX = 4096;
+private static final long STATUS_SECONDS = 10;
   private static final Pattern OLD_VERSION = Pattern.compile("3\\.([0-5])\\.(\\d{1,4}).*");
   private static final WatchRequest PROGRESS =
       WatchRequest.newBuilder()
@@ -115,7 +116,10 @@ final class Link {
     return trust == Trust.UNKNOWN;
   }
 
-  boolean lacksProgress() {
+  /** Returns whether new feeds need another link, since the member does not keep up with this one. */
+boolean isCongested() { return creating.size() >= CREATING_MAX; }
+
+boolean lacksProgress() {
     return trust == Trust.UNRELIABLE;
   }
 

@@ -90,7 +90,7 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
     this.executor = executor;
     this.options = options;
     this.feeds = new Feeds(members, executor, fromMembers, counts);
-    this.delivery = new Delivery(feeds, counts, options.backlogBytesMax);
+    this.delivery = new Delivery(feeds, executor, counts, options.backlogBytesMax);
     this.progress = new ProgressRequests(delivery, this::header);
   }
 
@@ -246,7 +246,8 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
       }
     }
     reconnect();
-    changed.forEach(delivery::review);
+    delivery.flush(); // Before a merge, so that history is sent as the member has grouped it.
+changed.forEach(delivery::review);
     changed.removeIf(feed -> !feed.link.has(feed) || feed.isLive() || feed.link.lacksProgress());
     changed.forEach(feed -> progress.ask(feed.link)); // Only progress shows that history has ended.
     progress.tick();
