@@ -1,6 +1,5 @@
 package io.cornerstone.benchmarks;
 
-import java.nio.file.Files;
 import io.cornerstone.client.Client;
 import io.cornerstone.testkit.cluster.RealEtcd;
 import io.cornerstone.testkit.cluster.ServerBinary;
@@ -9,8 +8,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -28,6 +27,7 @@ import java.util.stream.IntStream;
  */
 public final class ProxyFanOut {
   private static final List<Integer> BURSTS = List.of(1, 10, 100);
+  private static final int MEMBER_WARM_UP_BURSTS = 50;
   private static final String VALUE = "x".repeat(64);
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final ServerBinary OURS =
@@ -109,6 +109,9 @@ public final class ProxyFanOut {
   private void measure(ServerProcess member, String address, long pid) throws IOException {
     try (WatchingCrowd crowd = new WatchingCrowd();
         Client writer = Client.connect(member.clientUrl().toString())) {
+      for (int i = 0; i < MEMBER_WARM_UP_BURSTS; i++) {
+        put(writer, "unwatched/", 100);
+      }
       crowd.connect(address, clients);
       write(writer, crowd, 1); // The compilers need longer than one warm-up.
       for (int burst : BURSTS) {
@@ -124,7 +127,9 @@ public final class ProxyFanOut {
             events / watch.seconds(),
             cpu(pid).minus(cpuBefore).toNanos() / 1e3 / events,
             number(Files.newInputStream(Path.of("/proc/" + pid + "/status")), "VmHWM:") / 1024,
-            number(member.clientUrl().resolve("/metrics").toURL().openStream(), "etcd_debugging_mvcc_watcher_total"));
+            number(
+                member.clientUrl().resolve("/metrics").toURL().openStream(),
+                "etcd_debugging_mvcc_watcher_total"));
       }
     }
   }
@@ -136,14 +141,18 @@ public final class ProxyFanOut {
     long before = written;
     Stopwatch watch = Stopwatch.start();
     while (watch.seconds() < seconds) {
-      IntStream.range(0, burst)
-          .mapToObj(i -> writer.kv().withTimeout(PATIENCE).put(WatchingCrowd.PREFIX + i, VALUE))
-          .toList()
-          .forEach(CompletableFuture::join);
+      put(writer, WatchingCrowd.PREFIX, burst);
       written += burst;
       crowd.awaitEvents(written);
     }
     return written - before;
+  }
+
+  private static void put(Client writer, String prefix, int keys) {
+    IntStream.range(0, keys)
+        .mapToObj(i -> writer.kv().withTimeout(PATIENCE).put(prefix + i, VALUE))
+        .toList()
+        .forEach(CompletableFuture::join);
   }
 
   private static Duration cpu(long pid) {

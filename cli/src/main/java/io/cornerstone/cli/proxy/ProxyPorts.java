@@ -1,9 +1,9 @@
 package io.cornerstone.cli.proxy;
 
-import io.cornerstone.server.boot.LateServices;
 import io.cornerstone.server.LimitConfig;
 import io.cornerstone.server.ServerStartException;
 import io.cornerstone.server.TlsConfig;
+import io.cornerstone.server.boot.LateServices;
 import io.cornerstone.server.boot.ProxyTls;
 import io.cornerstone.server.env.Scheduler;
 import io.cornerstone.server.http.ProxyPages;
@@ -82,11 +82,15 @@ final class ProxyPorts {
   private void bind(URI url, ServerCredentials credentials, List<ServerServiceDefinition> services)
       throws IOException {
     LateServices registry = new LateServices(); // Refuses unknown methods with etcd's texts.
-registry.serve(services);
-try { SocketAddress address =
+    registry.serve(services);
+    try {
+      SocketAddress address =
           new InetSocketAddress(InetAddress.getByName(url.getHost()), url.getPort());
       Server server =
-          configure(loops.server(address, credentials, gate)).fallbackHandlerRegistry(registry).build().start();
+          configure(loops.server(address, credentials, gate))
+              .fallbackHandlerRegistry(registry)
+              .build()
+              .start();
       servers.add(server);
       urls.add(url.getScheme() + "://" + url.getHost() + ":" + server.getPort());
     } catch (IOException e) {

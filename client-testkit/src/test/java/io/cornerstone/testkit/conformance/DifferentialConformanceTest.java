@@ -40,7 +40,7 @@ class DifferentialConformanceTest {
   void respondsLikeEtcdThroughTheProxy() throws InterruptedException {
     run(
         Target.PROXY,
-        Integer.getInteger("operations", Boolean.getBoolean(Proxies.ALL) ? 2000 : 300));
+        Integer.getInteger("operations", Boolean.getBoolean(Proxies.ALL) ? 2000 : ROUND));
   }
 
   private void run(Target target, int operations) throws InterruptedException {

@@ -28,8 +28,7 @@ class ServerConformanceTest {
   /** etcd before 3.6 stops at one of its requests, and checks fewer of the others. */
   private static final String NEW = "fresh-access.txt";
 
-  private static final Set<String> SHORT_SHARE =
-      Set.of("watch.txt",  "services.txt", NEW);
+  private static final Set<String> SHORT_SHARE = Set.of("watch.txt", "services.txt", NEW);
 
   private static final List<Target.Running> STARTED = new ArrayList<>();
 
@@ -51,12 +50,18 @@ class ServerConformanceTest {
         Target.PROXY, name -> Boolean.getBoolean(Proxies.ALL) || SHORT_SHARE.contains(name));
   }
 
-  /** A namespace does not translate permissions, and has no open end, of which txn.txt tests a quirk. */
+  /**
+   * A namespace does not translate permissions, and has no open end, of which txn.txt tests a
+   * quirk.
+   */
   @TestFactory
   Stream<DynamicNode> inANamespaceOfTheProxy() {
     return scripts(
         Target.NAMESPACE,
-        name -> Boolean.getBoolean(Proxies.ALL) ? !Set.of(NEW, "txn.txt").contains(name) : name.equals("nested.txt"));
+        name ->
+            Boolean.getBoolean(Proxies.ALL)
+                ? !Set.of(NEW, "txn.txt").contains(name)
+                : name.equals("nested.txt"));
   }
 
   @TestFactory
@@ -124,9 +129,9 @@ class ServerConformanceTest {
       answers.add(answer);
     }
     if (target == Target.PROXIED_ETCD) {
-// The proxy itself refuses oversized messages, with the text of our server.
-assertThat(answer).isIn(test.expected(), test.etcd());
-} else if (!target.name().equals(System.getProperty("rewrite"))) {
+      // The proxy itself refuses oversized messages, with the text of our server.
+      assertThat(answer).isIn(test.expected(), test.etcd());
+    } else if (!target.name().equals(System.getProperty("rewrite"))) {
       assertThat(answer).isEqualTo(test.expected(target.server()));
     }
   }

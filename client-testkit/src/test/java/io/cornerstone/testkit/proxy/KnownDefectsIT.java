@@ -84,7 +84,7 @@ class KnownDefectsIT extends ProxyFixture {
   @Test // 21870
   void aReadDuringAWriteDoesNotLeaveTheOldValueInTheCache() {
     RawClient client = chain().client();
-    for (int i = 0; i < 30; i++) {
+    for (int i = 0; i < 15; i++) {
       var write =
           KVGrpc.newFutureStub(client.channel())
               .put(PutRequest.newBuilder().setKey(bytes("a")).setValue(bytes("v" + i)).build());

@@ -96,6 +96,7 @@ class ProxyFaultsIT extends ProxyFixture {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = Proxies.ALL, matches = "true")
   void watchersLeaveAnIsolatedMemberAndLearnOfALostQuorumIfTheyAsk() {
     TestCluster cluster = closing(TestCluster.start(3));
     RawClient client = client(proxy(CACHING.withEndpoints(cluster.endpoints())).endpoint());

@@ -1,6 +1,5 @@
 package io.cornerstone.testkit.proxy;
 
-import java.util.stream.Stream;
 import static io.cornerstone.testkit.proxy.RawClient.bytes;
 import static io.cornerstone.testkit.proxy.RawClient.create;
 import static io.cornerstone.testkit.proxy.RawClient.eventsUntil;
@@ -35,6 +34,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,19 +67,20 @@ class ProxyIT extends ProxyFixture {
   }
 
   @Test
-void aLargeCrowdGetsEventsThatFitIntoTheBacklogAndEventsThatDoNot() {
-Chain chain = chain(ONE, CACHING.withBacklogBytesMax(1000));
-var streams = Stream.generate(chain.client()::watches).limit(1000).toList();
-streams.forEach(stream -> stream.send(create(range("a", ""))));
-streams.forEach(RawStream::take);
+  void aLargeCrowdGetsEventsThatFitIntoTheBacklogAndEventsThatDoNot() {
+    Chain chain = chain(ONE, CACHING.withBacklogBytesMax(1000));
+    var streams = Stream.generate(chain.client()::watches).limit(1000).toList();
+    streams.forEach(stream -> stream.send(create(range("a", ""))));
+    streams.forEach(RawStream::take);
 
-for (int size : List.of(1, 1000)) {
-long revision = chain.direct().put("a", "x".repeat(size));
-streams.forEach(stream -> assertThat(eventsUntil(stream, revision)).hasSize(1));
-}
-}
+    for (int size : List.of(1, 1000)) {
+      long revision = chain.direct().put("a", "x".repeat(size));
+      streams.forEach(stream -> assertThat(eventsUntil(stream, revision)).hasSize(1));
+    }
+  }
 
-@Test void aWatchThatHasBecomeTooWideIsReplaced() {
+  @Test
+  void aWatchThatHasBecomeTooWideIsReplaced() {
     Chain chain = chain();
     var wide = chain.client().watch(range("", "\0"));
     var narrow = chain.client().watch(range("a", ""));

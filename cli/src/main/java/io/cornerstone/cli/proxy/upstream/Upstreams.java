@@ -101,7 +101,8 @@ public final class Upstreams implements AutoCloseable {
 
   /** Returns whether the streams at this member should move to another one. */
   public boolean shouldLeave(Upstream member) {
-    return member.keepsFailing() && members.stream().anyMatch(other -> other != member && other.isHealthy());
+    return member.keepsFailing()
+        && members.stream().anyMatch(other -> other != member && other.isHealthy());
   }
 
   /**

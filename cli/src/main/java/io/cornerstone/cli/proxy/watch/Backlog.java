@@ -111,9 +111,11 @@ final class Backlog {
   }
 
   /** Returns the last revision that {@link #dropOldest} would drop. */
-long oldest() { return batches.firstKey(); }
+  long oldest() {
+    return batches.firstKey();
+  }
 
-/** Drops the events of the oldest call of {@link #add}, and returns their memory. */
+  /** Drops the events of the oldest call of {@link #add}, and returns their memory. */
   long dropOldest() {
     Map.Entry<Long, Batch> oldest = requireNonNull(batches.pollFirstEntry());
     first = oldest.getKey() + 1;

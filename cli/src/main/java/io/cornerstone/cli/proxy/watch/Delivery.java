@@ -1,16 +1,16 @@
 package io.cornerstone.cli.proxy.watch;
 
-import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
-import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.cli.proxy.upstream.Span;
 import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.server.env.SerialExecutor;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -32,22 +32,27 @@ final class Delivery {
   private static final long UNWANTED_MAX = 1000;
 
   /**
- * One write to each of thousands of connections takes long, and costs about the same for one event as for many. So a large feed first waits for further events, for about a tenth of that time.
- */
-private static final Duration LINGER_PER_1000_WATCHERS = Duration.ofMillis(3);
+   * One write to each of thousands of connections takes long, and costs about the same for one
+   * event as for many. So a large feed first waits for further events, and waits again if some have
+   * come. In all, it waits less than half the time of the writes.
+   */
+  private static final Duration LINGER_PER_1000_WATCHERS = Duration.ofMillis(2);
 
-private record Cached(Feed feed, Backlog.Query query, Backlog.Slice slice) {}
+  private static final int LINGERS_MAX = 5;
+  private static final int LARGE = 1000;
+
+  private record Cached(Feed feed, Backlog.Query query, Backlog.Slice slice) {}
 
   private final Feeds feeds;
-private final SerialExecutor executor;
+  private final SerialExecutor executor;
   private final WatchCounts counts;
   private final long backlogBytesMax;
   private final Set<Feed> due = new LinkedHashSet<>();
 
   /** Feeds that wait for further events, with the first revision that they hold back. */
-private final Map<Feed, Long> lingering = new HashMap<>();
+  private final Map<Feed, Long> lingering = new HashMap<>();
 
-/** One element for each batch in any backlog, the oldest first. */
+  /** One element for each batch in any backlog, the oldest first. */
   private final Deque<Feed> batches = new ArrayDeque<>();
 
   private long backlogBytes;
@@ -55,7 +60,9 @@ private final Map<Feed, Long> lingering = new HashMap<>();
   /** The next watcher usually needs the same response as the last one. */
   private @Nullable Cached last;
 
-  Delivery(Feeds feeds, SerialExecutor executor, WatchCounts counts, long backlogBytesMax) { this.feeds = feeds; this.executor = executor;
+  Delivery(Feeds feeds, SerialExecutor executor, WatchCounts counts, long backlogBytesMax) {
+    this.feeds = feeds;
+    this.executor = executor;
     this.counts = counts;
     this.backlogBytesMax = backlogBytesMax;
   }
@@ -106,12 +113,31 @@ private final Map<Feed, Long> lingering = new HashMap<>();
   /** Stores events until the next {@link #flush}, or until a large feed has waited for more. */
   void append(Feed feed, WatchResponse response) {
     long from = feed.backlog.next();
-long bytes = feed.append(response);
-if (bytes == 0) { return; }
-backlogBytes += bytes; batches.add(feed);
-int thousands = feed.size() / 1000;
-if (thousands == 0) { due.add(feed); } else if (lingering.putIfAbsent(feed, from) == null) {
-executor.schedule(LINGER_PER_1000_WATCHERS.multipliedBy(thousands), () -> sendDue(feed)); } }
+    long bytes = feed.append(response);
+    if (bytes == 0) {
+      return;
+    }
+    backlogBytes += bytes;
+    batches.add(feed);
+    if (feed.size() < LARGE) {
+      due.add(feed);
+    } else if (lingering.putIfAbsent(feed, from) == null) {
+      linger(feed, 1);
+    }
+  }
+
+  private void linger(Feed feed, int round) {
+    long before = feed.backlog.next();
+    executor.schedule(
+        LINGER_PER_1000_WATCHERS.multipliedBy(feed.size() / LARGE),
+        () -> {
+          if (feed.backlog.next() > before && round < LINGERS_MAX) {
+            linger(feed, round + 1);
+          } else {
+            sendDue(feed);
+          }
+        });
+  }
 
   /** Sends the new events, then drops the oldest ones that exceed the limit. */
   void flush() {
@@ -120,10 +146,17 @@ executor.schedule(LINGER_PER_1000_WATCHERS.multipliedBy(thousands), () -> sendDu
     last = null;
     while (backlogBytes > backlogBytesMax) {
       Feed feed = batches.remove();
-if (feed.backlog.oldest() >= lingering.getOrDefault(feed, Long.MAX_VALUE)) { sendDue(feed); }
-backlogBytes -= feed.backlog.dropOldest(); } }
+      if (feed.backlog.oldest() >= lingering.getOrDefault(feed, Long.MAX_VALUE)) {
+        sendDue(feed);
+      }
+      backlogBytes -= feed.backlog.dropOldest();
+    }
+  }
 
-private void sendDue(Feed feed) { lingering.remove(feed); feed.takeDue().forEach(this::deliver); }
+  private void sendDue(Feed feed) {
+    lingering.remove(feed);
+    feed.takeDue().forEach(this::deliver);
+  }
 
   /** Continues the blocked watchers of a stream. */
   void resume(ClientStream stream) {

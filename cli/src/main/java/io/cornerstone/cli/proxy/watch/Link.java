@@ -35,7 +35,7 @@ final class Link {
   private static final MethodDescriptor<byte[], byte[]> STATUS =
       Wire.raw(MaintenanceGrpc.getStatusMethod());
   private static final int CREATING_MAX = 4096;
-private static final long STATUS_SECONDS = 10;
+  private static final long STATUS_SECONDS = 10;
   private static final Pattern OLD_VERSION = Pattern.compile("3\\.([0-5])\\.(\\d{1,4}).*");
   private static final WatchRequest PROGRESS =
       WatchRequest.newBuilder()
@@ -116,10 +116,14 @@ private static final long STATUS_SECONDS = 10;
     return trust == Trust.UNKNOWN;
   }
 
-  /** Returns whether new feeds need another link, since the member does not keep up with this one. */
-boolean isCongested() { return creating.size() >= CREATING_MAX; }
+  /**
+   * Returns whether new feeds need another link, since the member does not keep up with this one.
+   */
+  boolean isCongested() {
+    return creating.size() >= CREATING_MAX;
+  }
 
-boolean lacksProgress() {
+  boolean lacksProgress() {
     return trust == Trust.UNRELIABLE;
   }
 

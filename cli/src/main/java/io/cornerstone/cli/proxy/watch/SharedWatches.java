@@ -247,7 +247,7 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
     }
     reconnect();
     delivery.flush(); // Before a merge, so that history is sent as the member has grouped it.
-changed.forEach(delivery::review);
+    changed.forEach(delivery::review);
     changed.removeIf(feed -> !feed.link.has(feed) || feed.isLive() || feed.link.lacksProgress());
     changed.forEach(feed -> progress.ask(feed.link)); // Only progress shows that history has ended.
     progress.tick();
