@@ -24,6 +24,7 @@ class ArchitectureTest {
   @Test
   void packagesHaveNoCycles() {
     slices().matching(CLI + ".(*)..").should().beFreeOfCycles().check(CLASSES);
+    slices().matching(CLI + ".proxy.(*)..").should().beFreeOfCycles().check(CLASSES);
     slices().matching(CLI + ".ctl.(*)..").should().beFreeOfCycles().check(CLASSES);
   }
 
@@ -33,7 +34,7 @@ class ArchitectureTest {
         .that()
         .resideInAPackage(CLI + "..")
         .and()
-        .resideOutsideOfPackage(CLI + ".v2")
+        .resideOutsideOfPackages(CLI + ".v2", CLI + ".proxy..")
         .and()
         .haveNameNotMatching(".*\\.(UtlCommand|SnapshotCommand|StatusView|HashView|Bootstrap)")
         .should()
