@@ -234,7 +234,8 @@ public final class ClientConfig {
 
   /**
    * Sets the executor on which futures complete and listeners run. The client never shuts it down.
-   * By default the client has a small pool of daemon threads.
+   * By default the client has a small pool of daemon threads. A thread that only waits for a future
+   * completes it itself, possibly before the executor has run earlier callbacks.
    *
    * <p>{@code Runnable::run} completes futures on the network thread, which saves a thread switch.
    * Code that runs there must not block or take long, because it delays all other calls, watches

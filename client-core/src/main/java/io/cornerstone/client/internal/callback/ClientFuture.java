@@ -76,6 +76,8 @@ public final class ClientFuture<T> extends CompletableFuture<T> {
       CompletableFuture<Runnable> waiting = beginWaiting();
       try {
         Runnable unused = waiting.get();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt(); // Thrown again below, unless there is a result.
       } finally {
         endWaiting(waiting);
       }
@@ -86,15 +88,20 @@ public final class ClientFuture<T> extends CompletableFuture<T> {
   @Override
   public T get(long timeout, TimeUnit unit)
       throws InterruptedException, ExecutionException, TimeoutException {
+    long left = timeout;
     if (isFirstToWait()) {
       CompletableFuture<Runnable> waiting = beginWaiting();
       try {
         Runnable unused = waiting.get(timeout, unit);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt(); // Thrown again below, unless there is a result.
+      } catch (TimeoutException e) {
+        left = 0; // There may be a result: a slow stage delays the one that wakes this thread.
       } finally {
         endWaiting(waiting);
       }
     }
-    return super.get(timeout, unit);
+    return super.get(left, unit);
   }
 
   /** Two threads may both get true. That is safe: the stage that each adds wakes it in any case. */

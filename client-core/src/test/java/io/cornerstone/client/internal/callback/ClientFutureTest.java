@@ -2,6 +2,8 @@ package io.cornerstone.client.internal.callback;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.util.List;
 import java.util.Queue;
@@ -67,6 +69,46 @@ class ClientFutureTest {
     future.succeed("answer");
     callbacks.remove().run();
     assertThat(future).isCompletedWithValue("answer");
+  }
+
+  /** The stage runs before the one that wakes the waiter, and ends the wait in another way. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aResultIsNotLostToALaterInterrupt(boolean isTimed) {
+    CompletableFuture<Thread> thread = new CompletableFuture<>();
+    Future<String> waiter =
+        waiting(
+            () -> {
+              thread.complete(Thread.currentThread());
+              String result = isTimed ? future.get(1, TimeUnit.HOURS) : future.get();
+              return result + ", interrupted: " + Thread.interrupted();
+            });
+    CompletableFuture<Void> stage =
+        future.thenRun(
+            () -> {
+              thread.join().interrupt();
+              assertThat(waiter)
+                  .succeedsWithin(30, TimeUnit.SECONDS)
+                  .isEqualTo("answer, interrupted: true");
+            });
+    future.complete("answer");
+    stage.join();
+  }
+
+  @Test
+  void aResultIsNotLostToALaterTimeout() {
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(300);
+    Future<String> waiter = waiting(() -> future.get(300, TimeUnit.MILLISECONDS));
+    CompletableFuture<Boolean> wasInTime =
+        future.thenApply(
+            result -> {
+              boolean isInTime = System.nanoTime() - deadline < 0;
+              Throwable unused = catchThrowable(waiter::get); // Outlasts the timeout.
+              return isInTime;
+            });
+    future.complete("answer");
+    assumeTrue(wasInTime.join(), "the machine was too slow");
+    assertThat(waiter).succeedsWithin(30, TimeUnit.SECONDS).isEqualTo("answer");
   }
 
   @Test
