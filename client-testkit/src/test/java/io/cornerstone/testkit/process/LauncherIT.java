@@ -50,11 +50,28 @@ class LauncherIT {
     "'', UseSerialGC, true",
     "-Xmx1g, UseSerialGC, true",
     "-Xmx48m, UseSerialGC, false",
+    "-Xmx49152k, UseSerialGC, false",
+    "-XX:MaxHeapSize=48m, UseSerialGC, false",
+    "-XX:InitialHeapSize=16m, UseSerialGC, false",
     "-Xms200m, UseSerialGC, false",
     "-XX:+UseG1GC, UseG1GC, false"
   })
   void choosesASmallHeapUnlessTheUserHasChosen(String options, String collector, boolean isSized) {
-    List<String> command = new ArrayList<>(launcher.with(List.of("--version")));
+    String flags = jvmFlags(launcher, options);
+    assertThat(flags).contains("-XX:+" + collector);
+    assertThat(flags.contains("-XX:MaxNewSize=33554432")).isEqualTo(isSized);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"@", "-XX:VMOptionsFile="})
+  void aFileOfOptionsMayChooseTheCollector(String prefix) throws IOException {
+    Path file = Files.writeString(dir.resolve("options"), "-XX:+UseG1GC");
+    assertThat(jvmFlags(launcher, prefix + file)).contains("-XX:+UseG1GC");
+  }
+
+  /** Returns the flags with which the JVM runs if the user has set these options. */
+  private static String jvmFlags(ServerBinary binary, String options) {
+    List<String> command = new ArrayList<>(binary.with(List.of("--version")));
     command.replaceAll(
         word ->
             word.startsWith("CORNERSTONE_JAVA_OPTS=")
@@ -62,8 +79,7 @@ class LauncherIT {
                 : word);
     CommandResult result = RunningCommand.run(command, Map.of(), "", TIMEOUT);
     assertThat(result.exitCode()).as(result.err()).isZero();
-    assertThat(result.out()).contains("-XX:+" + collector);
-    assertThat(result.out().contains("-XX:MaxNewSize=33554432")).isEqualTo(isSized);
+    return result.out();
   }
 
   @Test
@@ -149,6 +165,7 @@ class LauncherIT {
     }
     assertThat(archive).isNotEmptyFile().hasExtension("jsa");
     assertServes(caching);
+    assertThat(jvmFlags(caching, "-Xshare:off")).doesNotContain(archive.toString());
 
     assertThat(archive.toFile().setWritable(true)).isTrue();
     try (FileChannel file = FileChannel.open(archive, StandardOpenOption.WRITE)) {
