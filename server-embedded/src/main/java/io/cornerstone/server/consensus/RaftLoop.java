@@ -82,7 +82,7 @@ public final class RaftLoop {
   private @Nullable ReceivedSnapshot offered;
   private boolean leaderHasChanged;
   private long ticks;
-  private long tickNanos;
+  private volatile long tickNanos;
   private volatile RaftStatus status;
   private volatile long soleReadIndex = Long.MAX_VALUE;
 
@@ -171,9 +171,13 @@ public final class RaftLoop {
    * Whether the applied state is linearizable right now, without a read index round. That holds for
    * a leader that is the only voter and has applied all committed entries: no other member can
    * commit anything before this one has changed its configuration or its role. Any thread.
+   *
+   * <p>Also false if the raft thread has not ticked for an election timeout. The read would be
+   * correct, but health checks would pass on a member that cannot write.
    */
-  boolean isAppliedStateCurrent() {
-    return soleReadIndex <= apply.replica().appliedIndex();
+  boolean isAppliedStateCurrent(long nowNanos) {
+    return soleReadIndex <= apply.replica().appliedIndex()
+        && nowNanos - tickNanos < options.electionTicks() * options.heartbeatInterval().toNanos();
   }
 
   /** Raft thread only; for the oracles of the simulation. */

@@ -29,12 +29,12 @@ public final class ReadDispatcher {
    */
   public <T> CompletableFuture<T> read(
       boolean linearizable, PendingRead.Place place, Supplier<T> computation) {
+    final long now = clock.monotonicNanos();
     final boolean waits =
-        linearizable && (place == PendingRead.Place.APPLY || !raft.isAppliedStateCurrent());
+        linearizable && (place == PendingRead.Place.APPLY || !raft.isAppliedStateCurrent(now));
     final CompletableFuture<T> result =
         waits || place == PendingRead.Place.READER ? calls.begin() : calls.beginImmediate();
-    final PendingRead<T> read =
-        new PendingRead<>(place, computation, clock.monotonicNanos(), result);
+    final PendingRead<T> read = new PendingRead<>(place, computation, now, result);
     if (waits) {
       raft.read(read);
     } else {

@@ -60,6 +60,17 @@ class SoleVoterReadTest {
     assertThat(story.refusal(story.get(first, "k"))).isEqualTo(EtcdError.TIMEOUT);
   }
 
+  /** The health checks rely on this read to notice a member that cannot write any more. */
+  @Test
+  void aReadWaitsForARaftThreadThatHangs() {
+    final long revision = story.put(first, "k");
+    story.life(first).scheduler().stall("raft", world.events().now() + 4 * SimWorld.SECOND);
+    world.run(3 * SimWorld.SECOND);
+    final CompletableFuture<RangeResult> read = story.get(first, "k");
+    assertThat(read).isNotDone();
+    assertThat(story.await(read).revision()).isEqualTo(revision);
+  }
+
   @Test
   void aStoppedMemberRefusesReads() {
     story.put(first, "k");
