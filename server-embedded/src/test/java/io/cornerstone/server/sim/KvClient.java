@@ -66,6 +66,7 @@ final class KvClient {
       case 12 -> giveBack(member);
       case 13, 14 -> read(member, all().setSerializable(true).build());
       case 15 -> read(member, all().setRevision(pastRevision()).build());
+      case 16, 17 -> read(member, rangeOf(key));
       default -> read(member, all().build());
     }
   }
@@ -258,7 +259,9 @@ final class KvClient {
       workload.read(result.revision());
     }
     final long at = request.getRevision() > 0 ? request.getRevision() : result.revision();
-    final List<KeyValue> expected = world.ledger().range(FIRST, END, at);
+    final String key = request.getKey().toStringUtf8();
+    final List<KeyValue> expected =
+        world.ledger().range(key, request.getRangeEnd().isEmpty() ? key + '\0' : END, at);
     world.check(
         result.kvs().equals(expected) && result.count() == expected.size(),
         "a read at revision %d returned\n%s, expected\n%s",

@@ -27,6 +27,8 @@ record Mutation(String name, List<Tests> tests, List<Edit> edits) {
     WALK("walk", "io.cornerstone.server.raft.RaftSimulationTest"),
     /** Changes of users and permissions during faults. */
     ACCESS("access", "io.cornerstone.server.sim.AccessFaultTest"),
+    /** Scripted reads at the only voter, in moments too short for random clients. */
+    SOLE_VOTER("sole voter", "io.cornerstone.server.sim.SoleVoterReadTest"),
     /** The recorded Raft scripts. */
     SCRIPTS("script", "io.cornerstone.server.raft.RaftScriptTest");
 

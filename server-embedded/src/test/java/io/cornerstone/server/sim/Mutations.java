@@ -19,6 +19,19 @@ final class Mutations {
               "consensus/RaftLoop.java",
               "apply.whenApplied(state.index(), reads.confirmed(state));",
               "apply.whenApplied(0, reads.confirmed(state));"),
+          Mutation.of(
+              "a leader of several voters reads like the only voter",
+              "consensus/RaftLoop.java",
+              "config.voters().size() == 1",
+              "true"),
+          new Mutation(
+              "the only voter reads before a commit in its term",
+              List.of(Mutation.Tests.SOLE_VOTER),
+              List.of(
+                  new Mutation.Edit(
+                      "consensus/RaftLoop.java",
+                      "core.termAt(now.commitIndex()) == now.term()",
+                      "true"))),
           new Mutation(
               "the last entry is applied again after a restart",
               List.of(
