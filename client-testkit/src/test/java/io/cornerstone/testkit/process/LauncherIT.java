@@ -154,7 +154,8 @@ class LauncherIT {
     List<String> prepare = caching.with(List.of("prepare"));
     try (RunningCommand one = RunningCommand.start(prepare, Map.of(), "");
         RunningCommand two = RunningCommand.start(prepare, Map.of(), "")) {
-      List<CommandResult> results = List.of(one.awaitExit(TIMEOUT), two.awaitExit(TIMEOUT));
+      List<CommandResult> results =
+          List.of(one.awaitExit(Target.PREPARE_TIMEOUT), two.awaitExit(Target.PREPARE_TIMEOUT));
       assertThat(results).as(results.toString()).anyMatch(result -> result.exitCode() == 0);
     }
     Path archive;

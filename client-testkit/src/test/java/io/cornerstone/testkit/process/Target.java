@@ -14,6 +14,9 @@ enum Target {
   CORNERSTONE,
   ETCD;
 
+  /** Longer than the limit of {@code prepare} itself, which is slow from Java 25 on. */
+  static final Duration PREPARE_TIMEOUT = Duration.ofMinutes(3);
+
   /**
    * Flags for clusters whose leader is not to change by itself on a busy machine. That would fail
    * requests, and by design, etcdctl ends its watches if there is no leader for three election
@@ -53,8 +56,6 @@ enum Target {
    * The jar of the checkout with its class-data archive, since the tests start hundreds of JVMs.
    */
   private static final class Checkout {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-
     static final ServerBinary JAR = withArchive(ServerBinary.ofCheckout(root()).command());
 
     private static ServerBinary withArchive(List<String> plain) {
@@ -75,9 +76,9 @@ enum Target {
       List<CommandResult> results = new ArrayList<>();
       Until.holds(
           "the class-data archive",
-          PATIENCE,
+          PREPARE_TIMEOUT,
           () -> {
-            results.add(0, RunningCommand.run(prepare, Map.of(), "", PATIENCE));
+            results.add(0, RunningCommand.run(prepare, Map.of(), "", PREPARE_TIMEOUT));
             return !results.get(0).err().contains("another process");
           },
           () -> results);
