@@ -105,6 +105,7 @@ public final class ServerComparison {
           Subject theirTls = Subject.start(etcd.withTls(), 1)) {
         prepare(ourTls, theirTls);
         cost("TLS", List.of(ourTls, theirTls, our, their));
+        tlsProviders(ourTls);
       }
       try (Subject ourUsers = Subject.start(ours, 1);
           Subject theirUsers = Subject.start(etcd, 1)) {
@@ -113,6 +114,17 @@ public final class ServerComparison {
         prepare(ourUsers, theirUsers);
         cost("access control", List.of(ourUsers, theirUsers, our, their));
       }
+    }
+  }
+
+  private void tlsProviders(Subject boringSsl) throws InterruptedException {
+    List<String> command =
+        new ArrayList<>(List.of("env", "CORNERSTONE_JAVA_OPTS=-Dcornerstone.tls.jdk=true"));
+    command.addAll(ours.command());
+    try (Subject jdk = Subject.start(new ServerBinary(OURS, command).withTls(), 1)) {
+      warmUp(jdk);
+      tables.beginRates("our TLS providers", "BoringSSL", "JDK");
+      compare(boringSsl, jdk, List.of(Load.put(100), Load.get(100)));
     }
   }
 
