@@ -21,12 +21,12 @@ public final class ClosedLoop {
   static final String KEY_PREFIX = "bench/";
   private static final long LATENCY_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
 
-  /** What one caller repeats. */
+  /** An asynchronous operation that one caller repeats. */
   public interface Step {
     void start(Done done);
   }
 
-  /** Receives the end of a step, once. */
+  /** Called once when a step completes. */
   public interface Done {
     void with(@Nullable Throwable failure);
   }
@@ -66,7 +66,7 @@ public final class ClosedLoop {
         : done -> client.get(keys.get(), done::with);
   }
 
-  /** Repeats each step for this time, all at once. */
+  /** Repeats all steps concurrently for the given duration. */
   public static LoadResult measure(List<Step> steps, Duration duration)
       throws InterruptedException {
     Measured measured = new Measured(duration, steps.size());
@@ -109,7 +109,7 @@ public final class ClosedLoop {
       this.measured = measured;
     }
 
-    /** Loops instead of recursing if a step ends before its start has returned. */
+    /** Loops instead of recursing if a step completes synchronously. */
     void call() {
       if (due.getAndIncrement() == 0) {
         do {

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 /**
  * One line of the comparison: callers that each repeat a step.
  *
- * @param unitsPerStep what one step counts for in the rate, such as the events that it causes
+ * @param unitsPerStep units of work per step, such as the events that it causes
  * @param prepare creates watchers and leases, and returns the step of each caller
  */
 record Load(String name, int unitsPerStep, Function<Subject, List<Step>> prepare) {

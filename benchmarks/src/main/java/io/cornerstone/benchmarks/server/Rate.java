@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * What a server achieved under a load.
+ * Throughput, latency and CPU cost of a server under one load.
  *
  * @param serverMicros processor time of all members per unit of work
  * @param clientMicros processor time of clients and load generator per unit of work

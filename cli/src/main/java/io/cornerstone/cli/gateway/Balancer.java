@@ -11,7 +11,7 @@ import java.util.random.RandomGenerator;
 
 /** Tracks which endpoints are dead, and chooses one for each connection. Thread-safe. */
 final class Balancer {
-  /** Beside weighted endpoints, those without a weight get one connection in this many. */
+  /** If other endpoints have a weight, those with weight 0 share one in this many connections. */
   private static final int UNWEIGHTED_ONE_IN = 100;
 
   private final RandomGenerator random;

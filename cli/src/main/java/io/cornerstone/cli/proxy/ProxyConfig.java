@@ -125,8 +125,8 @@ public final class ProxyConfig {
   }
 
   /**
-   * Sets whether a serializable read fails, rather than return an older state than an earlier
-   * response, if the cluster has no quorum. Default false.
+   * Sets whether stale serializable reads fail while the cluster has no quorum. A read is stale if
+   * its revision is older than that of an earlier response. Default false.
    */
   public ProxyConfig withStrictOrdering(boolean strictOrdering) {
     return with(changed -> changed.strictOrdering = strictOrdering);

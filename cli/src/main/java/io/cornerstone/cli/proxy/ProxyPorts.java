@@ -47,7 +47,7 @@ final class ProxyPorts {
   void bind(List<ServerServiceDefinition> services, ProxyPages pages, Scheduler scheduler)
       throws IOException {
     TlsConfig tls = settings.clientTls;
-    // Rules for certificates without a certificate of our own must fail, and not be ignored.
+    // Client certificate settings also enable TLS, so a missing server certificate is an error.
     boolean hasTls =
         tls.identity().isPresent()
             || tls.selfSignedValidity().isPresent()

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 final class ProcessRun {
   private static final Logger log = LoggerFactory.getLogger(ProcessRun.class);
 
-  /** Keeps work that can wait away from the start, and out of short-lived processes. */
+  /** Delays housekeeping, so that it does not slow the start and short-lived processes skip it. */
   private static final Duration HOUSEKEEPING_DELAY = Duration.ofSeconds(10);
 
   private static final Duration PORTS_FREE_MAX = Duration.ofSeconds(3);

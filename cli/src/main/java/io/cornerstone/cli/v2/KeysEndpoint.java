@@ -80,7 +80,7 @@ final class KeysEndpoint {
 
   /**
    * Starts to remove the nodes whose TTL has ended, if this member leads. An expiry is a write like
-   * any other, so two members that both take themselves for the leader do no harm.
+   * any other, so it is safe even if a former leader still runs it.
    */
   void expire() {
     RaftStatus status = member.raftStatus();

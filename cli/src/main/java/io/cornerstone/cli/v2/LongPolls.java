@@ -42,7 +42,7 @@ final class LongPolls {
   // The events of the window up to knownIndex, without their values.
   private final NavigableMap<Long, Change.Scope> window = new TreeMap<>();
   private long knownIndex;
-  private long treeRevision; // Of the first write of the tree; 0 before it.
+  private long treeRevision; // Revision of the first write to the tree; 0 if there is none.
   // The last event that was sent; most polls need the same one.
   private long sentIndex;
   private String sentText = "";
@@ -107,7 +107,7 @@ final class LongPolls {
     Poll poll = new Poll(call, caller, request, from);
     call.begin(Replies.JSON, replies.headers(tree.index()));
     polls.add(poll);
-    wake(); // First, so that a client that still reads receives a past event.
+    wake(); // Before onAbandoned, so that a half-closed client still receives a past event.
     call.onAbandoned(() -> thread.execute(() -> end(poll)));
   }
 

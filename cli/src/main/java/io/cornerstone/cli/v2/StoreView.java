@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class StoreView implements Keys {
   private static final int ATTEMPTS_MAX = 16;
 
-  /** The member ends its calls much earlier. */
+  /** A safety limit; calls to the member time out much earlier. */
   private static final long WAIT_SECONDS_MAX = 120;
 
   private final MemberApi member;
@@ -36,7 +36,7 @@ final class StoreView implements Keys {
     this.revision = member.currentRevision();
   }
 
-  /** Runs a computation at the current revision, and again if a compaction overtakes it. */
+  /** Runs a computation at the current revision, and again if that revision is compacted. */
   static <T> T read(MemberApi member, Function<StoreView, T> computation) {
     for (int attempt = 1; ; attempt++) {
       try {

@@ -41,7 +41,7 @@ public final class V2Api implements HttpExtension {
    */
   private static final int ADMITTED_BYTES_MAX = 64 << 20;
 
-  /** What a request counts in addition to its body. */
+  /** Overhead counted for each request, in addition to its body. */
   private static final int REQUEST_BYTES = 16 << 10;
 
   private final MemberApi member;

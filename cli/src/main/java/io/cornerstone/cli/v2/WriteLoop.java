@@ -37,7 +37,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * never repeated.
  */
 final class WriteLoop {
-  /** Well below the window, so that watchers can follow. */
+  /** Much smaller than the event history, so that watchers can keep up. */
   static final int BATCH_WRITES_MAX = 128;
 
   /** A member that does not use its turn within this time loses it; it may have stopped. */
@@ -96,7 +96,7 @@ final class WriteLoop {
     isScheduled.set(false);
     for (Pending first = waiting.poll(); first != null; first = waiting.poll()) {
       List<Pending> writes = new ArrayList<>(List.of(first));
-      // A transaction has one caller. The order of concurrent writes is free.
+      // A transaction has one caller. Concurrent writes may be reordered.
       for (Iterator<Pending> all = waiting.iterator();
           all.hasNext() && writes.size() < BATCH_WRITES_MAX; ) {
         Pending next = all.next();

@@ -9,10 +9,10 @@ import org.slf4j.helpers.MessageFormatter;
 import org.slf4j.spi.LocationAwareLogger;
 
 /**
- * The logger of the server's classes. It writes to SLF4J, whose patterns it takes, and copies lines
- * from level info up to the {@link Sink} of the current thread, if that has one. Each thread
- * belongs to one member, so the test kit gets the lines of each member, whatever the provider and
- * its level. Thread-safe.
+ * The logger of the server's classes. It accepts SLF4J patterns and writes to SLF4J. It also copies
+ * lines of level info or higher to the current thread's {@link Sink}, if any. Each thread belongs
+ * to one member, so the test kit gets the lines of each member, whatever the provider and its
+ * level. Thread-safe.
  */
 public final class ServerLog {
   private static final ThreadLocal<@Nullable Sink> SINK = new ThreadLocal<>();

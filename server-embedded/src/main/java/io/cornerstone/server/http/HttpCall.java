@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class HttpCall {
   /**
    * Bounds the large responses and chunks that wait for their clients. Each takes direct memory,
-   * and without that the event loops stall.
+   * and the event loops stall when that runs out.
    */
   static final int UNSENT_BYTES_MAX = 64 << 20;
 
@@ -86,7 +86,7 @@ public final class HttpCall {
 
   /**
    * Runs an action when the client has closed the connection or its sending side of it, or has sent
-   * its next request, behind which a close may go unnoticed.
+   * its next request. After a pipelined request, the server may not notice a close.
    */
   public void onAbandoned(Runnable action) {
     var unused = abandoned.thenRun(action);

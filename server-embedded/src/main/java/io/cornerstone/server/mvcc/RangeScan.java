@@ -18,7 +18,7 @@ import java.util.List;
  * the revision is not compacted.
  */
 final class RangeScan {
-  /** Fewer values fit into the cache of the engine in any order. */
+  /** Below this count, the values fit into the engine's cache, so read order does not matter. */
   private static final int ORDERED_READS_MIN = 1000;
 
   private final KeyTree tree;

@@ -19,7 +19,7 @@ public record PendingRead<T>(
 
   /** Where a read's computation runs. */
   public enum Place {
-    /** On the thread that finds it ready, the caller's or the apply thread: short reads. */
+    /** Short reads: on the caller's thread, or on the apply thread if the read had to wait. */
     ANY,
     /** On the apply thread: linearizable reads of state that this thread owns. */
     APPLY,

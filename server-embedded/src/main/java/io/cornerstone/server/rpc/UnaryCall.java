@@ -32,8 +32,8 @@ final class UnaryCall {
   }
 
   /**
-   * Like {@link #answer(StreamObserver, Handler)}, for a handler whose result is not the response
-   * yet. Saves frequent calls a dependent future.
+   * Like {@link #answer(StreamObserver, Handler)}, for a handler whose result must be converted to
+   * the response. Avoids allocating a dependent future on hot paths.
    *
    * @param toResponse may refuse the call by throwing an exception
    */

@@ -28,7 +28,8 @@ final class WatchService extends WatchGrpc.WatchImplBase {
   private static final int IN_FLIGHT_MAX = 64;
 
   /**
-   * A client counts as slow from here on. One event for a hundred watchers exceeds gRPC's default.
+   * A client with more unsent bytes counts as slow. gRPC's default is too low: one event for a
+   * hundred watchers exceeds it.
    */
   private static final int UNSENT_BYTES_MAX = 128 << 10;
 

@@ -24,7 +24,7 @@ final class ClientStream implements WatchStream {
   /** Events are accepted while the queue is smaller than this. */
   static final int QUEUE_BYTES_MAX = 128 << 10;
 
-  /** What a response adds to the size of its events. */
+  /** Overhead of a response, in addition to its events. */
   private static final int RESPONSE_BYTES = 64;
 
   private static final ServerLog LOG = ServerLog.of(ClientStream.class);

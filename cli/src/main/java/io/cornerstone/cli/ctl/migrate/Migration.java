@@ -51,7 +51,7 @@ public final class Migration {
    */
   public record Rules(List<String> paths, String prefix, boolean overwrites) {}
 
-  /** A key as it should be. It expires with the earliest of its own TTL and those above it. */
+  /** The expected v3 key. It expires when its v2 node or any parent directory expires. */
   private record Wanted(Bytes key, Bytes value, long expiresMillis) {
     boolean matches(KeyValue found) {
       return found.value().equals(value) && found.lease().isNone() == (expiresMillis == Node.NEVER);

@@ -36,9 +36,7 @@ public final class KeepAlives implements ServerCallHandler<byte[], byte[]> {
   /** Unanswered requests of one client. Further ones are not read. */
   private static final int CLIENT_REQUESTS_MAX = 64;
 
-  /**
-   * Unanswered requests on a stream to a member. Further ones wait, as long as their client does.
-   */
+  /** Limit of unanswered requests on a stream to a member. Further ones are queued. */
   private static final int SENT_MAX = 1024;
 
   /** Streams that may be lost in a row before the clients get the error. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Responses to serializable reads. Thread-safe.
  *
  * <p>A response is valid only while its revision is the newest that the proxy has seen. So no
- * client reads a state from before one that it knows, and no write has to find the ranges that it
+ * client reads an older state than it has already seen, and no write has to find the ranges that it
  * changes. The age limit covers changes that the proxy does not see.
  */
 public final class RangeCache {

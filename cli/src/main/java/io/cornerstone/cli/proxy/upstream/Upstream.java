@@ -29,7 +29,7 @@ public final class Upstream {
       Wire.raw(HealthGrpc.getCheckMethod());
   private static final long PROBE_SECONDS = 2;
 
-  /** One failed probe does not move streams, since it may have met an election. */
+  /** One failed probe does not move streams, since an election may have caused it. */
   private static final int FAILURES_TO_LEAVE = 2;
 
   private final URI url;

@@ -74,9 +74,7 @@ public final class Upstreams implements AutoCloseable {
     return candidates().get(0);
   }
 
-  /**
-   * Returns the healthy members, or else the connected ones, or else all; each is first in turn.
-   */
+  /** Returns the healthy members, or else the connected ones, or else all, in round-robin order. */
   private List<Upstream> candidates() {
     List<Upstream> all = members;
     if (all.size() == 1) {

@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
 /** Assigns watchers to feeds, and sends them events as fast as their clients read. */
 final class Delivery {
   /**
-   * A feed with this many watchers joins the revisions that wait, since a message costs more than
-   * an event.
+   * A feed with at least this many watchers batches pending revisions into one response, since a
+   * message costs more than an event.
    */
   private static final int CROWD = 32;
 
   private static final int JOINED_BYTES_MAX = 16 << 10;
 
-  /** A watcher does not join a feed that has to catch up on more revisions before it gets there. */
+  /** A watcher joins a feed that is catching up only if it lags by at most this many revisions. */
   private static final long LAG_MAX = 1000;
 
   /** A feed that is wider than its watchers need is replaced after this many useless events. */
@@ -67,7 +67,7 @@ final class Delivery {
     this.backlogBytesMax = backlogBytesMax;
   }
 
-  /** Starts a new watcher, on the feed that has checked its permission if there is no other. */
+  /** Starts a new watcher. Prefers an existing feed to the one that checked its permission. */
   void begin(Watcher watcher, Feed trial) {
     if (watcher.next <= trial.createdRevision) {
       // Backlogs are not used for past revisions: only the member knows what is compacted.

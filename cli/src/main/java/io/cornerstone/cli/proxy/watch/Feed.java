@@ -29,7 +29,7 @@ final class Feed {
   /** Whether the member has sent events or progress, so that the start is not compacted. */
   boolean hasAdvanced;
 
-  /** The number of the last progress request of any client before the member reported progress. */
+  /** Sequence number of the latest progress request that the member has confirmed. */
   long confirmed;
 
   /** Events that were in the range of no watcher. */

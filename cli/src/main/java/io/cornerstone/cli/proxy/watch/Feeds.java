@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /** Opens, finds and closes feeds and their links. */
 final class Feeds {
   /**
-   * Many feeds of one range exist only while they catch up. A search tries the oldest and newest.
+   * A search tries this many of the oldest and of the newest feeds of a range. A range has many
+   * feeds only while they catch up.
    */
   private static final int CANDIDATES_PER_END = 4;
 

@@ -75,7 +75,7 @@ final class Link {
 
   private Trust trust = Trust.UNKNOWN;
 
-  /** The number given with the oldest unanswered progress request; 0 if there is none. */
+  /** Sequence number of the oldest unanswered progress request; 0 if there is none. */
   private long asked;
 
   private boolean mayAskAgain;
@@ -160,8 +160,8 @@ final class Link {
   }
 
   /**
-   * Asks for progress, unless an answer is due. The answer sets {@link Feed#confirmed} to the
-   * number.
+   * Asks for progress, unless a request of this tick is still unanswered. The answer sets {@link
+   * Feed#confirmed} to the number.
    */
   void askProgress(long number) {
     if (trust == Trust.UNKNOWN) {
@@ -185,7 +185,7 @@ final class Link {
               hasReliableProgress(reply.parse(StatusResponse.parser()).getVersion())
                   ? Trust.RELIABLE
                   : Trust.UNRELIABLE;
-          // The old releases report their status to every caller.
+          // Only newer releases refuse a Status call.
           case PERMISSION_DENIED, UNAUTHENTICATED, INVALID_ARGUMENT -> Trust.RELIABLE;
           case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED -> Trust.UNKNOWN;
           default -> Trust.UNRELIABLE;

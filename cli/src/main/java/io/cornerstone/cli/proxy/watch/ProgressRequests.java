@@ -51,7 +51,7 @@ final class ProgressRequests {
     }
   }
 
-  /** Asks a member how far the feeds of a link are. */
+  /** Asks a member for the progress of the feeds on a link. */
   void ask(Link link) {
     link.askProgress(lastNumber);
   }

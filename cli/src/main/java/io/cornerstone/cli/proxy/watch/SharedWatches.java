@@ -222,7 +222,7 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
     stream.close(status);
   }
 
-  /** Flushes after the responses that already wait for the executor, so that load makes batches. */
+  /** Schedules a flush after the queued responses, so that events are batched under load. */
   private void flushSoon() {
     if (!isFlushQueued) {
       isFlushQueued = true;

@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A map from spans to values that finds the spans around a key. Spans are grouped by their {@link
- * Span#stem}, so a search needs one hash lookup for each length of stems in use. Spans with the
- * same stem are compared one by one; single keys and prefixes have stems of their own.
+ * A map from spans to values that finds the spans that contain a key. Spans are grouped by their
+ * {@link Span#stem}, so a search needs one hash lookup for each length of stems in use. Spans with
+ * the same stem are compared one by one; single keys and prefixes have stems of their own.
  */
 final class SpanMap<V> {
   private final TreeMap<Integer, Map<ByteString, Map<Span, V>>> byLength = new TreeMap<>();

@@ -18,11 +18,12 @@ final class Watcher {
   private final byte[] encodedId;
 
   /**
-   * All events before this revision were sent. Lags while there are none; see {@link #position}.
+   * All events before this revision were sent. Not updated while the watcher is idle; see {@link
+   * #position}.
    */
   long next;
 
-  /** A new feed for this watcher must not start before this revision, which may be compacted. */
+  /** Lowest start revision for a new feed of this watcher; earlier ones may be compacted. */
   long floor;
 
   /** Null while the watcher has no feed. */

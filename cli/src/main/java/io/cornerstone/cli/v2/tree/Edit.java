@@ -122,7 +122,7 @@ public final class Edit {
     remove(node);
   }
 
-  /** A deadline may have no node: the removal of a directory leaves those of its descendants. */
+  /** A deadline may have no node: deleting a directory keeps the deadlines below it. */
   private void expire(String path) {
     Node node;
     try {

@@ -54,7 +54,10 @@ public final class Layout {
     return NODES + directory + "/";
   }
 
-  /** Returns the end of the range of a prefix that ends with a slash, whose successor is 0. */
+  /**
+   * Returns the end of the range of a prefix that ends with a slash, which {@code '0'} follows in
+   * ASCII.
+   */
   public static String end(String prefix) {
     return prefix.substring(0, prefix.length() - 1) + "0";
   }

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Paths of nodes. A clean path has a slash before each name; the root is the empty string. */
 public final class NodePaths {
-  /** Each level is a key that repeats the path, so the size of a write grows with its square. */
+  /** Each level is a key that repeats the path, so write size is quadratic in the depth. */
   static final int DEPTH_MAX = 512;
 
   private NodePaths() {}

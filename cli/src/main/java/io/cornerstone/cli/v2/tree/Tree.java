@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads one state of the tree. */
 public final class Tree {
-  /** Not 0: clients wait "after the index before my write", and take 0 for "from now on". */
+  /** Not 0: clients start watches after an index that they have read, and 0 means "from now on". */
   private static final long EMPTY_INDEX = 1;
 
   private static final Pattern DEADLINE = Pattern.compile("(00\\d{18})(/.+)", Pattern.DOTALL);
