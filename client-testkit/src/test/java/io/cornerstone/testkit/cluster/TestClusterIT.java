@@ -63,7 +63,8 @@ class TestClusterIT {
           .hasMessageMatching(
               "timed out after PT0.02S waiting for a miracle\n"
                   + "m1 at http://127.0.0.1:\\d+: leader in term \\d+, "
-                  + "applied \\d+ of \\d+ entries, revision 1\n");
+                  + "applied \\d+ of \\d+ entries, revision 1\n"
+                  + "last output of m1:\n(  .*\n)+");
       assertThatThrownBy(() -> cluster.faults().clients(cluster.member(0)))
           .isInstanceOf(UnsupportedOperationException.class)
           .hasMessageContaining("declare needs = Capability.LINKS");
