@@ -95,7 +95,7 @@ class BackendsIT {
     assertThat(onPurpose.getSuppressed()).hasSize(1);
     assertThat(onPurpose.getSuppressed()[0].getMessage())
         .contains(": leader in term ")
-        .matches(state -> state.contains("last output of m1:\n  ") != backend.equals("jvm"));
+        .contains("last output of m1:\n  ");
     assertThat(results.values()).allMatch(BackendsIT::isSuccessful, results.toString());
     if (backend.equals("jvm")) {
       assertThat(results)
