@@ -24,14 +24,17 @@ class ArchitectureTest {
   @Test
   void packagesHaveNoCycles() {
     slices().matching(CLI + ".(*)..").should().beFreeOfCycles().check(CLASSES);
+    slices().matching(CLI + ".proxy.(*)..").should().beFreeOfCycles().check(CLASSES);
     slices().matching(CLI + ".ctl.(*)..").should().beFreeOfCycles().check(CLASSES);
   }
 
   @Test
-  void onlyOfflineToolsAndDiscoveryUseTheServersInternals() {
+  void onlyOfflineToolsDiscoveryAndV2UseTheServersInternals() {
     noClasses()
         .that()
         .resideInAPackage(CLI + "..")
+        .and()
+        .resideOutsideOfPackages(CLI + ".v2", CLI + ".proxy..")
         .and()
         .haveNameNotMatching(".*\\.(UtlCommand|SnapshotCommand|StatusView|HashView|Bootstrap)")
         .should()

@@ -70,6 +70,10 @@ final class Exchange {
     return uri.rawPath();
   }
 
+  String rawQuery() {
+    return uri.rawQuery();
+  }
+
   /** Returns the decoded query parameters. Skips malformed ones, as Go does. */
   Map<String, List<String>> query() {
     Map<String, List<String>> parameters = new HashMap<>();
@@ -181,6 +185,11 @@ final class Exchange {
     close = way;
   }
 
+  /** Adds a header to a response that has not started yet. */
+  void addHeader(String name, String value) {
+    extraHeaders.set(name, value);
+  }
+
   /** Sends a complete response. */
   void respond(int status, String contentType, String body) {
     respond(status, contentType, body, Map.of());
@@ -224,6 +233,11 @@ final class Exchange {
       byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
       context.writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(bytes)));
     }
+  }
+
+  /** Runs an action when all that was written so far is sent, or the connection is closed. */
+  void afterSent(Runnable action) {
+    context.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> action.run());
   }
 
   /** Completes a started response. */
