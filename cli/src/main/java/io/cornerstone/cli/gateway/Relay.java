@@ -53,23 +53,21 @@ final class Relay extends ChannelInboundHandlerAdapter {
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
     if (event instanceof ChannelInputShutdownEvent) {
-      afterPendingWrites(this::endDirection);
+      target.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> endDirection());
     }
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    afterPendingWrites(target::close);
+    // Bytes are pending only after a failure. Like a reset, this does not wait for the receiver,
+    // which may never read again.
+    target.flush().close();
   }
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     log.debug("connection failed: address={} error={}", source.remoteAddress(), cause.toString());
     source.close();
-  }
-
-  private void afterPendingWrites(Runnable action) {
-    target.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> action.run());
   }
 
   /** Passes a half-close on, or closes both sockets if the other direction has ended too. */

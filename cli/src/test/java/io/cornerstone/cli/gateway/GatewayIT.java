@@ -2,6 +2,7 @@ package io.cornerstone.cli.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cornerstone.server.FreePorts;
@@ -77,6 +78,34 @@ class GatewayIT {
     client.setSoLinger(true, 0);
     client.close();
     assertThat(accepted.getInputStream().read()).isEqualTo(-1);
+  }
+
+  /** A server that stops reading while its own output is blocked would wait forever. */
+  @Test
+  void aResetEndsASideThatDoesNotRead() throws IOException {
+    ServerSocket member = listen(FreePorts.one());
+    SocketChannel client = keep(SocketChannel.open(start(CONFIG, member.getLocalPort()).address()));
+    Socket accepted = accept(member);
+    byte[] block = new byte[1 << 16];
+    try (Selector selector = Selector.open()) {
+      client.configureBlocking(false).register(selector, SelectionKey.OP_WRITE);
+      while (selector.select(ready -> {}, 300) > 0) {
+        client.write(ByteBuffer.wrap(block));
+      }
+    }
+    client.socket().setSoLinger(true, 0);
+    client.close();
+
+    assertTimeoutPreemptively(
+        Duration.ofMillis(TIMEOUT_MILLIS),
+        () ->
+            assertThatThrownBy(
+                    () -> {
+                      while (true) {
+                        accepted.getOutputStream().write(block);
+                      }
+                    })
+                .isInstanceOf(IOException.class));
   }
 
   @Test
