@@ -215,6 +215,38 @@ class TlsIT {
     }
   }
 
+  /** After discovery, a restart finds the URLs of the other members only in the data. */
+  @Test
+  void aPlainMemberUsesItsCertificatesForStoredUrls() {
+    final Map<String, List<URI>> members =
+        Map.of(
+            "a", List.of(url("https", FreePorts.one())),
+            "b", List.of(url("http", FreePorts.one())));
+    final ServerConfig both =
+        ServerConfig.DEFAULT
+            .withCluster(ClusterConfig.DEFAULT.withInitialMembers(members))
+            .withPeerTls(
+                TlsConfig.DEFAULT
+                    .withCertificate(authority.issue("member", "127.0.0.1"))
+                    .withTrustedCas(List.of(authority.certificate())));
+    final ServerConfig plain =
+        named(both, "b").withStorage(ServerConfig.singleMember(directory).storage());
+    EmbeddedServer.start(plain).close();
+
+    try (EmbeddedServer a = EmbeddedServer.start(named(both, "a"));
+        EmbeddedServer b = start(plain.withCluster(ClusterConfig.DEFAULT));
+        ClientStub client = new ClientStub(b.clientUrls().get(0))) {
+      a.ready().orTimeout(60, TimeUnit.SECONDS).join();
+      client.put("k", "v");
+    }
+  }
+
+  @Test
+  void aPlainMemberStartsWithoutItsFiles() {
+    final TlsConfig tls = TlsConfig.DEFAULT.withTrustedCa(directory.resolve("missing.pem"));
+    start(ServerConfig.DEFAULT.withPeerTls(tls)).close();
+  }
+
   private static ServerConfig named(ServerConfig config, String name) {
     final List<URI> urls = Objects.requireNonNull(config.cluster().initialMembers().get(name));
     return config.withName(name).withListeners(ListenerConfig.DEFAULT.withPeerUrls(urls));

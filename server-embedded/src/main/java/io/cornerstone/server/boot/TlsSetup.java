@@ -125,9 +125,25 @@ final class TlsSetup {
         Stream.concat(
             config.listeners().peerUrls().stream(),
             config.cluster().initialMembers().values().stream().flatMap(Collection::stream));
-    if (known.noneMatch(TlsSetup::isHttps)) {
+    if (known.anyMatch(TlsSetup::isHttps)) {
+      return withDialer(loops, tls);
+    }
+    if (tls.identity().isEmpty()
+        && tls.clientIdentity().isEmpty()
+        && tls.serverName().isEmpty()
+        && trusted(tls) == null) {
       return loops;
     }
+    // Stored members, or those added later, may still have https URLs.
+    try {
+      return withDialer(loops, tls);
+    } catch (ServerStartException e) { // As in etcd, files that may be unused do not stop a start.
+      log.warn("using the JVM's TLS defaults for calls to members: error={}", e.getMessage());
+      return loops;
+    }
+  }
+
+  private EventLoops withDialer(EventLoops loops, TlsConfig tls) {
     final List<String> hosts =
         hosts(config.listeners().peerUrls(), FoundingPlan.peerUrls(config, List.of()));
     return created(
