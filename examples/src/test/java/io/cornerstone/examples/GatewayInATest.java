@@ -19,7 +19,10 @@ class GatewayInATest {
   @Test
   void oneAddressLeadsToAnyLiveMember(TestCluster cluster) throws IOException {
     GatewayConfig config =
-        GatewayConfig.DEFAULT.withListenAddress("127.0.0.1:0").withEndpoints(cluster.endpoints());
+        GatewayConfig.DEFAULT
+            .withListenAddress("127.0.0.1:0")
+            .withEndpoints(cluster.endpoints())
+            .withDialTimeout(Duration.ofMinutes(1));
     ClientConfig patient = ClientConfig.DEFAULT.withCallTimeout(Duration.ofMinutes(1));
     try (Gateway gateway = Gateway.start(config);
         Client client = Client.connect(patient.withEndpoints(List.of(gateway.endpoint())))) {
