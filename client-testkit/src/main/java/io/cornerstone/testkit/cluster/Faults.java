@@ -345,6 +345,9 @@ public final class Faults implements Timeline.Source {
   /**
    * Ends all tokens of a user now, so that its clients must log in again. It does so by setting the
    * user's password to the given one. Needs {@link TestClusterConfig#withAccessControl}.
+   *
+   * <p>A member that lags accepts the tokens until it has applied that change; see {@link
+   * TestCluster#awaitAllApplied}.
    */
   public void expireTokens(Credentials user) {
     note("the tokens of " + user.user() + " expire");
