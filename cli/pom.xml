@@ -14,7 +14,7 @@
   <description>The executable jar: the server as a process with etcd's flags, and the tools ctl and utl.</description>
 
   <properties>
-    <!-- A program promises its flags and output; its classes are nobody's API. -->
+    <!-- A program promises its flags and output; the classes of gateway and proxy have no such guarantee yet. -->
     <japicmp.skip>true</japicmp.skip>
   </properties>
 

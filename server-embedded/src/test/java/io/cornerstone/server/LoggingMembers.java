@@ -1,7 +1,10 @@
 package io.cornerstone.server;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogManager;
@@ -9,7 +12,8 @@ import java.util.logging.Logger;
 
 /**
  * A process with a cluster of three members that uses simple tokens and a single member that uses
- * signed ones. Writes every log at every level, prints the client URLs, and ends with its input.
+ * signed ones and TLS. Writes every log at every level, prints the client URLs, and ends with its
+ * input.
  */
 final class LoggingMembers {
   /** Precedes the client URLs in the output. */
@@ -33,18 +37,26 @@ final class LoggingMembers {
                 directory.resolve("simple"),
                 3,
                 config -> config.withAccess(AccessConfig.DEFAULT.withBcryptCost(4)));
-        Cluster signed =
-            Cluster.start(
-                directory.resolve("signed"),
-                1,
-                config -> config.withAccess(AccessConfig.DEFAULT.withJwt(jwt).withBcryptCost(4)))) {
+        EmbeddedServer signed =
+            EmbeddedServer.start(
+                ServerConfig.singleMember(directory.resolve("signed"))
+                    .withListeners(
+                        ListenerConfig.DEFAULT.withClientUrls(
+                            List.of(
+                                URI.create("https://127.0.0.1:0"),
+                                URI.create("http://127.0.0.1:0"))))
+                    .withClientTls(TlsConfig.DEFAULT.withSelfSignedCertificate(Duration.ofDays(1)))
+                    .withAccess(AccessConfig.DEFAULT.withJwt(jwt).withBcryptCost(4)))) {
+      signed.ready().join();
       System.out.println(
           URLS
               + simple.member(0).clientUrls().get(0)
               + " "
               + simple.member(1).clientUrls().get(0)
               + " "
-              + signed.member(0).clientUrls().get(0));
+              + signed.clientUrls().get(0)
+              + " "
+              + signed.clientUrls().get(1));
       final int end = System.in.read();
       assert end < 0;
     }

@@ -17,10 +17,13 @@ import io.cornerstone.protocol.KVGrpc;
 import io.cornerstone.protocol.PutRequest;
 import io.cornerstone.protocol.RangeRequest;
 import io.grpc.Channel;
+import io.grpc.ChannelCredentials;
 import io.grpc.ClientInterceptors;
+import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
+import io.grpc.TlsChannelCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
@@ -57,9 +60,10 @@ class SecretsInLogsIT {
   private final List<String> secrets =
       new ArrayList<>(List.of(PASSWORD, NEW_PASSWORD, KEY, VALUE, "$2a$", "$2b$", "$2y$"));
   private final List<String> tokens = new ArrayList<>();
+  @TempDir private Path directory;
 
   @Test
-  void noLogContainsSecrets(@TempDir Path directory) throws Exception {
+  void noLogContainsSecrets() throws Exception {
     final Path output = directory.resolve("output");
     final Process process = start(directory, output);
     try {
@@ -67,7 +71,7 @@ class SecretsInLogsIT {
       final String[] urls =
           read(output).replaceAll("(?s).*" + LoggingMembers.URLS + "([^\n]*)\n.*", "$1").split(" ");
       use(URI.create(urls[0]), URI.create(urls[1]));
-      use(URI.create(urls[2]), URI.create(urls[2]));
+      use(URI.create(urls[2]), URI.create(urls[3]));
       process.getOutputStream().close();
       assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
     } finally {
@@ -76,10 +80,11 @@ class SecretsInLogsIT {
     final String log = read(output);
     assertThat(log).contains("DEBUG", "FINE");
     assertThat(log).as("the login, without its token").contains(fingerprint(tokens.get(0)));
-    for (String line : Files.readAllLines(PRIVATE_KEY)) {
-      if (!line.startsWith("-")) {
-        secrets.add(line);
-      }
+    for (Path key : List.of(PRIVATE_KEY, tlsFile("key.pem"))) {
+      // A short last line could occur by chance.
+      Files.readAllLines(key).stream()
+          .filter(line -> !line.startsWith("-") && line.length() > 16)
+          .forEach(secrets::add);
     }
     secrets.addAll(tokens);
     for (String secret : secrets) {
@@ -140,7 +145,7 @@ class SecretsInLogsIT {
       final String token = login(auth, PASSWORD);
       putAndGet(with(token, channel));
       Waits.until("the other member knows the token", () -> isAccepted(with(token, otherChannel)));
-      overHttp(url, token);
+      overHttp(other, token);
       AuthGrpc.newBlockingStub(with(token, channel))
           .userChangePassword(
               AuthUserChangePasswordRequest.newBuilder()
@@ -159,8 +164,16 @@ class SecretsInLogsIT {
     }
   }
 
-  private static ManagedChannel channel(URI url) {
-    return NettyChannelBuilder.forAddress(url.getHost(), url.getPort()).usePlaintext().build();
+  private Path tlsFile(String name) {
+    return directory.resolve("signed/fixtures/client").resolve(name);
+  }
+
+  private ManagedChannel channel(URI url) throws IOException {
+    final ChannelCredentials credentials =
+        url.getScheme().equals("https")
+            ? TlsChannelCredentials.newBuilder().trustManager(tlsFile("cert.pem").toFile()).build()
+            : InsecureChannelCredentials.create();
+    return NettyChannelBuilder.forAddress(url.getHost(), url.getPort(), credentials).build();
   }
 
   private String login(AuthGrpc.AuthBlockingStub auth, String password) {
