@@ -151,7 +151,7 @@ final class ProxyFlags {
             .withListenAddress(values.get(LISTEN_ADDR))
             .withAdvertisedUrl(values.get(values.isGiven(ADVERTISE) ? ADVERTISE : LISTEN_ADDR))
             .withMetricsUrl(values.get(METRICS_ADDR))
-            .withEndpoints(endpoints(values))
+            .withEndpoints(endpoints(values, SRV_CHECK_TIMEOUT))
             .withEndpointSyncInterval(values.get(AUTO_SYNC))
             .withNamespace(values.get(NAMESPACE))
             .withCacheAgeMax(values.get(CACHE_AGE))
@@ -176,14 +176,14 @@ final class ProxyFlags {
         : config;
   }
 
-  private static List<String> endpoints(FlagValues values) throws IOException {
+  static List<String> endpoints(FlagValues values, Duration checkTimeout) throws IOException {
     String domain = values.get(SRV);
     if (!domain.isEmpty()) {
       SrvEndpoints records = new SrvEndpoints(domain, values.get(SRV_NAME));
       boolean isVerified = !values.get(INSECURE_SRV);
       List<GatewayEndpoint> found =
           isVerified
-              ? records.verified(memberTls(values).trustedCa(), SRV_CHECK_TIMEOUT)
+              ? records.verified(memberTls(values).trustedCa(), checkTimeout)
               : records.unverified();
       if (!found.isEmpty()) {
         return found.stream()
