@@ -112,13 +112,17 @@ public final class GrpcProxy implements AutoCloseable {
     ports.bind(
         services.definitions(), new ProxyPages(services.metrics(), calls::checkHealth), scheduler);
     for (URI member : upstreams.urls()) {
-      refuseOwnAddress(member);
+      if (isOwnAddress(member)) {
+        throw new IOException("endpoint " + member + " is the address of the proxy itself");
+      }
     }
     SerialExecutor control = scheduler.serial("proxy-control");
     upstreams.startProbes(control);
     if (!settings.endpointSyncInterval.isZero()) {
       control.execute(
-          new EndpointSync(upstreams, calls, control, settings.endpointSyncInterval)::start);
+          new EndpointSync(
+                  upstreams, calls, control, settings.endpointSyncInterval, this::isOwnAddress)
+              ::start);
     }
     advertise(services, calls, control);
     services.start();
@@ -132,20 +136,26 @@ public final class GrpcProxy implements AutoCloseable {
   }
 
   /** A proxy that is its own member would forward each call without end. */
-  private void refuseOwnAddress(URI member) throws IOException {
+  private boolean isOwnAddress(URI member) {
     URI own = URI.create(endpoint());
     InetAddress target =
         member.getPort() == own.getPort()
             ? new InetSocketAddress(member.getHost(), member.getPort()).getAddress()
             : null;
     if (target == null) {
-      return;
+      return false;
     }
-    InetAddress bound = InetAddress.getByName(own.getHost());
-    boolean isLocal =
-        target.isLoopbackAddress() || NetworkInterface.getByInetAddress(target) != null;
-    if (target.equals(bound) || (bound.isAnyLocalAddress() && isLocal)) {
-      throw new IOException("endpoint " + member + " is the address of the proxy itself");
+    try {
+      InetAddress bound = InetAddress.getByName(own.getHost());
+      // A connection to the wildcard address reaches the local host.
+      return target.equals(bound)
+          || (target.isAnyLocalAddress()
+              && (bound.isLoopbackAddress() || bound.isAnyLocalAddress()))
+          || (bound.isAnyLocalAddress()
+              && (target.isLoopbackAddress() || NetworkInterface.getByInetAddress(target) != null));
+    } catch (IOException e) {
+      log.debug("cannot compare an endpoint with the local addresses: endpoint={}", member, e);
+      return false;
     }
   }
 

@@ -10,13 +10,14 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Periodically adds the client URLs of the voting members to the configured endpoints. Those stay
- * in use, since members may announce addresses that the proxy cannot reach.
+ * in use, since members may announce addresses that the proxy cannot reach, or that of the proxy.
  */
 public final class EndpointSync {
   private static final Logger log = LoggerFactory.getLogger(EndpointSync.class);
@@ -25,15 +26,21 @@ public final class EndpointSync {
   private final OwnCalls calls;
   private final SerialExecutor executor;
   private final Duration interval;
+  private final Predicate<URI> isOwnAddress;
   private final List<URI> configured;
   private boolean isFailing;
 
   public EndpointSync(
-      Upstreams members, OwnCalls calls, SerialExecutor executor, Duration interval) {
+      Upstreams members,
+      OwnCalls calls,
+      SerialExecutor executor,
+      Duration interval,
+      Predicate<URI> isOwnAddress) {
     this.members = members;
     this.calls = calls;
     this.executor = executor;
     this.interval = interval;
+    this.isOwnAddress = isOwnAddress;
     this.configured = members.urls();
   }
 
@@ -61,7 +68,8 @@ public final class EndpointSync {
         list.getMembersList().stream()
             .filter(member -> !member.getIsLearner())
             .flatMap(member -> member.getClientURLsList().stream())
-            .flatMap(url -> usable(url).stream());
+            .flatMap(url -> usable(url).stream())
+            .filter(isOwnAddress.negate());
     List<URI> urls = Stream.concat(configured.stream(), announced).distinct().toList();
     if (!urls.equals(members.urls())) {
       members.set(urls);
