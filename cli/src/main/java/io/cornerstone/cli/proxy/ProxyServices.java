@@ -122,6 +122,8 @@ final class ProxyServices {
         () -> Math.max(0, counts.watchers() - counts.feeds()));
     metrics.gauge("cornerstone_proxy_watchers", "Watchers of clients.", counts::watchers);
     metrics.gauge("cornerstone_proxy_upstream_watches", "Watches at the members.", counts::feeds);
+    metrics.gauge(
+        "cornerstone_proxy_watch_backlog_bytes", "Memory for recent events.", counts::backlogBytes);
   }
 
   ProxyMetrics metrics() {
@@ -139,7 +141,11 @@ final class ProxyServices {
       ServerServiceDefinition.Builder definition =
           ServerServiceDefinition.builder(service.getName());
       service.getMethods().stream()
-          .map(Wire::raw)
+          .map(
+              method ->
+                  method.getType().clientSendsOneMessage()
+                      ? Wire.raw(method)
+                      : Wire.lenient(method))
           .forEach(method -> definition.addMethod(method, handler(method)));
       definitions.add(ServerInterceptors.intercept(definition.build(), metrics.calls()));
     }

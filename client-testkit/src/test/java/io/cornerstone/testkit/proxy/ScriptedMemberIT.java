@@ -12,8 +12,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.cli.proxy.ProxyConfig;
+import io.cornerstone.protocol.ClusterGrpc;
 import io.cornerstone.protocol.KVGrpc;
 import io.cornerstone.protocol.MaintenanceGrpc;
+import io.cornerstone.protocol.MemberListRequest;
+import io.cornerstone.protocol.MemberListResponse;
 import io.cornerstone.protocol.PutRequest;
 import io.cornerstone.protocol.PutResponse;
 import io.cornerstone.protocol.RangeRequest;
@@ -39,6 +42,7 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +69,8 @@ class ScriptedMemberIT extends ProxyFixture {
   private volatile long committed = 10;
 
   private volatile String version = "3.6.0";
+  private volatile String announced = "";
+  private final AtomicInteger memberLists = new AtomicInteger();
   private final CompletableFuture<Context> hangingPut = new CompletableFuture<>();
   private final List<ScriptedWatches> links = new CopyOnWriteArrayList<>();
 
@@ -152,6 +158,40 @@ class ScriptedMemberIT extends ProxyFixture {
     assertThat(links.get(0).asked).hasValue(0);
   }
 
+  @Test
+  void progressIncludesTheEventsThatALargeFeedHoldsBack() throws IOException {
+    RawClient client = start(CACHING);
+    var stream = client.watch(range("a", "c"));
+    var crowd = client.watches();
+    for (int i = 0; i < 1000; i++) {
+      crowd.send(create(range("b", "")));
+    }
+    for (int i = 0; i < 1000; i++) {
+      crowd.take();
+    }
+
+    links.get(0).putsBeforeProgress = true;
+
+    for (long revision = 11; revision < 40; revision++) {
+      WatchResponse response = stream.send(PROGRESS).take();
+      while (response.getEventsCount() > 0) {
+        response = stream.take();
+      }
+      assertThat(response.getHeader().getRevision()).isGreaterThanOrEqualTo(revision);
+    }
+  }
+
+  @Test
+  void autoSyncSkipsTheAddressOfTheProxy() throws IOException {
+    RawClient client = start(CACHING.withEndpointSyncInterval(Duration.ofMillis(20)));
+    announced = "http://" + client.connection().authority();
+    int before = memberLists.get();
+    until("several syncs", () -> memberLists.get() > before + 10);
+
+    revisionOfRead(client, "a");
+    assertThat(Proxies.metric(announced, "grpc_server_started_total")).isOne();
+  }
+
   private static long revisionOfRead(RawClient client, String key) {
     return client
         .kv()
@@ -164,6 +204,7 @@ class ScriptedMemberIT extends ProxyFixture {
     Server server =
         NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
             .addService(ServerInterceptors.intercept(new ScriptedKv(), new Echo()))
+            .addService(new ScriptedCluster())
             .addService(
                 new WatchGrpc.WatchImplBase() {
                   @Override
@@ -204,6 +245,17 @@ class ScriptedMemberIT extends ProxyFixture {
     }
   }
 
+  private final class ScriptedCluster extends ClusterGrpc.ClusterImplBase {
+    @Override
+    public void memberList(MemberListRequest request, StreamObserver<MemberListResponse> response) {
+      MemberListResponse.Builder list = MemberListResponse.newBuilder();
+      list.addMembersBuilder().addClientURLs(announced);
+      memberLists.incrementAndGet();
+      response.onNext(list.build());
+      response.onCompleted();
+    }
+  }
+
   private final class ScriptedKv extends KVGrpc.KVImplBase {
     @Override
     public void range(RangeRequest request, StreamObserver<RangeResponse> response) {
@@ -241,6 +293,7 @@ class ScriptedMemberIT extends ProxyFixture {
     private final StreamObserver<WatchResponse> responses;
     private final Map<ByteString, Long> ids = new HashMap<>();
     private long revision = 10;
+    volatile boolean putsBeforeProgress;
 
     ScriptedWatches(StreamObserver<WatchResponse> responses) {
       this.responses = responses;
@@ -261,6 +314,9 @@ class ScriptedMemberIT extends ProxyFixture {
             response(request.getCreateRequest().getWatchId()).setCreated(true).build());
       } else if (request.hasProgressRequest()) {
         asked.incrementAndGet();
+        if (putsBeforeProgress) {
+          put("a", revision + 1);
+        }
         responses.onNext(response(-1).build());
       }
     }

@@ -211,6 +211,11 @@ public final class KeepAlives implements ServerCallHandler<byte[], byte[]> {
       executor.execute(() -> end(Status.CANCELLED));
     }
 
+    @Override
+    public void onComplete() {
+      onCancel(); // gRPC itself closes a call after an exception on its event loop.
+    }
+
     private void renew(long leaseId) {
       if (!hasEnded) {
         unanswered++;

@@ -8,6 +8,7 @@ import io.grpc.KnownLength;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -23,6 +24,14 @@ public final class Wire {
   /** Returns the same method with messages as bytes. */
   public static MethodDescriptor<byte[], byte[]> raw(MethodDescriptor<?, ?> method) {
     return method.toBuilder(BYTES, BYTES).build();
+  }
+
+  /**
+   * Like {@link #raw}, but a request that cannot be decompressed arrives as a malformed one.
+   * Otherwise gRPC would close the call on its event loop, while another thread writes to it.
+   */
+  public static MethodDescriptor<byte[], byte[]> lenient(MethodDescriptor<?, ?> method) {
+    return method.toBuilder(new LenientMarshaller(), BYTES).build();
   }
 
   /**
@@ -48,6 +57,13 @@ public final class Wire {
     return error.message().equals(status.getDescription());
   }
 
+  /** Returns whether a message has exceeded a size limit of gRPC, in Java or in Go. */
+  public static boolean isOversized(Status status) {
+    String text = String.valueOf(status.getDescription());
+    return status.getCode() == Status.Code.RESOURCE_EXHAUSTED
+        && (text.contains("exceeds maximum size") || text.contains("larger than max"));
+  }
+
   /** Returns the status for a client. A broken connection to a member becomes UNAVAILABLE. */
   public static Status forClient(Status status) {
     return status.getCause() instanceof IOException cause
@@ -63,7 +79,7 @@ public final class Wire {
     return copy;
   }
 
-  private static final class ByteMarshaller implements MethodDescriptor.Marshaller<byte[]> {
+  private static class ByteMarshaller implements MethodDescriptor.Marshaller<byte[]> {
     @Override
     public InputStream stream(byte[] message) {
       return new Outgoing(message);
@@ -83,6 +99,17 @@ public final class Wire {
             .withDescription("unreadable message")
             .withCause(e)
             .asRuntimeException();
+      }
+    }
+  }
+
+  private static final class LenientMarshaller extends ByteMarshaller {
+    @Override
+    public byte[] parse(InputStream stream) {
+      try {
+        return super.parse(stream);
+      } catch (StatusRuntimeException e) {
+        return new byte[1]; // Zero is not a valid tag.
       }
     }
   }

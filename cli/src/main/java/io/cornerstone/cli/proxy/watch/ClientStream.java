@@ -35,6 +35,9 @@ final class ClientStream {
   /** How often {@link #creating} was sent. */
   int attempts;
 
+  /** Whether an oversized message has ended the last attempt. */
+  boolean needsOwnLink;
+
   /** The highest revision after which the client would resume one of its watchers. */
   long reported;
 
@@ -86,6 +89,7 @@ final class ClientStream {
     creating = null;
     trial = null;
     attempts = 0;
+    needsOwnLink = false;
     wantsRequest = true;
     resumeRequests();
   }

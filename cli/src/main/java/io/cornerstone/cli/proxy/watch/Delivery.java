@@ -55,8 +55,6 @@ final class Delivery {
   /** One element for each batch in any backlog, the oldest first. */
   private final Deque<Feed> batches = new ArrayDeque<>();
 
-  private long backlogBytes;
-
   /** The next watcher usually needs the same response as the last one. */
   private @Nullable Cached last;
 
@@ -99,7 +97,12 @@ final class Delivery {
     Feed feed = feeds.find(watcher.stream.caller, span, watcher.next, isSuitable);
     if (feed == null) {
       // Starts one revision early: a member reports no progress while a watch starts in its future.
-      feed = feeds.open(watcher.stream.caller, span, Math.max(watcher.floor, watcher.next - 1));
+      feed =
+          feeds.open(
+              watcher.stream.caller,
+              span,
+              Math.max(watcher.floor, watcher.next - 1),
+              watcher.needsOwnLink);
       feeds.share(feed, watcher.next);
     }
     attach(watcher, feed);
@@ -117,7 +120,7 @@ final class Delivery {
     if (bytes == 0) {
       return;
     }
-    backlogBytes += bytes;
+    counts.backlogBytes.add(bytes);
     batches.add(feed);
     if (feed.size() < LARGE) {
       due.add(feed);
@@ -144,18 +147,37 @@ final class Delivery {
     due.forEach(this::sendDue);
     due.clear();
     last = null;
-    while (backlogBytes > backlogBytesMax) {
+    while (counts.backlogBytes() > backlogBytesMax) {
       Feed feed = batches.remove();
       if (feed.backlog.oldest() >= lingering.getOrDefault(feed, Long.MAX_VALUE)) {
         sendDue(feed);
       }
-      backlogBytes -= feed.backlog.dropOldest();
+      counts.backlogBytes.add(-feed.backlog.dropOldest());
+    }
+  }
+
+  /** Releases closed feeds. Their keys and streams need memory that the limit does not count. */
+  void dropClosed() {
+    for (int left = batches.size(); left > 0; left--) {
+      Feed feed = batches.remove();
+      if (feed.link.has(feed)) {
+        batches.add(feed);
+      } else {
+        counts.backlogBytes.add(-feed.backlog.dropOldest());
+      }
     }
   }
 
   private void sendDue(Feed feed) {
     lingering.remove(feed);
     feed.takeDue().forEach(this::deliver);
+  }
+
+  /** Sends one watcher the events that its large feed holds back. The watcher keeps its feed. */
+  void sendNow(Watcher watcher) {
+    if (!watcher.isBehind && lingering.containsKey(watcher.feed())) {
+      deliver(watcher);
+    }
   }
 
   /** Continues the blocked watchers of a stream. */

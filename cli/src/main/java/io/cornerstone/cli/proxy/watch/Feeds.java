@@ -45,13 +45,15 @@ final class Feeds {
   }
 
   /** Creates a watch at a member, with the token of a caller. */
-  Feed open(Caller caller, Span span, long startRevision) {
-    Link link = newestLinks.get(caller);
+  Feed open(Caller caller, Span span, long startRevision, boolean needsOwnLink) {
+    Link link = needsOwnLink ? null : newestLinks.get(caller);
     if (link == null || link.isCongested() || (startRevision != 0 && !link.acceptsHistory())) {
-      link = new Link(caller, members.pick(), executor, listener);
+      link = new Link(caller, members.pick(), needsOwnLink, executor, listener);
       link.start();
       links.add(link);
-      newestLinks.put(caller, link);
+      if (!needsOwnLink) {
+        newestLinks.put(caller, link);
+      }
     }
     Feed feed = new Feed(++lastId, span, link);
     link.add(feed, startRevision);

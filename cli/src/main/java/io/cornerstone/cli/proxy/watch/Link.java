@@ -65,6 +65,10 @@ final class Link {
   }
 
   final Caller caller;
+
+  /** Whether the link serves only one feed, which is then the cause of an oversized message. */
+  final boolean isExclusive;
+
   private final MemberStream<WatchResponse> stream;
   private final Executor executor;
   private final Listener listener;
@@ -80,8 +84,9 @@ final class Link {
 
   private boolean mayAskAgain;
 
-  Link(Caller caller, Upstream member, Executor executor, Listener listener) {
+  Link(Caller caller, Upstream member, boolean isExclusive, Executor executor, Listener listener) {
     this.caller = caller;
+    this.isExclusive = isExclusive;
     this.stream =
         new MemberStream<>(member, WatchGrpc.getWatchMethod(), WatchResponse.parser(), executor);
     this.executor = executor;

@@ -105,6 +105,7 @@ final class ProgressRequests {
     long revision = Long.MAX_VALUE;
     long startMax = 0;
     for (Watcher watcher : stream.watchers.values()) {
+      delivery.sendNow(watcher);
       revision = Math.min(revision, watcher.position() - 1);
       startMax = Math.max(startMax, watcher.start);
       Feed feed = requireNonNull(watcher.feed());

@@ -44,6 +44,7 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
   /** Without a member for this long, the streams end, so that clients can try another proxy. */
   private static final int DISCONNECTED_TICKS_MAX = 100;
 
+  private static final int TICKS_PER_CLEANUP = 10;
   private static final int CREATE_ATTEMPTS_MAX = 10;
 
   /** A stream takes no further events while this much waits for its connection. */
@@ -137,7 +138,7 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
 
       @Override
       public void onComplete() {
-        onCancel(); // gRPC itself closes a call after a request that is too large.
+        onCancel(); // gRPC itself closes a call after an exception on its event loop.
       }
     };
   }
@@ -168,7 +169,11 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
   private void askMember(ClientStream stream) {
     WatchCreateRequest request = requireNonNull(stream.creating);
     Feed trial =
-        feeds.open(stream.caller, Span.of(request), Math.min(0, request.getStartRevision()));
+        feeds.open(
+            stream.caller,
+            Span.of(request),
+            Math.min(0, request.getStartRevision()),
+            stream.needsOwnLink);
     trial.applicant = stream;
     stream.trial = trial;
     stream.attempts++;
@@ -250,6 +255,9 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
     changed.forEach(delivery::review);
     changed.removeIf(feed -> !feed.link.has(feed) || feed.isLive() || feed.link.lacksProgress());
     changed.forEach(feed -> progress.ask(feed.link)); // Only progress shows that history has ended.
+    if (ticks % TICKS_PER_CLEANUP == 0) {
+      delivery.dropClosed();
+    }
     progress.tick();
     flushSoon();
     executor.schedule(TICK, this::tick);
@@ -328,17 +336,28 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
     @Override
     public void onLost(Link link, Status status) {
       boolean isFinal = Wire.is(status, EtcdError.NO_LEADER) && !members.shouldLeave(link.member());
+      // An oversized message would end every new link too. Separate links reveal its feed.
+      boolean isOversized = Wire.isOversized(status);
+      boolean isCause = isOversized && link.isExclusive;
       for (Feed feed : link.feeds()) {
+        // After its first response, a Java server only resets the stream of an oversized request.
+        boolean isSuspect =
+            isOversized || (status.getCode() == Status.Code.CANCELLED && !feed.isCreated());
         ClientStream applicant = feed.applicant;
-        if (applicant != null && (isFinal || applicant.attempts >= CREATE_ATTEMPTS_MAX)) {
+        if (applicant != null
+            && (isFinal || isCause || applicant.attempts >= CREATE_ATTEMPTS_MAX)) {
           end(applicant, status);
         } else if (applicant != null) {
+          applicant.needsOwnLink = isSuspect;
           retries.add(applicant);
         }
-        if (isFinal) {
-          endStreams(feed, status);
-        } else {
-          orphans.addAll(feeds.close(feed));
+        List<Watcher> watchers = feeds.close(feed);
+        orphans.addAll(watchers);
+        for (Watcher watcher : watchers) {
+          watcher.needsOwnLink = isSuspect;
+          if (isFinal || (isCause && watcher.selection.span().equals(feed.span))) {
+            end(watcher.stream, status);
+          }
         }
       }
     }

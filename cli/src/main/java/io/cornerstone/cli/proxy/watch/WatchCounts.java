@@ -4,9 +4,15 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** Metrics of the watches. Thread-safe. */
 public final class WatchCounts {
+  final LongAdder backlogBytes = new LongAdder();
   final LongAdder watchers = new LongAdder();
   final LongAdder feeds = new LongAdder();
   final LongAdder sharedEvents = new LongAdder();
+
+  /** Returns the memory of the recent events of all feeds. */
+  public long backlogBytes() {
+    return backlogBytes.sum();
+  }
 
   /** Returns the number of watchers of clients. */
   public long watchers() {

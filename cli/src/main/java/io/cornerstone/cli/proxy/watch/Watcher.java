@@ -34,6 +34,9 @@ final class Watcher {
   /** Whether events were sent since the last progress interval. */
   boolean isActive;
 
+  /** Whether an oversized message, possibly for another watcher, has ended its last link. */
+  boolean needsOwnLink;
+
   /**
    * @param revision revision of the store when the watcher was created
    */
