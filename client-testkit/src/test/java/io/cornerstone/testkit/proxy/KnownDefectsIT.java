@@ -163,10 +163,13 @@ class KnownDefectsIT extends ProxyFixture {
     stream.send(PROGRESS);
 
     assertThat(keys(stream.take())).containsExactly("a");
-    assertThat(stream.take())
-        .matches(
-            progress ->
-                progress.getWatchId() == -1 && progress.getHeader().getRevision() == revision);
+    WatchResponse progress = stream.take();
+    // The member's late answer to an earlier request has a correct but older revision.
+    for (int i = 0; i < 100 && progress.getHeader().getRevision() == revision - 1; i++) {
+      progress = stream.send(PROGRESS).take();
+    }
+    assertThat(progress.getWatchId()).isEqualTo(-1);
+    assertThat(progress.getHeader().getRevision()).isEqualTo(revision);
   }
 
   @Test // 21780
