@@ -27,11 +27,7 @@ public final class EtcdJavaPeer implements LoadedClient {
 
   private EtcdJavaPeer(String endpoint) {
     URI url = URI.create(endpoint);
-    this.client =
-        EtcdClient.forEndpoint(url.getHost(), url.getPort())
-            .withPlainText()
-            .withUserExecutor(MoreExecutors.directExecutor())
-            .build();
+    this.client = EtcdClient.forEndpoint(url.getHost(), url.getPort()).withPlainText().build();
     this.kv = client.getKvClient();
   }
 
