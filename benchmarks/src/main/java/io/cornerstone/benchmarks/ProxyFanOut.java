@@ -107,7 +107,7 @@ public final class ProxyFanOut {
   }
 
   private void measure(ServerProcess member, String address, long pid) throws IOException {
-    try (WatchingCrowd crowd = new WatchingCrowd();
+    try (WatchClients crowd = new WatchClients();
         Client writer = Client.connect(member.clientUrl().toString())) {
       for (int i = 0; i < MEMBER_WARM_UP_BURSTS; i++) {
         put(writer, "unwatched/", 100);
@@ -137,11 +137,11 @@ public final class ProxyFanOut {
   /**
    * Writes bursts, each after all clients have received the last one. Returns the number of puts.
    */
-  private long write(Client writer, WatchingCrowd crowd, int burst) {
+  private long write(Client writer, WatchClients crowd, int burst) {
     long before = written;
     Stopwatch watch = Stopwatch.start();
     while (watch.seconds() < seconds) {
-      put(writer, WatchingCrowd.PREFIX, burst);
+      put(writer, WatchClients.PREFIX, burst);
       written += burst;
       crowd.awaitEvents(written);
     }

@@ -237,7 +237,7 @@ final class ProxyFlags {
   private static boolean hasBoth(FlagValues values, Flag<String> one, Flag<String> other) {
     if (values.get(one).isEmpty() != values.get(other).isEmpty()) {
       throw new BadUsageException(
-          "--%s and --%s need each other".formatted(one.name(), other.name()));
+          "--%s and --%s must be set together".formatted(one.name(), other.name()));
     }
     return !values.get(one).isEmpty();
   }

@@ -32,7 +32,7 @@ class ProxyCommandTest {
       start --endpoints= | 1 | at least one endpoint
       start --endpoints=host | 1 | malformed endpoint "host"
       start --listen-addr=host | 1 | expected a host and a port
-      start --cert=c | 1 | --cert and --key need each other
+      start --cert=c | 1 | --cert and --key must be set together
       start --cacert=missing | 1 | no such file: missing
       start --cert-file=missing --key-file=missing | 1 | no such file: missing
       start --trusted-ca-file=c | 1 | needs --cert-file

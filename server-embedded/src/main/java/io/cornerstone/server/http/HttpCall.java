@@ -139,7 +139,7 @@ public final class HttpCall {
       write.run();
     } else if (unsentBytes.get() >= UNSENT_BYTES_MAX) {
       // Not 503: the request may have had its effect.
-      exchange.refuse(500, "too many responses wait for their clients");
+      exchange.refuse(500, "too much unsent response data");
       exchange.closed(); // No later chunk may follow the gap.
     } else {
       int bytes = ByteBufUtil.utf8Bytes(text);

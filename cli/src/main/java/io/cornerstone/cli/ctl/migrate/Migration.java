@@ -52,7 +52,7 @@ public final class Migration {
   public record Rules(List<String> paths, String prefix, boolean overwrites) {}
 
   /** The expected v3 key. It expires when its v2 node or any parent directory expires. */
-  private record Wanted(Bytes key, Bytes value, long expiresMillis) {
+  private record ExpectedKey(Bytes key, Bytes value, long expiresMillis) {
     boolean matches(KeyValue found) {
       return found.value().equals(value) && found.lease().isNone() == (expiresMillis == Node.NEVER);
     }
@@ -86,7 +86,7 @@ public final class Migration {
     return differences;
   }
 
-  private void copy(List<Wanted> batch) {
+  private void copy(List<ExpectedKey> batch) {
     for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
       try {
         if (write(batch)) {
@@ -101,12 +101,12 @@ public final class Migration {
     // Other clients keep changing these keys. The check reports them.
   }
 
-  private boolean write(List<Wanted> batch) {
+  private boolean write(List<ExpectedKey> batch) {
     TxnResult existing = read(batch);
     List<Compare> unchanged = new ArrayList<>();
-    List<Wanted> needed = new ArrayList<>();
+    List<ExpectedKey> needed = new ArrayList<>();
     for (int i = 0; i < batch.size(); i++) {
-      Wanted wanted = batch.get(i);
+      ExpectedKey wanted = batch.get(i);
       Optional<KeyValue> found = existing.get(i).first();
       if (found.isEmpty() || (rules.overwrites() && !wanted.matches(found.get()))) {
         unchanged.add(
@@ -123,7 +123,7 @@ public final class Migration {
   }
 
   /** Each key with a TTL gets a lease of its own, so that its owner can renew it alone. */
-  private List<Op> puts(List<Wanted> keys) {
+  private List<Op> puts(List<ExpectedKey> keys) {
     List<CompletableFuture<Op>> puts =
         keys.stream()
             .map(
@@ -137,7 +137,7 @@ public final class Migration {
     return puts.stream().map(CompletableFuture::join).toList();
   }
 
-  private CompletableFuture<LeaseId> lease(Wanted key) {
+  private CompletableFuture<LeaseId> lease(ExpectedKey key) {
     if (key.expiresMillis() == Node.NEVER) {
       return CompletableFuture.completedFuture(LeaseId.NONE);
     }
@@ -145,10 +145,10 @@ public final class Migration {
     return client.leases().grant(Duration.ofSeconds(seconds)).thenApply(GrantResult::id);
   }
 
-  private void check(List<Wanted> batch) {
+  private void check(List<ExpectedKey> batch) {
     TxnResult existing = read(batch);
     for (int i = 0; i < batch.size(); i++) {
-      Wanted wanted = batch.get(i);
+      ExpectedKey wanted = batch.get(i);
       Optional<KeyValue> found = existing.get(i).first();
       boolean differs =
           found.filter(wanted::matches).isEmpty() && wanted.expiresMillis() > nowMillis.getAsLong();
@@ -158,7 +158,7 @@ public final class Migration {
     }
   }
 
-  private TxnResult read(List<Wanted> batch) {
+  private TxnResult read(List<ExpectedKey> batch) {
     return client
         .txn()
         .then(batch.stream().map(wanted -> Op.get(wanted.key())).toList())
@@ -169,12 +169,12 @@ public final class Migration {
   /** Passes all keys of the source to an action, in batches that fit into a transaction. */
   private final class Walk {
     private final String activity;
-    private final Consumer<List<Wanted>> action;
-    private final List<Wanted> batch = new ArrayList<>();
+    private final Consumer<List<ExpectedKey>> action;
+    private final List<ExpectedKey> batch = new ArrayList<>();
     private long batchBytes;
     private long keys;
 
-    Walk(String activity, Consumer<List<Wanted>> action) {
+    Walk(String activity, Consumer<List<ExpectedKey>> action) {
       this.activity = activity;
       this.action = action;
     }
@@ -211,11 +211,11 @@ public final class Migration {
         throw new Failure(
             Failure.ERROR, "the key " + key + " is reserved for the v2 API; use another --prefix");
       } else if (expiresMillis > nowMillis.getAsLong()) {
-        add(new Wanted(Bytes.of(key), Bytes.of(value), expiresMillis));
+        add(new ExpectedKey(Bytes.of(key), Bytes.of(value), expiresMillis));
       }
     }
 
-    private void add(Wanted wanted) {
+    private void add(ExpectedKey wanted) {
       long bytes = 2L * wanted.key().size() + wanted.value().size();
       if (batch.size() == BATCH_KEYS_MAX || batchBytes + bytes > BATCH_BYTES_MAX) {
         flush();

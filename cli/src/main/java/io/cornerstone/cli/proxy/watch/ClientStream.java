@@ -30,7 +30,7 @@ final class ClientStream {
   @Nullable WatchCreateRequest creating;
 
   /** The feed that was opened for {@link #creating}; or null. */
-  @Nullable Feed trial;
+  @Nullable Feed pendingFeed;
 
   /** How often {@link #creating} was sent. */
   int attempts;
@@ -87,7 +87,7 @@ final class ClientStream {
 
   void requestDone() {
     creating = null;
-    trial = null;
+    pendingFeed = null;
     attempts = 0;
     needsOwnLink = false;
     wantsRequest = true;

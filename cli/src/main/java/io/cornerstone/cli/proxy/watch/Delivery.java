@@ -21,7 +21,7 @@ final class Delivery {
    * A feed with at least this many watchers batches pending revisions into one response, since a
    * message costs more than an event.
    */
-  private static final int CROWD = 32;
+  private static final int BATCHING_WATCHERS_MIN = 32;
 
   private static final int JOINED_BYTES_MAX = 16 << 10;
 
@@ -66,19 +66,19 @@ final class Delivery {
   }
 
   /** Starts a new watcher. Prefers an existing feed to the one that checked its permission. */
-  void begin(Watcher watcher, Feed trial) {
-    if (watcher.next <= trial.createdRevision) {
+  void begin(Watcher watcher, Feed pendingFeed) {
+    if (watcher.next <= pendingFeed.createdRevision) {
       // Backlogs are not used for past revisions: only the member knows what is compacted.
       place(watcher, feed -> !feed.isCreated() && feed.backlog.first() == watcher.next);
-      feeds.close(trial);
+      feeds.close(pendingFeed);
       return;
     }
-    Feed existing = feeds.find(watcher.stream.caller, trial.span, watcher.next, Feed::isLive);
+    Feed existing = feeds.find(watcher.stream.caller, pendingFeed.span, watcher.next, Feed::isLive);
     if (existing == null) {
-      feeds.share(trial, watcher.next);
-      attach(watcher, trial);
+      feeds.share(pendingFeed, watcher.next);
+      attach(watcher, pendingFeed);
     } else {
-      feeds.close(trial);
+      feeds.close(pendingFeed);
       attach(watcher, existing);
     }
   }
@@ -222,7 +222,7 @@ final class Delivery {
             watcher.selection,
             watcher.next,
             Math.min(feed.backlog.next(), stream.limit),
-            feed.size() >= CROWD ? JOINED_BYTES_MAX : 0);
+            feed.size() >= BATCHING_WATCHERS_MIN ? JOINED_BYTES_MAX : 0);
     if (last == null || last.feed != feed || !last.query.equals(query)) {
       last = new Cached(feed, query, feed.backlog.read(query));
     }

@@ -21,7 +21,7 @@ final class Feed {
   final Backlog backlog;
 
   /** The stream whose create request waits for the member's answer to this feed; or null. */
-  @Nullable ClientStream applicant;
+  @Nullable ClientStream creatingStream;
 
   /** The member's revision when it created the watch; 0 until then. */
   long createdRevision;
@@ -110,7 +110,7 @@ final class Feed {
             .filter(event -> event.getKv().getModRevision() >= backlog.next())
             .toList();
     for (Event event : events) {
-      List<Group> matching = groups.around(event.getKv().getKey());
+      List<Group> matching = groups.containing(event.getKv().getKey());
       unwanted += matching.isEmpty() ? 1 : 0;
       for (Group group : matching) {
         if (group.dueFrom == 0) {

@@ -70,7 +70,7 @@ final class Feeds {
 
   /** Returns a suitable feed that has, or will get, all events of a span from a revision on. */
   @Nullable Feed find(Caller caller, Span span, long from, Predicate<Feed> isSuitable) {
-    for (TreeMap<Long, Feed> same : shared.around(span.key())) {
+    for (TreeMap<Long, Feed> same : shared.containing(span.key())) {
       for (Map<Long, Feed> end : List.of(same, same.descendingMap())) {
         Iterator<Feed> feeds = end.values().iterator();
         for (int i = 0; i < CANDIDATES_PER_END && feeds.hasNext(); i++) {

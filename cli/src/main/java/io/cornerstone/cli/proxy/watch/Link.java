@@ -43,7 +43,7 @@ final class Link {
           .build();
 
   /** Whether the member's answers to progress requests can be used. */
-  private enum Trust {
+  private enum ProgressSupport {
     UNKNOWN,
     CHECKING,
     RELIABLE,
@@ -77,7 +77,7 @@ final class Link {
   /** Ids of unanswered create requests. A refusal has no id, but answers come in order. */
   private final Deque<Long> creating = new ArrayDeque<>();
 
-  private Trust trust = Trust.UNKNOWN;
+  private ProgressSupport progressSupport = ProgressSupport.UNKNOWN;
 
   /** Sequence number of the oldest unanswered progress request; 0 if there is none. */
   private long asked;
@@ -118,7 +118,7 @@ final class Link {
    * request it may not: a late answer would seem to include that feed, which would skip its events.
    */
   boolean acceptsHistory() {
-    return trust == Trust.UNKNOWN;
+    return progressSupport == ProgressSupport.UNKNOWN;
   }
 
   /**
@@ -129,7 +129,7 @@ final class Link {
   }
 
   boolean lacksProgress() {
-    return trust == Trust.UNRELIABLE;
+    return progressSupport == ProgressSupport.UNRELIABLE;
   }
 
   void add(Feed feed, long startRevision) {
@@ -169,14 +169,16 @@ final class Link {
    * Feed#confirmed} to the number.
    */
   void askProgress(long number) {
-    if (trust == Trust.UNKNOWN) {
-      trust = Trust.CHECKING;
+    if (progressSupport == ProgressSupport.UNKNOWN) {
+      progressSupport = ProgressSupport.CHECKING;
       CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(STATUS_SECONDS, TimeUnit.SECONDS);
       var unused =
           member()
               .call(STATUS, caller.headers(), new byte[0], options)
               .thenAcceptAsync(reply -> checked(reply, number), executor);
-    } else if (trust == Trust.RELIABLE && (asked == 0 || mayAskAgain) && stream.isReady()) {
+    } else if (progressSupport == ProgressSupport.RELIABLE
+        && (asked == 0 || mayAskAgain)
+        && stream.isReady()) {
       asked = asked == 0 ? number : asked;
       mayAskAgain = false;
       stream.send(PROGRESS);
@@ -184,18 +186,18 @@ final class Link {
   }
 
   private void checked(Reply reply, long number) {
-    trust =
+    progressSupport =
         switch (reply.status().getCode()) {
           case OK ->
               hasReliableProgress(reply.parse(StatusResponse.parser()).getVersion())
-                  ? Trust.RELIABLE
-                  : Trust.UNRELIABLE;
+                  ? ProgressSupport.RELIABLE
+                  : ProgressSupport.UNRELIABLE;
           // Only newer releases refuse a Status call.
-          case PERMISSION_DENIED, UNAUTHENTICATED, INVALID_ARGUMENT -> Trust.RELIABLE;
-          case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED -> Trust.UNKNOWN;
-          default -> Trust.UNRELIABLE;
+          case PERMISSION_DENIED, UNAUTHENTICATED, INVALID_ARGUMENT -> ProgressSupport.RELIABLE;
+          case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED -> ProgressSupport.UNKNOWN;
+          default -> ProgressSupport.UNRELIABLE;
         };
-    if (trust == Trust.RELIABLE) {
+    if (progressSupport == ProgressSupport.RELIABLE) {
       askProgress(number);
     }
   }

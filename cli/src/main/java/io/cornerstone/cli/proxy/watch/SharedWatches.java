@@ -168,22 +168,22 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
   /** Opens a watch from now on. A negative start revision is passed on for the member to refuse. */
   private void askMember(ClientStream stream) {
     WatchCreateRequest request = requireNonNull(stream.creating);
-    Feed trial =
+    Feed pendingFeed =
         feeds.open(
             stream.caller,
             Span.of(request),
             Math.min(0, request.getStartRevision()),
             stream.needsOwnLink);
-    trial.applicant = stream;
-    stream.trial = trial;
+    pendingFeed.creatingStream = stream;
+    stream.pendingFeed = pendingFeed;
     stream.attempts++;
   }
 
-  private void create(ClientStream stream, Feed trial, WatchResponse answer) {
+  private void create(ClientStream stream, Feed pendingFeed, WatchResponse answer) {
     WatchCreateRequest request = requireNonNull(stream.creating);
     long wanted = request.getWatchId();
     if (answer.getCanceled() || (wanted != 0 && stream.watchers.containsKey(wanted))) {
-      feeds.close(trial);
+      feeds.close(pendingFeed);
       stream.send(
           answer.toBuilder()
               .setWatchId(Link.NO_WATCHER)
@@ -193,12 +193,12 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
     }
     long id = wanted == 0 ? stream.pickId() : wanted;
     Watcher watcher =
-        new Watcher(stream, id, request, trial.createdRevision, options.fragmentBytes);
+        new Watcher(stream, id, request, pendingFeed.createdRevision, options.fragmentBytes);
     stream.watchers.put(id, watcher);
-    stream.reported = Math.max(stream.reported, trial.createdRevision);
+    stream.reported = Math.max(stream.reported, pendingFeed.createdRevision);
     counts.watchers.increment();
     stream.send(answer.toBuilder().setWatchId(id));
-    delivery.begin(watcher, trial);
+    delivery.begin(watcher, pendingFeed);
   }
 
   private void cancel(Watcher watcher, WatchResponse.Builder last) {
@@ -219,8 +219,8 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
       return;
     }
     List.copyOf(stream.watchers.values()).forEach(this::remove);
-    if (stream.trial != null) {
-      feeds.close(stream.trial);
+    if (stream.pendingFeed != null) {
+      feeds.close(stream.pendingFeed);
     }
     streams.remove(stream);
     retries.remove(stream);
@@ -297,11 +297,11 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
     public void onCreated(Feed feed, WatchResponse response) {
       saw(feed, response.getHeader());
       feed.createdRevision = response.getHeader().getRevision();
-      ClientStream applicant = feed.applicant;
-      feed.applicant = null;
-      if (applicant != null) {
-        create(applicant, feed, response);
-        applicant.requestDone();
+      ClientStream creatingStream = feed.creatingStream;
+      feed.creatingStream = null;
+      if (creatingStream != null) {
+        create(creatingStream, feed, response);
+        creatingStream.requestDone();
       } else if (response.getCanceled()) {
         // Usually the token has expired. Only the clients can log in again; they then resume.
         endStreams(feed, NOT_RESUMED);
@@ -343,13 +343,13 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
         // After its first response, a Java server only resets the stream of an oversized request.
         boolean isSuspect =
             isOversized || (status.getCode() == Status.Code.CANCELLED && !feed.isCreated());
-        ClientStream applicant = feed.applicant;
-        if (applicant != null
-            && (isFinal || isCause || applicant.attempts >= CREATE_ATTEMPTS_MAX)) {
-          end(applicant, status);
-        } else if (applicant != null) {
-          applicant.needsOwnLink = isSuspect;
-          retries.add(applicant);
+        ClientStream creatingStream = feed.creatingStream;
+        if (creatingStream != null
+            && (isFinal || isCause || creatingStream.attempts >= CREATE_ATTEMPTS_MAX)) {
+          end(creatingStream, status);
+        } else if (creatingStream != null) {
+          creatingStream.needsOwnLink = isSuspect;
+          retries.add(creatingStream);
         }
         List<Watcher> watchers = feeds.close(feed);
         orphans.addAll(watchers);

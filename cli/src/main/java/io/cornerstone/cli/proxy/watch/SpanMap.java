@@ -49,7 +49,7 @@ final class SpanMap<V> {
   }
 
   /** Returns the values of the spans that contain a key, those with short stems first. */
-  List<V> around(ByteString key) {
+  List<V> containing(ByteString key) {
     List<V> found = new ArrayList<>();
     for (var stems : byLength.headMap(key.size(), true).entrySet()) {
       for (var span :

@@ -27,7 +27,7 @@ class SpanMapTest {
     SPANS.forEach(span -> map.getOrAdd(span, () -> span));
 
     for (ByteString key : KEYS) {
-      assertThat(map.around(key))
+      assertThat(map.containing(key))
           .containsExactlyInAnyOrderElementsOf(
               SPANS.stream().filter(span -> span.contains(key)).toList());
     }

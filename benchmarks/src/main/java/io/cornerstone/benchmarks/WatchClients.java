@@ -29,7 +29,7 @@ import java.util.function.BooleanSupplier;
  * Clients with one connection and one watcher each. They count events without decoding them, to
  * leave the processors to the server.
  */
-final class WatchingCrowd implements AutoCloseable {
+final class WatchClients implements AutoCloseable {
   static final String PREFIX = "crowd/";
   private static final int CONNECTING_MAX = 100;
   private static final Duration PATIENCE = Duration.ofSeconds(60);
