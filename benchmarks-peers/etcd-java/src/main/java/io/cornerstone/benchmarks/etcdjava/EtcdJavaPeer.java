@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** etcd-java with one endpoint. Callbacks run on the thread that receives the response. */
+/** etcd-java with one endpoint and its default executor. */
 @SuppressWarnings("NullAway") // It does not read the nullness of type arguments from class files.
 public final class EtcdJavaPeer implements LoadedClient {
   private final KvStoreClient client;
