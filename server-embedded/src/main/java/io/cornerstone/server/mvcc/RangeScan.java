@@ -18,9 +18,6 @@ import java.util.List;
  * the revision is not compacted.
  */
 final class RangeScan {
-  /** Below this count, the values fit into the engine's cache, so read order does not matter. */
-  private static final int ORDERED_READS_MIN = 1000;
-
   private final KeyTree tree;
   private final Engine engine;
   private final RangeRequest request;
@@ -144,22 +141,12 @@ final class RangeScan {
       more = true;
       chosen = matches.subList(0, (int) request.getLimit());
     }
-    if (chosen.size() >= ORDERED_READS_MIN) {
-      readInRevisionOrder(chosen);
-    }
     final List<KeyValue> kvs = new ArrayList<>(chosen.size());
     for (Match match : chosen) {
       final KeyValue kv = match.kv(engine);
       kvs.add(request.getKeysOnly() ? kv.toBuilder().clearValue().build() : kv);
     }
     return Collections.unmodifiableList(kvs);
-  }
-
-  /** The engine stores values in this order, so it reads each part of a file only once. */
-  private void readInRevisionOrder(List<Match> chosen) {
-    final List<Match> ordered = new ArrayList<>(chosen);
-    ordered.sort((one, other) -> one.revision().compareTo(other.revision()));
-    ordered.forEach(match -> match.kv(engine));
   }
 
   private void sort() {

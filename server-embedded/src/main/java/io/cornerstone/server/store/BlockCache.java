@@ -39,8 +39,11 @@ final class BlockCache {
     }
   }
 
+  /**
+   * Consecutive blocks get consecutive slots, so the recent part of a segment never evicts itself.
+   */
   private int place(long segmentSerial, int block) {
-    long mixed = (segmentSerial * 0x9E3779B97F4A7C15L + block) * 0xC2B2AE3D27D4EB4FL;
-    return (int) (mixed >>> 36) & (entries.length() - 1);
+    int first = (int) (segmentSerial * 0x9E3779B97F4A7C15L >>> 36);
+    return (first + block) & (entries.length() - 1);
   }
 }

@@ -42,7 +42,7 @@ public final class SegmentEngine implements Engine {
    * @param cacheBytes maximum size of the block cache; 16 MiB by default
    */
   public record Options(long segmentBytes, double liveShareMin, long cacheBytes) {
-    public static final Options DEFAULT = new Options(64L << 20, 0.5, 16L << 20);
+    public static final Options DEFAULT = new Options(64L << 20, 0.5, 32L << 20);
 
     public Options {
       if (segmentBytes < 1 || liveShareMin < 0 || liveShareMin > 1 || cacheBytes < 0) {
