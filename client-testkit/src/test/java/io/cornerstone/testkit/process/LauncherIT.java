@@ -59,7 +59,7 @@ class LauncherIT {
   void choosesASmallHeapUnlessTheUserHasChosen(String options, String collector, boolean isSized) {
     String flags = jvmFlags(launcher, options);
     assertThat(flags).contains("-XX:+" + collector);
-    assertThat(flags.contains("-XX:MaxNewSize=33554432")).isEqualTo(isSized);
+    assertThat(flags.contains("-XX:MaxNewSize=50331648")).isEqualTo(isSized);
   }
 
   @ParameterizedTest
