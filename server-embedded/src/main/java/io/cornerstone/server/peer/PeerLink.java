@@ -7,6 +7,7 @@ import io.cornerstone.server.peer.wire.PeerBatch;
 import io.cornerstone.server.peer.wire.PeerGrpc;
 import io.cornerstone.server.peer.wire.PeerWelcome;
 import io.cornerstone.server.raft.Message;
+import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.SynchronizationContext;
 import io.grpc.stub.ClientCallStreamObserver;
@@ -146,7 +147,9 @@ final class PeerLink {
     final Exchange attempt = new Exchange();
     exchange = attempt;
     // Wait for a connection, so that the call does not fail while the channel is reconnecting.
-    PeerGrpc.newStub(channel.current()).withWaitForReady().exchange(attempt);
+    final PeerGrpc.PeerStub peer = PeerGrpc.newStub(channel.current()).withWaitForReady();
+    // This thread may be handling a call, and gRPC would cancel the stream when that call ends.
+    Context.ROOT.run(() -> peer.exchange(attempt));
     nudgeLater(attempt);
   }
 

@@ -21,6 +21,7 @@ import io.cornerstone.server.raft.Message;
 import io.cornerstone.server.raft.SnapshotMeta;
 import io.cornerstone.server.snapshot.IncomingSnapshot;
 import io.cornerstone.server.snapshot.SnapshotSource;
+import io.grpc.Context;
 import io.grpc.Server;
 import io.grpc.util.MutableHandlerRegistry;
 import java.io.ByteArrayOutputStream;
@@ -187,6 +188,20 @@ class GrpcPeerNetworkIT {
     one.network().update(List.of(), new TreeMap<>(), Set.of(2L));
     Waits.until("all there", () -> two.received.size() == 17);
     assertThat(two.received).contains(BEAT);
+  }
+
+  /** A member may open its stream while it handles the stream of its peer. */
+  @Test
+  void aStreamOutlivesTheCallInWhichItWasOpened() throws IOException {
+    final Side one = new Side(1, 0);
+    final Side two = new Side(2, 0);
+    two.talkTo(one, 7, 7);
+    try (Context.CancellableContext call = Context.ROOT.withCancellation()) {
+      call.run(() -> one.talkTo(two, 7, 7));
+      Waits.until("connected", () -> one.network().isConnected(2));
+    }
+    one.network().send(2, List.of(BEAT));
+    Waits.until("arrived", () -> two.received.contains(BEAT));
   }
 
   @Test
