@@ -8,11 +8,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.cornerstone.client.fake.Eventually;
 import io.cornerstone.client.fake.FakeEtcd;
 import io.cornerstone.client.fake.FakeWatchStore;
+import io.grpc.Context;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -53,6 +55,23 @@ class ThreadsIT {
                 .filter(thread -> !before.contains(thread))
                 .noneMatch(thread -> thread.getName().startsWith("cornerstone-")));
     assertThat(threads()).filteredOn(thread -> !thread.isDaemon()).isSubsetOf(before);
+  }
+
+  /** The context of a gRPC handler is cancelled as soon as the handler has responded. */
+  @Test
+  void aCallOutlivesTheGrpcHandlerThatMadeIt() throws Exception {
+    CompletableFuture<Runnable> answer = new CompletableFuture<>();
+    server.onPut =
+        (request, responses) -> answer.complete(() -> FakeEtcd.answer(request, responses));
+    try (Client client = Client.connect(server.endpoint())) {
+      await(client.kv().get(Bytes.of("k")));
+      Context.CancellableContext handler = Context.ROOT.withCancellation();
+      CompletableFuture<?> put = handler.call(() -> client.kv().put("k", "v"));
+      Runnable respond = await(answer);
+      handler.close();
+      respond.run();
+      assertThat(put).succeedsWithin(Duration.ofSeconds(30));
+    }
   }
 
   /**

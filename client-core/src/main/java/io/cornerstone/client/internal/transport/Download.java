@@ -5,7 +5,6 @@ import io.cornerstone.client.internal.callback.SerialTasks;
 import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.client.internal.retry.Failure;
 import io.cornerstone.protocol.StatusCode;
-import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -159,8 +158,7 @@ final class Download<Q, P, R> {
     Stream(Endpoint endpoint, Q request) {
       this.endpoint = endpoint;
       this.request = request;
-      this.call =
-          endpoint.channel().newCall(method, CallOptions.DEFAULT.withStreamTracerFactory(mark));
+      this.call = endpoint.newCall(method, mark);
     }
 
     void start() {

@@ -2,8 +2,12 @@ package io.cornerstone.client.internal.transport;
 
 import io.cornerstone.client.Diagnosis;
 import io.cornerstone.client.internal.address.Address;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
 import io.grpc.ConnectivityState;
+import io.grpc.Context;
 import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -46,6 +50,19 @@ public final class Endpoint {
 
   ManagedChannel channel() {
     return channel;
+  }
+
+  /**
+   * Creates a call outside the gRPC context of the current thread. If the application is a gRPC
+   * server, the end of its own call would otherwise cancel this one, such as the release of a lock.
+   */
+  <Q, P> ClientCall<Q, P> newCall(MethodDescriptor<Q, P> method, SentMark mark) {
+    Context before = Context.ROOT.attach();
+    try {
+      return channel.newCall(method, CallOptions.DEFAULT.withStreamTracerFactory(mark));
+    } finally {
+      Context.ROOT.detach(before);
+    }
   }
 
   boolean isConnected() {

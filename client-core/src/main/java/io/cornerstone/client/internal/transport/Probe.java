@@ -5,7 +5,6 @@ import io.cornerstone.client.internal.retry.Failure;
 import io.cornerstone.protocol.KVGrpc;
 import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.protocol.RangeResponse;
-import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -53,10 +52,7 @@ final class Probe extends ClientCall.Listener<RangeResponse> {
   }
 
   private ClientCall<RangeRequest, RangeResponse> send(Metadata headers) {
-    ClientCall<RangeRequest, RangeResponse> call =
-        endpoint
-            .channel()
-            .newCall(KVGrpc.getRangeMethod(), CallOptions.DEFAULT.withStreamTracerFactory(mark));
+    ClientCall<RangeRequest, RangeResponse> call = endpoint.newCall(KVGrpc.getRangeMethod(), mark);
     call.start(this, headers);
     call.request(2);
     try {

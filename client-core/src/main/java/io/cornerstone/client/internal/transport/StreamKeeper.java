@@ -6,7 +6,6 @@ import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.client.internal.retry.Failure;
 import io.cornerstone.client.internal.retry.FailureKind;
 import io.cornerstone.protocol.StatusCode;
-import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -282,8 +281,7 @@ public final class StreamKeeper<Q, P> implements MessageStream<Q> {
 
     Stream(Endpoint endpoint) {
       this.endpoint = endpoint;
-      this.call =
-          endpoint.channel().newCall(method, CallOptions.DEFAULT.withStreamTracerFactory(mark));
+      this.call = endpoint.newCall(method, mark);
     }
 
     void start() {

@@ -7,7 +7,6 @@ import io.cornerstone.client.internal.retry.FailureKind;
 import io.cornerstone.client.observe.CallObserver;
 import io.cornerstone.client.observe.CallOutcome;
 import io.cornerstone.protocol.StatusCode;
-import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -252,11 +251,10 @@ final class UnaryCall<Q, P, R> {
     }
 
     void start() {
-      CallOptions options = CallOptions.DEFAULT.withStreamTracerFactory(mark);
       Metadata headers = Tokens.headers(token);
       Timeouts.put(headers, timeoutNanos);
       boolean connected = endpoint.isConnected();
-      ClientCall<Q, P> call = endpoint.channel().newCall(spec.method(), options);
+      ClientCall<Q, P> call = endpoint.newCall(spec.method(), mark);
       call.start(this, headers);
       call.request(2);
       try {
