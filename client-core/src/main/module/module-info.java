@@ -34,6 +34,8 @@ module io.cornerstone.client {
   exports io.cornerstone.client.view;
   exports io.cornerstone.client.watch;
   exports io.cornerstone.protocol;
+  exports io.cornerstone.protocol.batch to
+      io.cornerstone.server;
 
   // For simulated clients, and for time that passes only for the leases of clients.
   exports io.cornerstone.client.internal to

@@ -1,5 +1,6 @@
 package io.cornerstone.server.env;
 
+import io.cornerstone.protocol.batch.Wakeups;
 import java.time.Duration;
 import java.util.PriorityQueue;
 import java.util.Queue;
@@ -68,7 +69,13 @@ final class ThreadExecutor implements SerialExecutor {
       return;
     }
     queue.add(task);
-    if (idle.get() && idle.compareAndSet(true, false)) {
+    if (idle.get()) {
+      Wakeups.defer(this::wake);
+    }
+  }
+
+  private void wake() {
+    if (idle.compareAndSet(true, false)) {
       LockSupport.unpark(thread);
     }
   }

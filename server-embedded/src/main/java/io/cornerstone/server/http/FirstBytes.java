@@ -79,7 +79,6 @@ final class FirstBytes extends ByteToMessageDecoder {
     ChannelPipeline pipeline = context.pipeline();
     pipeline.remove(IdleStateHandler.class);
     pipeline.addAfter(context.name(), null, handler);
-    pipeline.addAfter(context.name(), null, new WriteBatcher());
     if (startEvent != null) {
       context.fireUserEventTriggered(startEvent);
     }

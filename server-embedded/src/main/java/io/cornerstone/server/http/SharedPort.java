@@ -1,5 +1,6 @@
 package io.cornerstone.server.http;
 
+import io.cornerstone.protocol.batch.BatchingHandler;
 import io.cornerstone.server.tls.TlsAcceptor;
 import io.grpc.ServerCredentials;
 import io.grpc.internal.ObjectPool;
@@ -91,7 +92,8 @@ public final class SharedPort {
   }
 
   private ChannelHandler protocol(Supplier<ChannelHandler> grpc) {
-    return http == null ? grpc.get() : new FirstBytes(hasGrpc ? grpc : null, http);
+    Supplier<ChannelHandler> batching = () -> new BatchingHandler(grpc.get());
+    return http == null ? batching.get() : new FirstBytes(hasGrpc ? batching : null, http);
   }
 
   /**

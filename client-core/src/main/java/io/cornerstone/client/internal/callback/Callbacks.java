@@ -1,5 +1,6 @@
 package io.cornerstone.client.internal.callback;
 
+import io.cornerstone.protocol.batch.Wakeups;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
@@ -32,6 +33,7 @@ public final class Callbacks implements Executor {
   public void execute(Runnable task) {
     Executor first = supplied;
     if (first != null) {
+      Wakeups.endBatch(); // The executor may run the task on this thread.
       try {
         first.execute(task);
         return;
@@ -57,8 +59,9 @@ public final class Callbacks implements Executor {
     try {
       own().execute(task);
     } catch (RejectedExecutionException e) {
-      task.run(); // The pool is closed. Running a late completion on this thread is better than
-      // dropping it.
+      // The pool is closed. Running a late completion on this thread is better than dropping it.
+      Wakeups.endBatch();
+      task.run();
     }
   }
 

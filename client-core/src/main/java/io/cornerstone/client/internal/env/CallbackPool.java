@@ -1,16 +1,25 @@
 package io.cornerstone.client.internal.env;
 
+import io.cornerstone.protocol.batch.Wakeups;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * The client's own pool for user code. It starts with a few threads, which suffice for short
  * callbacks. If no task finishes for a while although tasks wait, it assumes that callbacks block
  * and adds threads, up to {@link #THREADS_MAX}.
+ *
+ * <p>Waking a thread costs more than most callbacks. So tasks wait in a queue of their own, and the
+ * pool runs workers that drain it. While tasks wait, one more worker is always requested, so a task
+ * that blocks does not delay the others.
  */
 final class CallbackPool extends ThreadPoolExecutor {
   static final int THREADS_MAX = 256;
@@ -21,7 +30,11 @@ final class CallbackPool extends ThreadPoolExecutor {
   /** How long no task must finish before threads are added. */
   private static final long LOOK_MILLIS = 50;
 
+  private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+  private final LongAdder finished = new LongAdder();
+  private final AtomicBoolean isWorkerRequested = new AtomicBoolean();
   private final AtomicBoolean isLooking = new AtomicBoolean();
+  private volatile boolean isClosing;
 
   CallbackPool(ThreadFactory threads) {
     super(THREADS, THREADS, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
@@ -30,13 +43,58 @@ final class CallbackPool extends ThreadPoolExecutor {
 
   @Override
   public void execute(Runnable task) {
-    super.execute(task);
-    lookLater();
+    tasks.add(task);
+    if (isClosing && tasks.remove(task)) {
+      super.execute(task);
+    } else {
+      requestWorker();
+    }
+  }
+
+  /** Submits the waiting tasks one by one, since no worker can be submitted later. */
+  @Override
+  public void shutdown() {
+    isClosing = true;
+    while (!isShutdown()) {
+      Runnable task = tasks.poll();
+      if (task == null) {
+        super.shutdown();
+      } else {
+        super.execute(task);
+      }
+    }
+  }
+
+  private void requestWorker() {
+    if (!isWorkerRequested.get() && isWorkerRequested.compareAndSet(false, true)) {
+      Wakeups.defer(this::submitWorker);
+    }
+  }
+
+  private void submitWorker() {
+    try {
+      super.execute(this::work);
+      lookLater();
+    } catch (RejectedExecutionException e) {
+      // The shutdown has submitted the tasks.
+    }
+  }
+
+  private void work() {
+    isWorkerRequested.set(false);
+    for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
+      if (!tasks.isEmpty()) {
+        requestWorker();
+      }
+      task.run();
+      finished.increment();
+      boolean unused = Thread.interrupted(); // An interrupt must not reach the next task.
+    }
   }
 
   private void lookLater() {
     if (!getQueue().isEmpty() && isLooking.compareAndSet(false, true)) {
-      long done = getCompletedTaskCount();
+      long done = finished.sum();
       CompletableFuture.delayedExecutor(LOOK_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
           .execute(() -> look(done));
     }
@@ -49,7 +107,7 @@ final class CallbackPool extends ThreadPoolExecutor {
     }
     if (getQueue().isEmpty()) {
       resize(THREADS);
-    } else if (getCompletedTaskCount() == doneBefore) {
+    } else if (finished.sum() == doneBefore) {
       resize(Math.min(THREADS_MAX, Math.max(THREADS, 2 * getPoolSize())));
     }
     lookLater();

@@ -1,6 +1,7 @@
 package io.cornerstone.client.internal.env;
 
 import io.cornerstone.client.internal.callback.SerialTasks;
+import io.cornerstone.protocol.batch.Wakeups;
 import java.security.SecureRandom;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
@@ -93,7 +94,7 @@ public final class SystemEnv {
       if (executor.isShutdown()) {
         turn.run();
       } else {
-        executor.execute(turn);
+        Wakeups.defer(() -> executor.execute(() -> Wakeups.batch(turn)));
       }
     }
 

@@ -73,7 +73,8 @@ final class Channels {
     ChannelCredentials credentials =
         address.isTls() ? Tls.credentials(config.tls()) : InsecureChannelCredentials.create();
     NettyChannelBuilder builder =
-        NettyChannelBuilder.forAddress(address.host(), address.port(), credentials);
+        NettyChannelBuilder.forAddress(
+            address.host(), address.port(), BatchingNegotiator.addTo(credentials));
     if (!address.serverName().equals(address.host())) {
       builder.overrideAuthority(address.serverName() + ":" + address.port());
     }
@@ -82,7 +83,8 @@ final class Channels {
 
   private static NettyChannelBuilder unixSocket(Address.UnixSocket address) {
     return NettyChannelBuilder.forAddress(
-            new DomainSocketAddress(address.path().toFile()), InsecureChannelCredentials.create())
+            new DomainSocketAddress(address.path().toFile()),
+            BatchingNegotiator.addTo(InsecureChannelCredentials.create()))
         .channelType(EpollDomainSocketChannel.class, DomainSocketAddress.class)
         .overrideAuthority("localhost");
   }

@@ -1,5 +1,6 @@
 package io.cornerstone.client.internal.transport;
 
+import com.google.protobuf.MessageLite;
 import io.cornerstone.client.Diagnosis;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.internal.env.Loop;
@@ -13,6 +14,7 @@ import io.grpc.Status;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,10 +26,10 @@ import org.slf4j.LoggerFactory;
  * <p>Everything runs on the client loop, including the handler. Streams require a member with a
  * leader: a member that has lost its quorum ends the stream instead of keeping it without messages.
  *
- * <p>Messages are requested from gRPC after earlier ones were handled. So a busy loop slows the
+ * <p>Messages are requested from gRPC only while few wait for the loop. So a busy loop slows the
  * connection down instead of filling a queue.
  */
-public final class StreamKeeper<Q, P> implements MessageStream<Q> {
+public final class StreamKeeper<Q, P extends MessageLite> implements MessageStream<Q> {
   private static final Logger LOG = LoggerFactory.getLogger(StreamKeeper.class);
   private static final Metadata.Key<String> HAS_LEADER =
       Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
@@ -41,11 +43,11 @@ public final class StreamKeeper<Q, P> implements MessageStream<Q> {
    */
   private static final long STALE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** How many messages may wait for the loop. */
-  private static final int WINDOW = 64;
+  /** No further message is requested while more than this waits for the loop. */
+  private static final long WAITING_BYTES_MAX = 1 << 20;
 
-  /** Requesting messages switches to the connection's thread, so it is done for several at once. */
-  private static final int REQUEST_SIZE = WINDOW / 2;
+  /** Estimated memory of a waiting message, in addition to its encoded size. */
+  private static final int OVERHEAD_BYTES = 512;
 
   /** Receives the events of the stream, on the client loop. */
   public interface Handler<P> {
@@ -202,7 +204,6 @@ public final class StreamKeeper<Q, P> implements MessageStream<Q> {
     received++;
     stream.endpoint.succeeded();
     handler.onMessage(message);
-    stream.handledOne();
   }
 
   private void lost(Stream stream, Failure failure) {
@@ -276,8 +277,8 @@ public final class StreamKeeper<Q, P> implements MessageStream<Q> {
     private final @Nullable String token = transport.tokens().current();
     private final ClientCall<Q, P> call;
     private final long startedAt = now();
+    private final AtomicLong waitingBytes = new AtomicLong();
     private Loop.Timer connectTimer = Loop.Timer.NONE;
-    private int handled; // Messages that were handled since the last request for more.
 
     Stream(Endpoint endpoint) {
       this.endpoint = endpoint;
@@ -288,7 +289,7 @@ public final class StreamKeeper<Q, P> implements MessageStream<Q> {
       Metadata headers = Tokens.headers(token);
       headers.put(HAS_LEADER, "true");
       call.start(this, headers);
-      call.request(WINDOW);
+      call.request(1);
       long connectNanos = transport.config().connectTimeout().toNanos();
       connectTimer = transport.env().loop().schedule(connectNanos, this::giveUpConnecting);
     }
@@ -308,21 +309,26 @@ public final class StreamKeeper<Q, P> implements MessageStream<Q> {
       }
     }
 
-    void handledOne() {
-      handled++;
-      if (handled == REQUEST_SIZE) {
-        handled = 0;
-        call.request(REQUEST_SIZE);
-      }
-    }
-
     void cancel(String reason) {
       call.cancel(reason, null);
     }
 
     @Override
     public void onMessage(P message) {
-      transport.env().loop().execute(() -> received(this, message));
+      long bytes = (long) message.getSerializedSize() + OVERHEAD_BYTES;
+      boolean isFull = waitingBytes.addAndGet(bytes) > WAITING_BYTES_MAX;
+      transport.env().loop().execute(() -> handle(message, bytes, isFull));
+      if (!isFull) {
+        call.request(1);
+      }
+    }
+
+    private void handle(P message, long bytes, boolean wasFull) {
+      waitingBytes.addAndGet(-bytes);
+      if (wasFull) {
+        call.request(1);
+      }
+      received(this, message);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.cornerstone.client.internal.transport;
 
+import com.google.protobuf.MessageLite;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Diagnosis;
 import io.cornerstone.client.internal.address.Address;
@@ -157,7 +158,7 @@ public final class Transport {
   }
 
   /** A stream that is opened again after a loss. */
-  public <Q, P> StreamKeeper<Q, P> stream(
+  public <Q, P extends MessageLite> StreamKeeper<Q, P> stream(
       MethodDescriptor<Q, P> method, StreamKeeper.Handler<P> handler) {
     StreamKeeper<Q, P> keeper = new StreamKeeper<>(this, method, handler);
     tokens.onRenewed(keeper::tokenRenewed);

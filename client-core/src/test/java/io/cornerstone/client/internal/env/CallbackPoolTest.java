@@ -2,14 +2,19 @@ package io.cornerstone.client.internal.env;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.protocol.batch.Wakeups;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class CallbackPoolTest {
@@ -34,6 +39,28 @@ class CallbackPoolTest {
     CompletableFuture.runAsync(() -> {}, pool).get(20, SECONDS);
     assertThat(blocked.await(20, SECONDS)).isTrue();
     release.complete(null);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aTaskCanWaitForALaterOneOfItsBatch(boolean shutsDown) {
+    CompletableFuture<String> later = new CompletableFuture<>();
+    CompletableFuture<String> first = new CompletableFuture<>();
+    Wakeups.batch(
+        () -> {
+          pool.execute(() -> first.complete(later.join()));
+          pool.execute(() -> later.complete("done"));
+          if (shutsDown) {
+            pool.shutdown();
+          }
+        });
+    assertThat(first).succeedsWithin(20, SECONDS);
+  }
+
+  @Test
+  void rejectsTasksAfterTheShutdown() {
+    pool.shutdown();
+    assertThatThrownBy(() -> pool.execute(() -> {})).isInstanceOf(RejectedExecutionException.class);
   }
 
   @Test

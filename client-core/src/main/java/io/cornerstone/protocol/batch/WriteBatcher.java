@@ -1,4 +1,4 @@
-package io.cornerstone.server.http;
+package io.cornerstone.protocol.batch;
 
 import io.grpc.netty.shaded.io.netty.buffer.AbstractByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Joins the small writes of a gRPC connection into one buffer per flush.
  *
- * <p>HTTP/2 writes six or more pieces of a few bytes for one response. Taking each from a pool of
- * native memory, queuing it for the socket and returning it costs more than the response itself. So
- * the pieces are plain arrays, and only the joined buffer comes from the pool. Event loop only.
+ * <p>HTTP/2 writes several pieces of a few bytes for one message. Taking each from a pool of native
+ * memory, queuing it for the socket and returning it costs more than the message itself. So the
+ * pieces are plain arrays, and only the joined buffer comes from the pool. Event loop only.
  */
 final class WriteBatcher extends ChannelOutboundHandlerAdapter {
   /** Larger buffers come from the pool and are not copied. */
@@ -99,7 +99,7 @@ final class WriteBatcher extends ChannelOutboundHandlerAdapter {
 
   /** Allocates small buffers as arrays, unless the caller asks for native memory. */
   private static final class PieceAllocator extends AbstractByteBufAllocator {
-    /** Enough for the compressed headers of most responses; the buffer grows otherwise. */
+    /** Enough for the compressed headers of most calls; the buffer grows otherwise. */
     private static final int DEFAULT_BYTES = 32;
 
     private final ByteBufAllocator pool;

@@ -1,4 +1,4 @@
-package io.cornerstone.server.http;
+package io.cornerstone.protocol.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,50 @@
+package io.cornerstone.protocol.batch;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Defers the wake-ups of other threads until the current thread has finished a batch of work.
+ *
+ * <p>One read from a socket may contain hundreds of messages. A thread that is woken for the first
+ * one handles it and sleeps again before the second is decoded, and these switches cost more than
+ * the work. Woken once after the read, it finds all of them.
+ */
+public final class Wakeups {
+  /** Null outside a batch. */
+  private static final ThreadLocal<@Nullable List<Runnable>> DEFERRED = new ThreadLocal<>();
+
+  private Wakeups() {}
+
+  /** Runs {@code work}, which must not block, and then the wake-ups that it has deferred. */
+  public static void batch(Runnable work) {
+    if (DEFERRED.get() == null) {
+      DEFERRED.set(new ArrayList<>());
+    }
+    try {
+      work.run();
+    } finally {
+      endBatch();
+    }
+  }
+
+  /** Runs a wake-up at the end of the current batch, or at once outside a batch. */
+  public static void defer(Runnable wakeup) {
+    List<Runnable> deferred = DEFERRED.get();
+    if (deferred == null) {
+      wakeup.run();
+    } else {
+      deferred.add(wakeup);
+    }
+  }
+
+  /** Ends the current batch early. Required before user code, which may wait for other threads. */
+  public static void endBatch() {
+    List<Runnable> deferred = DEFERRED.get();
+    if (deferred != null) {
+      DEFERRED.set(null);
+      deferred.forEach(Runnable::run);
+    }
+  }
+}
