@@ -8,7 +8,8 @@ import java.nio.file.Path;
 /** Creates and opens the segments of one engine. Writer thread only. */
 final class SegmentFiles {
   /** Bytes of a segment that stay in memory after they were written to the file. */
-  private static final long TAIL_BYTES = 2 << 20;
+  // Small, so that its chunks are garbage before they reach the old generation.
+  private static final long TAIL_BYTES = 512 << 10;
 
   private final Disk disk;
   private final Path directory;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SegmentWriter {
   /** Buffered bytes after which the writer writes to the file before the next commit. */
-  private static final int UNFLUSHED_MAX = 1 << 20;
+  private static final int UNFLUSHED_MAX = 256 << 10;
 
   private final Segment segment;
   private final Tail tail;
