@@ -34,13 +34,19 @@ public final class Compares {
         RangeRequest.newBuilder()
             .setKey(compare.getKey())
             .setRangeEnd(compare.getRangeEnd())
+            .setKeysOnly(compare.getTarget() != CompareTarget.VALUE)
             .build();
     final List<KeyValue> kvs = reader.range(range).kvs();
     if (kvs.isEmpty()) {
       return compare.getTarget() != CompareTarget.VALUE
           && holds(compare, KeyValue.getDefaultInstance());
     }
-    return kvs.stream().allMatch(kv -> holds(compare, kv));
+    for (KeyValue kv : kvs) {
+      if (!holds(compare, kv)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static boolean holds(Compare compare, KeyValue kv) {

@@ -31,8 +31,26 @@ public interface Engine extends AutoCloseable {
   /** Appends a change. Revisions must be strictly ascending. */
   void append(Revision revision, boolean tombstone, KeyValue kv);
 
+  /**
+   * A change as it is stored. Use it at once: {@code kv} keeps a whole block of the engine in
+   * memory.
+   *
+   * @param kv an encoded {@link KeyValue}
+   */
+  record StoredChange(boolean tombstone, ByteString kv) {}
+
   /** Returns the change at exactly this revision, which must exist and not be marked dead. */
-  Change get(Revision revision);
+  StoredChange stored(Revision revision);
+
+  /** Like {@link #stored}, and decodes the change. */
+  default Change get(Revision revision) {
+    StoredChange stored = stored(revision);
+    try {
+      return new Change(revision, stored.tombstone(), KeyValue.parseFrom(stored.kv()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 
   /** Visits the live changes with {@code from <= revision < until} in order. */
   void scan(Revision from, Revision until, ChangeVisitor visitor);

@@ -113,7 +113,7 @@ final class KeyEntry {
   /** The version that was valid at {@code revision}; null if the key did not exist. */
   @Nullable Match matchAt(long revision) {
     if (main <= revision) {
-      return isAlive() ? new Match(latest(), createRevision, version) : null;
+      return isAlive() ? new Match(this) : null;
     }
     final int count = older == null ? 0 : older.countUpTo(revision);
     if (older == null || count == 0 || (older.place(count - 1) & TOMBSTONE) != 0) {

@@ -1,5 +1,6 @@
 package io.cornerstone.server.mvcc;
 
+import com.google.protobuf.UnsafeByteOperations;
 import io.cornerstone.protocol.KeyValue;
 import org.jspecify.annotations.Nullable;
 
@@ -9,19 +10,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class Match {
   private final Revision revision;
-  // 0 if unknown: for older versions these fields are only in the engine.
-  private final long knownCreateRevision;
-  private final long knownVersion;
+  // Null for an older version, whose fields are only in the engine.
+  private final @Nullable KeyEntry latest;
   private @Nullable KeyValue kv;
 
-  Match(Revision revision, long createRevision, long version) {
-    this.revision = revision;
-    this.knownCreateRevision = createRevision;
-    this.knownVersion = version;
+  /** The latest version of a key. */
+  Match(KeyEntry entry) {
+    this.revision = entry.latest();
+    this.latest = entry;
   }
 
+  /** An older version. */
   Match(Revision revision) {
-    this(revision, 0, 0);
+    this.revision = revision;
+    this.latest = null;
   }
 
   Revision revision() {
@@ -33,11 +35,25 @@ final class Match {
   }
 
   long createRevision(Engine engine) {
-    return knownCreateRevision != 0 ? knownCreateRevision : kv(engine).getCreateRevision();
+    return latest != null ? latest.createRevision() : kv(engine).getCreateRevision();
   }
 
   long version(Engine engine) {
-    return knownVersion != 0 ? knownVersion : kv(engine).getVersion();
+    return latest != null ? latest.version() : kv(engine).getVersion();
+  }
+
+  /** Needs the engine only for an older version, or for the id of a lease. */
+  KeyValue withoutValue(Engine engine) {
+    if (latest == null || latest.isLeased()) {
+      // Not kv(), which would keep the value in memory.
+      return engine.get(revision).kv().toBuilder().clearValue().build();
+    }
+    return KeyValue.newBuilder()
+        .setKey(UnsafeByteOperations.unsafeWrap(latest.key()))
+        .setCreateRevision(latest.createRevision())
+        .setModRevision(revision.main())
+        .setVersion(latest.version())
+        .build();
   }
 
   KeyValue kv(Engine engine) {

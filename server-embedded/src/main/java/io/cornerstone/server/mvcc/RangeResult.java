@@ -1,5 +1,6 @@
 package io.cornerstone.server.mvcc;
 
+import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.KeyValue;
 import java.util.List;
 
@@ -10,4 +11,11 @@ import java.util.List;
  * @param more whether the limit cut off results
  * @param revision the store's current revision at the time of the read
  */
-public record RangeResult(List<KeyValue> kvs, long count, boolean more, long revision) {}
+public record RangeResult(List<KeyValue> kvs, long count, boolean more, long revision) {
+  /** The key-values, encoded as the field {@code kvs} of a range response. */
+  public ByteString encodedKvs() {
+    return kvs instanceof EncodedKeyValues encoded
+        ? encoded.bytes()
+        : EncodedKeyValues.of(kvs, KeyValue::toByteString).bytes();
+  }
+}

@@ -141,10 +141,12 @@ final class RangeScan {
       more = true;
       chosen = matches.subList(0, (int) request.getLimit());
     }
+    if (!request.getKeysOnly()) {
+      return EncodedKeyValues.of(chosen, match -> engine.stored(match.revision()).kv());
+    }
     final List<KeyValue> kvs = new ArrayList<>(chosen.size());
     for (Match match : chosen) {
-      final KeyValue kv = match.kv(engine);
-      kvs.add(request.getKeysOnly() ? kv.toBuilder().clearValue().build() : kv);
+      kvs.add(match.withoutValue(engine));
     }
     return Collections.unmodifiableList(kvs);
   }

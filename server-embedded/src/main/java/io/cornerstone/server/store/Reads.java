@@ -1,8 +1,8 @@
 package io.cornerstone.server.store;
 
-import io.cornerstone.server.mvcc.Engine.Change;
 import io.cornerstone.server.mvcc.Engine.ChangeVisitor;
 import io.cornerstone.server.mvcc.Engine.ClosedEngineException;
+import io.cornerstone.server.mvcc.Engine.StoredChange;
 import io.cornerstone.server.mvcc.Revision;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,11 +45,11 @@ public final class Reads {
     segments.all().forEach(Segment::release);
   }
 
-  Change get(Revision revision) {
+  StoredChange get(Revision revision) {
     Segment segment = acquire(revision, false);
     if (segment != null) {
       try {
-        Change change = segment.get(revision);
+        StoredChange change = segment.get(revision);
         if (change != null) {
           return change;
         }

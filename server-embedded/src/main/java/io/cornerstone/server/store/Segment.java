@@ -1,8 +1,10 @@
 package io.cornerstone.server.store;
 
+import com.google.protobuf.UnsafeByteOperations;
 import io.cornerstone.protocol.KeyValue;
 import io.cornerstone.server.env.DiskFile;
 import io.cornerstone.server.mvcc.Engine.Change;
+import io.cornerstone.server.mvcc.Engine.StoredChange;
 import io.cornerstone.server.mvcc.Revision;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -78,7 +80,7 @@ final class Segment {
   // ---- Reading, on any thread that holds a reference.
 
   /** The change at exactly this revision; null if there is none. */
-  @Nullable Change get(Revision revision) throws IOException {
+  @Nullable StoredChange get(Revision revision) throws IOException {
     long limit = end;
     int block = index.floor(revision);
     if (block < 0 || index.start(block) >= limit) {
@@ -93,7 +95,7 @@ final class Segment {
             Records.compare(
                 Records.mainOf(slice.bytes, at), Records.subOf(slice.bytes, at), revision);
         if (order >= 0) {
-          return order == 0 ? decode(slice.bytes, at, length) : null;
+          return order == 0 ? stored(slice.bytes, at, length) : null;
         }
       }
       at += length;
@@ -189,6 +191,13 @@ final class Segment {
       throw damaged(start, "the file ends too early");
     }
     return target.array();
+  }
+
+  private static StoredChange stored(byte[] bytes, int at, int length) {
+    int prefix = Records.FRAME + Records.CHANGE_PREFIX;
+    return new StoredChange(
+        Records.type(bytes, at) == Records.TOMBSTONE,
+        UnsafeByteOperations.unsafeWrap(bytes, at + prefix, length - prefix));
   }
 
   static Change decode(byte[] bytes, int at, int length) throws IOException {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * the live changes of old segments to new files to release their space.
  *
  * <p>Heap usage: the sparse index (24 bytes per 4 KiB of changes), a cache of blocks with a fixed
- * size, the newest 2 MiB, buffered changes, the small maps, and the marks of dead revisions that
+ * size, the newest 512 KiB, buffered changes, the small maps, and the marks of dead revisions that
  * were not reclaimed yet.
  *
  * <p>One thread writes. Any thread can read, create a {@link #view} and query the sizes. A separate
@@ -39,7 +39,7 @@ public final class SegmentEngine implements Engine {
    *
    * @param segmentBytes a segment ends at a commit beyond this size; 64 MiB by default
    * @param liveShareMin a segment with a smaller live share is rewritten; 0 to 1, 0.5 by default
-   * @param cacheBytes maximum size of the block cache; 16 MiB by default
+   * @param cacheBytes maximum size of the block cache; 32 MiB by default
    */
   public record Options(long segmentBytes, double liveShareMin, long cacheBytes) {
     public static final Options DEFAULT = new Options(64L << 20, 0.5, 32L << 20);
@@ -158,7 +158,7 @@ public final class SegmentEngine implements Engine {
    *     a reader during a compaction, which has raised the compact revision before.
    */
   @Override
-  public Change get(Revision revision) {
+  public StoredChange stored(Revision revision) {
     return reads.get(revision);
   }
 

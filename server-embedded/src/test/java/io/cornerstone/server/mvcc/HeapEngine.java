@@ -96,6 +96,12 @@ public final class HeapEngine implements Engine {
   }
 
   @Override
+  public StoredChange stored(Revision revision) {
+    final Change change = get(revision);
+    return new StoredChange(change.tombstone(), change.kv().toByteString());
+  }
+
+  @Override
   public Change get(Revision revision) {
     checkOpen();
     reads.incrementAndGet();
