@@ -2,6 +2,7 @@ package io.cornerstone.server.rpc;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.protocol.ResponseHeader;
 import io.cornerstone.protocol.WatchGrpc;
 import io.cornerstone.protocol.WatchRequest;
 import io.cornerstone.protocol.WatchResponse;
@@ -125,11 +126,13 @@ final class WatchService extends WatchGrpc.WatchImplBase {
     }
 
     @Override
+    public ResponseHeader header(long revision) {
+      return member.header(revision);
+    }
+
+    @Override
     public void send(WatchResponse response) {
-      client.onNext(
-          response.toBuilder()
-              .setHeader(member.header(response.getHeader().getRevision()))
-              .build());
+      client.onNext(response);
     }
 
     @Override

@@ -144,7 +144,8 @@ final class CatchUp {
       // Notify the listener first, so that the id is free by the time the client sees the
       // cancellation.
       listener.compacted(watcher);
-      stream.end(watcher, Responses.compacted(watcher.id, compactRevision));
+      // etcd leaves the revision of this header at 0.
+      stream.end(watcher, Responses.compacted(watcher.id, stream.header(0), compactRevision));
       return false;
     }
     if (!stream.isWritable()) {

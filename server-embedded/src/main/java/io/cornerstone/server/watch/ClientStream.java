@@ -2,6 +2,7 @@ package io.cornerstone.server.watch;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.protocol.Event;
+import io.cornerstone.protocol.ResponseHeader;
 import io.cornerstone.protocol.WatchRequest;
 import io.cornerstone.protocol.WatchResponse;
 import io.cornerstone.server.env.ServerLog;
@@ -105,6 +106,10 @@ final class ClientStream implements WatchStream {
     sink.requestDone();
   }
 
+  ResponseHeader header(long revision) {
+    return sink.header(revision);
+  }
+
   /** Assigns an id to a new watcher. Apply executor only. */
   long pickId() {
     while (watchers.containsKey(nextId)) {
@@ -176,7 +181,7 @@ final class ClientStream implements WatchStream {
     if (!isWritable()) {
       return isLive(watcher) ? Offer.BLOCKED : Offer.ENDED;
     }
-    WatchResponse whole = Responses.events(watcher.id, revision, events);
+    WatchResponse whole = Responses.events(watcher.id, header(revision), events);
     List<WatchResponse> parts =
         watcher.wantsFragments()
             ? Responses.fragments(whole, hub.responseBytesMax())

@@ -6,48 +6,48 @@ import io.cornerstone.protocol.WatchResponse;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Builds watch responses. Headers contain only the revision. */
+/** Builds watch responses. */
 final class Responses {
   private static final long NO_WATCHER = -1;
 
   private Responses() {}
 
-  static WatchResponse created(long watchId, long revision) {
-    return response(watchId, revision).setCreated(true).build();
+  static WatchResponse created(long watchId, ResponseHeader header) {
+    return response(watchId, header).setCreated(true).build();
   }
 
   /**
    * Rejects a create request: reports creation and cancellation in one response, without a watch
    * id.
    */
-  static WatchResponse rejected(String reason, long revision) {
-    return response(NO_WATCHER, revision)
+  static WatchResponse rejected(String reason, ResponseHeader header) {
+    return response(NO_WATCHER, header)
         .setCreated(true)
         .setCanceled(true)
         .setCancelReason(reason)
         .build();
   }
 
-  static WatchResponse canceled(long watchId, long revision) {
-    return response(watchId, revision).setCanceled(true).build();
+  static WatchResponse canceled(long watchId, ResponseHeader header) {
+    return response(watchId, header).setCanceled(true).build();
   }
 
-  /** Cancels a watcher whose next revision is compacted. etcd leaves the header revision at 0. */
-  static WatchResponse compacted(long watchId, long compactRevision) {
-    return response(watchId, 0).setCanceled(true).setCompactRevision(compactRevision).build();
+  /** Cancels a watcher whose next revision is compacted. */
+  static WatchResponse compacted(long watchId, ResponseHeader header, long compactRevision) {
+    return response(watchId, header).setCanceled(true).setCompactRevision(compactRevision).build();
   }
 
-  static WatchResponse progress(long watchId, long revision) {
-    return response(watchId, revision).build();
+  static WatchResponse progress(long watchId, ResponseHeader header) {
+    return response(watchId, header).build();
   }
 
   /** Reports progress for all watchers of a stream. */
-  static WatchResponse progressOfAll(long revision) {
-    return response(NO_WATCHER, revision).build();
+  static WatchResponse progressOfAll(ResponseHeader header) {
+    return response(NO_WATCHER, header).build();
   }
 
-  static WatchResponse events(long watchId, long revision, List<Event> events) {
-    return response(watchId, revision).addAllEvents(events).build();
+  static WatchResponse events(long watchId, ResponseHeader header, List<Event> events) {
+    return response(watchId, header).addAllEvents(events).build();
   }
 
   /**
@@ -77,9 +77,7 @@ final class Responses {
     return parts;
   }
 
-  private static WatchResponse.Builder response(long watchId, long revision) {
-    return WatchResponse.newBuilder()
-        .setHeader(ResponseHeader.newBuilder().setRevision(revision))
-        .setWatchId(watchId);
+  private static WatchResponse.Builder response(long watchId, ResponseHeader header) {
+    return WatchResponse.newBuilder().setHeader(header).setWatchId(watchId);
   }
 }

@@ -199,7 +199,7 @@ public final class WatchHub implements AutoCloseable {
     String forbidden = guard.refusal(Watcher.keyOf(request), request.getRangeEnd());
     String refusal = forbidden == null ? refusal(stream, request) : forbidden;
     if (refusal != null) {
-      stream.answer(Responses.rejected(refusal, published));
+      stream.answer(Responses.rejected(refusal, stream.header(published)));
       return;
     }
     long id = request.getWatchId() == 0 ? stream.pickId() : request.getWatchId();
@@ -210,7 +210,7 @@ public final class WatchHub implements AutoCloseable {
     if (watcher.wantsProgress()) {
       progressWatchers.add(watcher);
     }
-    stream.answer(Responses.created(id, published));
+    stream.answer(Responses.created(id, stream.header(published)));
     start(watcher, request.getStartRevision());
   }
 
@@ -238,7 +238,8 @@ public final class WatchHub implements AutoCloseable {
 
   private void cancel(ClientStream stream, long watchId) {
     Watcher watcher = stream.watchers.get(watchId);
-    if (watcher != null && stream.end(watcher, Responses.canceled(watchId, published))) {
+    if (watcher != null
+        && stream.end(watcher, Responses.canceled(watchId, stream.header(published)))) {
       remove(watcher);
     }
   }
@@ -247,7 +248,7 @@ public final class WatchHub implements AutoCloseable {
   private void reportProgress(ClientStream stream) {
     if (!stream.watchers.isEmpty()
         && stream.watchers.values().stream().allMatch(this::isUpToDate)) {
-      stream.answer(Responses.progressOfAll(published));
+      stream.answer(Responses.progressOfAll(stream.header(published)));
     }
   }
 
@@ -379,7 +380,7 @@ public final class WatchHub implements AutoCloseable {
   private void notifyProgress() {
     for (Watcher watcher : progressWatchers) {
       if (!watcher.active && isUpToDate(watcher) && watcher.stream.isWritable()) {
-        WatchResponse response = Responses.progress(watcher.id, published);
+        WatchResponse response = Responses.progress(watcher.id, watcher.stream.header(published));
         watcher.stream.answer(response);
       }
       watcher.active = false;

@@ -1,13 +1,16 @@
 package io.cornerstone.server.watch;
 
+import io.cornerstone.protocol.ResponseHeader;
 import io.cornerstone.protocol.WatchResponse;
 
 /** Sends responses to one client stream. */
 public interface WatchSink {
-  /**
-   * Sends a response. Must keep the order and must not block. The header contains only the
-   * revision; the RPC layer adds the rest.
-   */
+  /** Creates the header of a response. By default it contains only the revision. Any thread. */
+  default ResponseHeader header(long revision) {
+    return ResponseHeader.newBuilder().setRevision(revision).build();
+  }
+
+  /** Sends a response. Must keep the order and must not block. */
   void send(WatchResponse response);
 
   /**
