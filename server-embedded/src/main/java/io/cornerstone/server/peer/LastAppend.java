@@ -1,26 +1,27 @@
 package io.cornerstone.server.peer;
 
+import com.google.protobuf.ByteString;
 import io.cornerstone.server.peer.wire.PeerMessage;
 import io.cornerstone.server.raft.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts an append once for all followers. Those that are up to date get equal appends, one right
+ * Encodes an append once for all followers. Those that are up to date get equal appends, one right
  * after the other, so remembering the last one is enough. Thread-safe.
  */
 final class LastAppend {
-  private record Converted(Message message, PeerMessage wire) {}
+  private record Encoded(Message message, ByteString wire) {}
 
-  private volatile @Nullable Converted last;
+  private volatile @Nullable Encoded last;
 
-  /** Like {@link PeerCodec#encode}. */
-  PeerMessage encode(Message message) {
+  /** Returns the bytes of a {@link PeerMessage}. */
+  ByteString encode(Message message) {
     if (!(message instanceof Message.AppendRequest)) {
-      return PeerCodec.encode(message);
+      return PeerCodec.encode(message).toByteString();
     }
-    Converted known = last;
+    Encoded known = last;
     if (known == null || !known.message().equals(message)) {
-      known = new Converted(message, PeerCodec.encode(message));
+      known = new Encoded(message, PeerCodec.encode(message).toByteString());
       last = known;
     }
     return known.wire();

@@ -1,5 +1,7 @@
 package io.cornerstone.server.peer;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
 import io.cornerstone.server.peer.wire.Append;
 import io.cornerstone.server.peer.wire.AppendNo;
 import io.cornerstone.server.peer.wire.AppendYes;
@@ -20,6 +22,7 @@ import io.cornerstone.server.raft.Entry;
 import io.cornerstone.server.raft.LogPosition;
 import io.cornerstone.server.raft.Message;
 import io.cornerstone.server.raft.SnapshotMeta;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -88,6 +91,21 @@ final class PeerCodec {
     } else {
       throw new IllegalArgumentException(
           message.getClass().getSimpleName() + " is not sent as a peer message");
+    }
+  }
+
+  /**
+   * Decodes a message. Its commands share the memory of {@code bytes}.
+   *
+   * @throws IllegalArgumentException if the message is malformed
+   */
+  static Message decode(ByteString bytes) {
+    final CodedInputStream in = bytes.newCodedInput();
+    in.enableAliasing(true);
+    try {
+      return decode(PeerMessage.parseFrom(in));
+    } catch (IOException e) {
+      throw new IllegalArgumentException("not valid protobuf: " + e.getMessage(), e);
     }
   }
 

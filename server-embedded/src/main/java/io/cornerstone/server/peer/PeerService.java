@@ -13,7 +13,6 @@ import io.cornerstone.server.peer.wire.LeaseRenewed;
 import io.cornerstone.server.peer.wire.LeaseTtl;
 import io.cornerstone.server.peer.wire.PeerBatch;
 import io.cornerstone.server.peer.wire.PeerGrpc;
-import io.cornerstone.server.peer.wire.PeerMessage;
 import io.cornerstone.server.peer.wire.PeerWelcome;
 import io.cornerstone.server.peer.wire.ProbeAnswer;
 import io.cornerstone.server.peer.wire.ProbeCall;
@@ -187,7 +186,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
       seams.meter().received(from, batch.getSerializedSize());
       final List<Message> messages = new ArrayList<>(batch.getMessagesCount());
       try {
-        for (PeerMessage message : batch.getMessagesList()) {
+        for (ByteString message : batch.getMessagesList()) {
           messages.add(PeerCodec.decode(message));
         }
       } catch (IllegalArgumentException e) {
