@@ -2,9 +2,9 @@ package io.cornerstone.testkit.cluster;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.kv.Kv;
-import io.cornerstone.protocol.PutRequest;
 import io.cornerstone.protocol.PutResponse;
 import io.cornerstone.protocol.WatchResponse;
 import io.cornerstone.server.apply.CommandKind;
@@ -85,7 +85,7 @@ class BrokenMemberIT {
             call ->
                 call.is("propose")
                         && call.arguments()[0] == CommandKind.PUT
-                        && ((PutRequest) call.arguments()[1]).getValue().toStringUtf8().equals("2")
+                        && ((ByteString) call.arguments()[1]).endsWith(ByteString.copyFromUtf8("2"))
                     ? CompletableFuture.completedFuture(
                         new Outcome(
                             PutResponse.getDefaultInstance(),

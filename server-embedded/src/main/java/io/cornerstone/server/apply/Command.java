@@ -3,7 +3,6 @@ package io.cornerstone.server.apply;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.MessageLite;
 import com.google.protobuf.UnsafeByteOperations;
 import io.cornerstone.server.auth.Identity;
 import java.io.IOException;
@@ -25,26 +24,7 @@ public record Command(long requestId, CommandKind kind, Identity identity, ByteS
 
   /** Encodes the command for the log. */
   public ByteString encode() {
-    return encode(requestId, kind, identity, payload.size(), out -> out.writeRawBytes(payload));
-  }
-
-  /** Encodes a command for the log, and writes its request straight into the envelope. */
-  public static ByteString encode(
-      long requestId, CommandKind kind, Identity identity, MessageLite request) {
-    return encode(requestId, kind, identity, request.getSerializedSize(), request::writeTo);
-  }
-
-  private interface PayloadWriter {
-    void writeTo(CodedOutputStream out) throws IOException;
-  }
-
-  private static ByteString encode(
-      long requestId,
-      CommandKind kind,
-      Identity identity,
-      int payloadBytes,
-      PayloadWriter payload) {
-    final byte[] encoded = new byte[envelopeBytes(kind, identity) + payloadBytes];
+    final byte[] encoded = new byte[envelopeBytes() + payload.size()];
     final CodedOutputStream out = CodedOutputStream.newInstance(encoded);
     try {
       out.write(VERSION);
@@ -52,14 +32,14 @@ public record Command(long requestId, CommandKind kind, Identity identity, ByteS
       out.writeFixed64NoTag(requestId);
       out.writeStringNoTag(identity.user());
       out.writeUInt64NoTag(identity.authRevision());
-      payload.writeTo(out);
+      out.writeRawBytes(payload);
     } catch (IOException e) {
       throw new UncheckedIOException("writing into an array of the right size", e);
     }
     return UnsafeByteOperations.unsafeWrap(encoded); // The array is not shared.
   }
 
-  private static int envelopeBytes(CommandKind kind, Identity identity) {
+  private int envelopeBytes() {
     return 1
         + CodedOutputStream.computeUInt32SizeNoTag(kind.number())
         + Long.BYTES

@@ -17,6 +17,7 @@ import io.cornerstone.server.rpc.LongCalls;
 import io.cornerstone.server.rpc.RpcServices;
 import io.cornerstone.server.rpc.SlowCalls;
 import io.cornerstone.server.tls.TlsAcceptor;
+import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
@@ -26,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The listeners for clients and for metrics. The client URLs serve gRPC, and also HTTP unless
@@ -142,7 +144,7 @@ final class ClientPorts {
     final HttpRules rules = rules(config);
     http.set(
         config.http().hasJsonGateway()
-            ? new HttpServices(member, clients::method, instruments, rules)
+            ? new HttpServices(member, this::localMethod, instruments, rules)
             : HttpServices.withoutGateway(member, instruments, rules));
     metricsHttp.set(HttpServices.metricsAlone(member, instruments, rules));
     metrics.open();
@@ -152,10 +154,15 @@ final class ClientPorts {
   void extend(ServerSeams seams, RunningMember member, Scheduler scheduler) {
     extension =
         seams.httpExtension(
-            new HttpExtension.Host(member, clients::method, scheduler, instruments::text));
+            new HttpExtension.Host(member, this::localMethod, scheduler, instruments::text));
     if (extension.isPresent()) {
       Objects.requireNonNull(http.get()).add(extension.get());
     }
+  }
+
+  private @Nullable ServerMethodDefinition<?, ?> localMethod(String fullMethodName) {
+    final ServerMethodDefinition<?, ?> method = clients.method(fullMethodName);
+    return method == null ? null : RpcServices.withGeneratedTypes(method);
   }
 
   /** Accepts connections of clients. Requires {@link #serve}. Idempotent. */

@@ -1,7 +1,6 @@
 package io.cornerstone.server.consensus;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.MessageLite;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.apply.Command;
@@ -39,16 +38,6 @@ public final class Proposer {
   public CompletableFuture<Outcome> propose(
       CommandKind kind, ByteString payload, Identity identity) {
     return hasBacklog() ? tooManyRequests() : proposeAnyway(kind, payload, identity);
-  }
-
-  /** Like the other {@code propose}, for a request that is not encoded yet. */
-  public CompletableFuture<Outcome> propose(
-      CommandKind kind, MessageLite request, Identity identity) {
-    if (hasBacklog()) {
-      return tooManyRequests();
-    }
-    final long requestId = requests.ids().next();
-    return submit(requestId, kind, Command.encode(requestId, kind, identity, request));
   }
 
   /** Like {@link #propose}, also with a backlog: for commands that keep leases alive. */

@@ -1,5 +1,6 @@
 package io.cornerstone.server.member;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.cornerstone.protocol.AlarmMember;
 import io.cornerstone.protocol.LeaseTimeToLiveResponse;
@@ -34,7 +35,12 @@ public interface MemberApi {
    * Cancelling the future withdraws a command that still waits for a leader; any other may still be
    * applied.
    */
-  CompletableFuture<Outcome> propose(CommandKind kind, Message request, Identity identity);
+  CompletableFuture<Outcome> propose(CommandKind kind, ByteString request, Identity identity);
+
+  /** Encodes a request and proposes it. */
+  default CompletableFuture<Outcome> propose(CommandKind kind, Message request, Identity identity) {
+    return propose(kind, request.toByteString(), identity);
+  }
 
   /**
    * Reads a range: after a read index round if it is linearizable, at once if it is serializable.

@@ -1,6 +1,6 @@
 package io.cornerstone.server.member;
 
-import com.google.protobuf.Message;
+import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.AlarmMember;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.LeaseTimeToLiveResponse;
@@ -237,7 +237,8 @@ public final class RunningMember implements MemberApi {
   }
 
   @Override
-  public CompletableFuture<Outcome> propose(CommandKind kind, Message request, Identity identity) {
+  public CompletableFuture<Outcome> propose(
+      CommandKind kind, ByteString request, Identity identity) {
     return proposer.propose(kind, request, identity);
   }
 

@@ -1,5 +1,6 @@
 package io.cornerstone.server.rpc;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.cornerstone.protocol.AlarmMember;
 import io.cornerstone.protocol.AlarmRequest;
@@ -34,11 +35,16 @@ final class AdmissionCheck {
    *     accepted even if the store is full
    */
   CompletableFuture<Outcome> propose(CommandKind kind, Message request, long cost) {
+    return propose(kind, request.toByteString(), cost);
+  }
+
+  /** Like the other {@code propose}, for a request that is already encoded. */
+  CompletableFuture<Outcome> propose(CommandKind kind, ByteString request, long cost) {
     if (!Quota.allows(member, cost)) {
       member.access().checkLogin(Callers.current()); // The alarm stops all writers.
       return raiseNoSpace();
     }
-    if ((long) request.getSerializedSize() + ENVELOPE_BYTES > member.limits().requestBytesMax()) {
+    if ((long) request.size() + ENVELOPE_BYTES > member.limits().requestBytesMax()) {
       throw new RefusedException(EtcdError.REQUEST_TOO_LARGE);
     }
     return Callers.act(

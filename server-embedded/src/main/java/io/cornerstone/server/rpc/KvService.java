@@ -1,29 +1,37 @@
 package io.cornerstone.server.rpc;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
 import io.cornerstone.protocol.CompactionRequest;
-import io.cornerstone.protocol.CompactionResponse;
 import io.cornerstone.protocol.DeleteRangeRequest;
-import io.cornerstone.protocol.DeleteRangeResponse;
 import io.cornerstone.protocol.KVGrpc;
 import io.cornerstone.protocol.PutRequest;
-import io.cornerstone.protocol.PutResponse;
 import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.protocol.RangeResponse;
 import io.cornerstone.protocol.RangeStreamResponse;
 import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.TxnRequest;
-import io.cornerstone.protocol.TxnResponse;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.apply.Outcome;
 import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.mvcc.RangeResult;
+import io.grpc.BindableService;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
-/** gRPC service for key-value operations. */
-final class KvService extends KVGrpc.KVImplBase {
+/**
+ * gRPC service for key-value operations. To save decoding and encoding, its frequent methods have
+ * other types than the generated ones: writes arrive as {@link Received}, and responses are a
+ * {@link Reply}.
+ */
+final class KvService implements BindableService {
   private final MemberApi member;
   private final AdmissionCheck admission;
 
@@ -33,19 +41,33 @@ final class KvService extends KVGrpc.KVImplBase {
   }
 
   @Override
-  public void range(RangeRequest request, StreamObserver<RangeResponse> observer) {
+  public ServerServiceDefinition bindService() {
+    MethodDescriptor<RangeRequest, RangeResponse> range = KVGrpc.getRangeMethod();
+    return ServerServiceDefinition.builder(KVGrpc.SERVICE_NAME)
+        .addMethod(
+            range.toBuilder(range.getRequestMarshaller(), Reply.MARSHALLER).build(),
+            ServerCalls.asyncUnaryCall(this::range))
+        .addMethod(
+            KVGrpc.getRangeStreamMethod(), ServerCalls.asyncServerStreamingCall(this::rangeStream))
+        .addMethod(write(KVGrpc.getPutMethod(), PutRequest.parser(), this::put))
+        .addMethod(write(KVGrpc.getDeleteRangeMethod(), DeleteRangeRequest.parser(), this::delete))
+        .addMethod(write(KVGrpc.getTxnMethod(), TxnRequest.parser(), this::txn))
+        .addMethod(write(KVGrpc.getCompactMethod(), CompactionRequest.parser(), this::compact))
+        .build();
+  }
+
+  private void range(RangeRequest request, StreamObserver<Reply> observer) {
     UnaryCall.answerWith(
         observer,
         () -> {
           KvValidation.check(request);
           return Callers.act(caller -> member.range(request, caller));
         },
-        this::rangeResponse);
+        this::rangeReply);
   }
 
   /** Returns a range in several parts. etcd offers this from 3.7 on. */
-  @Override
-  public void rangeStream(RangeRequest request, StreamObserver<RangeStreamResponse> observer) {
+  private void rangeStream(RangeRequest request, StreamObserver<RangeStreamResponse> observer) {
     try {
       KvValidation.check(request);
     } catch (RefusedException e) {
@@ -55,84 +77,54 @@ final class KvService extends KVGrpc.KVImplBase {
     RangeParts.start(member, request, (ServerCallStreamObserver<RangeStreamResponse>) observer);
   }
 
-  private RangeResponse rangeResponse(RangeResult result) {
-    return RangeResponse.newBuilder()
-        .setHeader(member.header(result.revision()))
-        .addAllKvs(result.kvs())
-        .setCount(result.count())
-        .setMore(result.more())
-        .build();
+  private Reply rangeReply(RangeResult result) {
+    return new Reply(
+        member.header(result.revision()),
+        result.encodedKvs(),
+        RangeResponse.newBuilder().setCount(result.count()).setMore(result.more()).build());
   }
 
-  @Override
-  public void put(PutRequest request, StreamObserver<PutResponse> observer) {
-    UnaryCall.answerWith(
-        observer,
-        () -> {
-          KvValidation.check(request);
-          return propose(CommandKind.PUT, request, Quota.cost(request));
-        },
-        outcome ->
-            AdmissionCheck.response(outcome, PutResponse.class).toBuilder()
-                .setHeader(member.header(outcome.revision()))
-                .build());
+  private <Q> ServerMethodDefinition<Received<Q>, Reply> write(
+      MethodDescriptor<Q, ?> method,
+      Parser<Q> parser,
+      Function<Received<Q>, CompletableFuture<Outcome>> handler) {
+    return ServerMethodDefinition.create(
+        method.toBuilder(Received.marshaller(parser), Reply.MARSHALLER).build(),
+        ServerCalls.asyncUnaryCall(
+            (request, observer) ->
+                UnaryCall.answerWith(observer, () -> handler.apply(request), this::reply)));
   }
 
-  @Override
-  public void deleteRange(
-      DeleteRangeRequest request, StreamObserver<DeleteRangeResponse> observer) {
-    UnaryCall.answerWith(
-        observer,
-        () -> {
-          KvValidation.check(request);
-          return propose(CommandKind.DELETE_RANGE, request, 0);
-        },
-        outcome ->
-            AdmissionCheck.response(outcome, DeleteRangeResponse.class).toBuilder()
-                .setHeader(member.header(outcome.revision()))
-                .build());
+  private Reply reply(Outcome outcome) {
+    Message response = AdmissionCheck.response(outcome, Message.class);
+    return new Reply(member.header(outcome.revision()), ByteString.EMPTY, response);
   }
 
-  @Override
-  public void txn(TxnRequest request, StreamObserver<TxnResponse> observer) {
-    UnaryCall.answerWith(
-        observer,
-        () -> {
-          TxnValidation.check(request, member.limits().txnOpsMax());
-          return evaluate(request);
-        },
-        outcome ->
-            AdmissionCheck.response(outcome, TxnResponse.class).toBuilder()
-                .setHeader(member.header(outcome.revision()))
-                .build());
+  private CompletableFuture<Outcome> put(Received<PutRequest> request) {
+    KvValidation.check(request.message());
+    return admission.propose(CommandKind.PUT, request.bytes(), Quota.cost(request.message()));
   }
 
-  private CompletableFuture<Outcome> evaluate(TxnRequest request) {
-    if (TxnShape.isReadOnly(request)) {
-      boolean linearizable = !TxnShape.isSerializable(request);
-      return Callers.act(caller -> member.readTxn(request, linearizable, caller));
+  private CompletableFuture<Outcome> delete(Received<DeleteRangeRequest> request) {
+    KvValidation.check(request.message());
+    return admission.propose(CommandKind.DELETE_RANGE, request.bytes(), 0);
+  }
+
+  private CompletableFuture<Outcome> txn(Received<TxnRequest> request) {
+    TxnRequest txn = request.message();
+    TxnValidation.check(txn, member.limits().txnOpsMax());
+    if (TxnShape.isReadOnly(txn)) {
+      boolean linearizable = !TxnShape.isSerializable(txn);
+      return Callers.act(caller -> member.readTxn(txn, linearizable, caller));
     }
-    return propose(CommandKind.TXN, request, Quota.cost(request));
+    return admission.propose(CommandKind.TXN, request.bytes(), Quota.cost(txn));
   }
 
   /**
    * Responds when the compaction is applied. If {@code physical} is set, responds when all obsolete
    * revisions are removed, which may take long.
    */
-  @Override
-  public void compact(CompactionRequest request, StreamObserver<CompactionResponse> observer) {
-    UnaryCall.answer(
-        observer,
-        () ->
-            propose(CommandKind.COMPACT, request, 0)
-                .thenApply(
-                    outcome ->
-                        CompactionResponse.newBuilder()
-                            .setHeader(member.header(outcome.revision()))
-                            .build()));
-  }
-
-  private CompletableFuture<Outcome> propose(CommandKind kind, Message request, long cost) {
-    return admission.propose(kind, request, cost);
+  private CompletableFuture<Outcome> compact(Received<CompactionRequest> request) {
+    return admission.propose(CommandKind.COMPACT, request.bytes(), 0);
   }
 }

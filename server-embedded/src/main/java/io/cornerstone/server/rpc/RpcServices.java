@@ -1,9 +1,13 @@
 package io.cornerstone.server.rpc;
 
+import io.cornerstone.protocol.KVGrpc;
 import io.cornerstone.server.member.MemberApi;
 import io.grpc.BindableService;
+import io.grpc.InternalServerInterceptors;
+import io.grpc.MethodDescriptor;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
+import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import java.time.Duration;
@@ -51,6 +55,23 @@ public final class RpcServices {
                 longCalls.track(ServerInterceptors.interceptForward(service, roles, callers)))
         .map(service -> ServerInterceptors.intercept(service, observer))
         .toList();
+  }
+
+  /**
+   * Adapts a method for callers in this process, which pass and expect the generated message types.
+   */
+  public static ServerMethodDefinition<?, ?> withGeneratedTypes(
+      ServerMethodDefinition<?, ?> method) {
+    MethodDescriptor<?, ?> served = method.getMethodDescriptor();
+    if (served.getResponseMarshaller() != Reply.MARSHALLER) {
+      return method;
+    }
+    MethodDescriptor<?, ?> generated =
+        KVGrpc.getServiceDescriptor().getMethods().stream()
+            .filter(other -> other.getFullMethodName().equals(served.getFullMethodName()))
+            .findAny()
+            .orElseThrow();
+    return InternalServerInterceptors.wrapMethod(method, generated);
   }
 
   /**

@@ -78,7 +78,9 @@ public final class SlowCalls implements ServerInterceptor {
 
     @Override
     public void sendMessage(R message) {
-      if (message instanceof MessageLite sized) {
+      if (message instanceof Reply reply) {
+        responseBytes += reply.size();
+      } else if (message instanceof MessageLite sized) {
         // Protobuf caches the size, so it is computed only once.
         responseBytes += sized.getSerializedSize();
       }

@@ -1,7 +1,6 @@
 package io.cornerstone.server.rpc;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Message;
 import io.cornerstone.protocol.AlarmMember;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.LeaseTimeToLiveResponse;
@@ -107,11 +106,7 @@ final class FakeMember implements MemberApi, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<Outcome> propose(CommandKind kind, Message request, Identity identity) {
-    return propose(kind, request.toByteString(), identity);
-  }
-
-  private CompletableFuture<Outcome> propose(
+  public CompletableFuture<Outcome> propose(
       CommandKind kind, ByteString payload, Identity identity) {
     calls.add("propose " + kind);
     if (isFull) {
