@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Restores the start, the hard state and the entries of a log from its records. The entries have
- * the indexes {@code [base, base + entries.size())} at any time.
+ * the indexes {@code [base, base + entries.size())} at any time. Compacted entries are checked like
+ * all others, but dropped as soon as the record of the compaction is read.
  */
 final class LogReplay {
   private final List<Entry> entries = new ArrayList<>();
@@ -72,12 +73,22 @@ final class LogReplay {
         SortedSet<Long> learners = members(body);
         SortedSet<Long> outgoing = body.hasRemaining() ? members(body) : new TreeSet<>();
         start = new SnapshotMeta(last, new ClusterConfig(voters, outgoing, learners));
+        dropBefore(last.index());
       }
       default -> {
         return Optional.of("record type " + type + " is unknown");
       }
     }
     return body.hasRemaining() ? Optional.of("a record is too long") : Optional.empty();
+  }
+
+  /** Keeps at least the last entry, against which the next one is checked. */
+  private void dropBefore(long index) {
+    long count = Math.min(index - base, entries.size() - 1L);
+    if (count > 0) {
+      entries.subList(0, (int) count).clear();
+      base += count;
+    }
   }
 
   private static SortedSet<Long> members(ByteBuffer body) {
@@ -98,12 +109,17 @@ final class LogReplay {
     if (index > base + entries.size()) {
       return Optional.of("entry " + index + " follows entry " + (base + entries.size() - 1));
     }
+    if (start != null && index <= start.last().index()) {
+      return Optional.of("entry " + index + " replaces a compacted entry");
+    }
     if (index < base) {
       // The replaced entries were in a deleted segment; the log begins at this entry or later.
       base = index;
       entries.clear();
     }
-    entries.subList((int) (index - base), entries.size()).clear();
+    if (index < base + entries.size()) {
+      entries.subList((int) (index - base), entries.size()).clear();
+    }
     if (!entries.isEmpty() && entries.get(entries.size() - 1).term() > term) {
       return Optional.of("the term decreases at entry " + index);
     }
