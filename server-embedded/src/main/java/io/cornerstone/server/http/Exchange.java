@@ -1,6 +1,7 @@
 package io.cornerstone.server.http;
 
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelFutureListener;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultFullHttpResponse;
@@ -114,6 +115,10 @@ final class Exchange {
   /** Returns a scheduler that runs tasks on the connection's event loop. */
   ScheduledExecutorService timer() {
     return context.executor();
+  }
+
+  Channel channel() {
+    return context.channel();
   }
 
   boolean isWritable() {

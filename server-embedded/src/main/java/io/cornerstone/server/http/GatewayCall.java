@@ -10,6 +10,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import io.cornerstone.server.env.ServerLog;
+import io.cornerstone.server.rpc.ClientSocket;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Metadata;
@@ -22,6 +23,7 @@ import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
@@ -37,6 +39,9 @@ import org.jspecify.annotations.Nullable;
 final class GatewayCall<Q, R> extends ServerCall<Q, R> implements RequestBody {
   private static final ServerLog log = ServerLog.of(GatewayCall.class);
   private static final long QUEUED_CHARS_MAX = 256 << 10;
+  private static final int JSON_EXPANSION = 2;
+  private static final Set<String> ENDLESS_METHODS =
+      Set.of("etcdserverpb.Watch/Watch", "v3electionpb.Election/Observe");
   private static final JsonFormat.Parser PARSER = JsonFormat.parser().ignoringUnknownFields();
   private static final JsonFormat.Printer PRINTER =
       JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
@@ -126,6 +131,14 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> implements RequestBody {
     }
     isBodyComplete = true;
     give();
+  }
+
+  /** Ends a call that would otherwise outlive its client unnoticed. */
+  @Override
+  public void readingStopped() {
+    if (ENDLESS_METHODS.contains(method.getFullMethodName())) {
+      context.cancel(null);
+    }
   }
 
   /** Delivers pending requests that the handler has requested, then signals the end of the body. */
@@ -270,7 +283,9 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> implements RequestBody {
 
   @Override
   public Attributes getAttributes() {
-    return Attributes.EMPTY;
+    return Attributes.newBuilder()
+        .set(ClientSocket.KEY, new ClientSocket(exchange.channel(), JSON_EXPANSION))
+        .build();
   }
 
   @Override
@@ -302,6 +317,7 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> implements RequestBody {
       respondFailed(status);
     } else if (method.getType().serverSendsOneMessage()) {
       exchange.respond(200, Exchange.JSON, unaryResponse == null ? "{}" : unaryResponse);
+      unaryResponse = null;
     } else {
       exchange.begin(200, Exchange.JSON);
       exchange.end();

@@ -83,12 +83,13 @@ public final class SharedPort {
   }
 
   private static Supplier<ChannelHandler> plaintextGrpc(GrpcHttp2ConnectionHandler grpc) {
-    return () -> InternalProtocolNegotiators.serverPlaintext().newHandler(grpc);
+    return () ->
+        new SocketAttribute(InternalProtocolNegotiators.serverPlaintext().newHandler(grpc));
   }
 
   /** The handshake has already told gRPC about the connection. */
   private static Supplier<ChannelHandler> encryptedGrpc(GrpcHttp2ConnectionHandler grpc) {
-    return () -> InternalProtocolNegotiators.grpcNegotiationHandler(grpc);
+    return () -> new SocketAttribute(InternalProtocolNegotiators.grpcNegotiationHandler(grpc));
   }
 
   private ChannelHandler protocol(Supplier<ChannelHandler> grpc) {

@@ -49,7 +49,9 @@ public final class RpcServices {
             new HealthService());
     Callers callers = new Callers(member, logins.usesCertificates());
     RoleGuard roles = new RoleGuard(member);
+    LargeResponses large = new LargeResponses();
     return services
+        .map(service -> ServerInterceptors.intercept(service, large))
         .map(
             service ->
                 longCalls.track(ServerInterceptors.interceptForward(service, roles, callers)))

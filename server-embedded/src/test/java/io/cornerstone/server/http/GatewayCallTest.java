@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cornerstone.protocol.LeaseGrpc;
 import io.cornerstone.protocol.LeaseKeepAliveRequest;
 import io.cornerstone.protocol.LeaseKeepAliveResponse;
+import io.cornerstone.protocol.WatchGrpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
@@ -28,6 +29,14 @@ class GatewayCallTest {
           new HttpConnection(
               new Routes()
                   .add(
+                      "/watch",
+                      Route.any(
+                          exchange ->
+                              GatewayCall.begin(
+                                  ServerMethodDefinition.create(
+                                      WatchGrpc.getWatchMethod(), this::watch),
+                                  exchange)))
+                  .add(
                       "/stream",
                       Route.any(
                           exchange ->
@@ -39,6 +48,7 @@ class GatewayCallTest {
               new HttpLoad()));
   private @Nullable ServerCall<LeaseKeepAliveRequest, LeaseKeepAliveResponse> call;
   private int taken;
+  private int watches;
   private boolean isBodyComplete;
 
   private ServerCall.Listener<LeaseKeepAliveRequest> start(
@@ -53,6 +63,17 @@ class GatewayCallTest {
       @Override
       public void onHalfClose() {
         isBodyComplete = true;
+      }
+    };
+  }
+
+  private <Q, R> ServerCall.Listener<Q> watch(ServerCall<Q, R> started, Metadata headers) {
+    watches++;
+    started.request(1);
+    return new ServerCall.Listener<>() {
+      @Override
+      public void onCancel() {
+        watches--;
       }
     };
   }
@@ -79,6 +100,26 @@ class GatewayCallTest {
     request(1);
     assertThat(taken).isEqualTo(20);
     assertThat(isBodyComplete).isTrue();
+  }
+
+  @Test
+  void pipelinedRequestEndsAWatchSoThatTheConnectionIsReadAgain() {
+    send("POST /watch HTTP/1.1\r\nContent-Length: 2\r\n\r\n{}");
+    assertThat(watches).isEqualTo(1);
+
+    send("GET /next HTTP/1.1\r\n\r\n");
+
+    assertThat(watches).isZero();
+    assertThat(channel.config().isAutoRead()).isTrue();
+  }
+
+  @Test
+  void pipelinedRequestWaitsForAStreamThatEndsByItself() {
+    send("POST /stream HTTP/1.1\r\nContent-Length: 2\r\n\r\n{}GET /next HTTP/1.1\r\n\r\n");
+    request(1);
+
+    assertThat(isBodyComplete).isTrue();
+    assertThat(Objects.requireNonNull(call).isCancelled()).isFalse();
   }
 
   private void request(int messages) {

@@ -1,0 +1,38 @@
+package io.cornerstone.server.http;
+
+import io.cornerstone.server.rpc.ClientSocket;
+import io.grpc.Attributes;
+import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiationEvent;
+import io.grpc.netty.shaded.io.grpc.netty.ProtocolNegotiationEvent;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
+import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
+
+/** Adds the {@link ClientSocket} to the attributes of a gRPC connection, then removes itself. */
+final class SocketAttribute extends ChannelInboundHandlerAdapter {
+  private final ChannelHandler next;
+
+  SocketAttribute(ChannelHandler next) {
+    this.next = next;
+  }
+
+  @Override
+  public void handlerAdded(ChannelHandlerContext context) {
+    context.pipeline().addAfter(context.name(), null, next);
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    if (!(event instanceof ProtocolNegotiationEvent start)) {
+      context.fireUserEventTriggered(event);
+      return;
+    }
+    final Attributes attributes =
+        InternalProtocolNegotiationEvent.getAttributes(start).toBuilder()
+            .set(ClientSocket.KEY, new ClientSocket(context.channel(), 1))
+            .build();
+    context.fireUserEventTriggered(
+        InternalProtocolNegotiationEvent.withAttributes(start, attributes));
+    context.pipeline().remove(this);
+  }
+}
