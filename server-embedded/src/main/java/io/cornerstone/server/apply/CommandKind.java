@@ -76,6 +76,11 @@ public enum CommandKind {
 
   /** The kind with this number; empty if this version does not know it. */
   public static Optional<CommandKind> forNumber(int number) {
-    return Arrays.stream(ALL).filter(kind -> kind.number == number).findFirst();
+    for (CommandKind kind : ALL) {
+      if (kind.number == number) {
+        return Optional.of(kind);
+      }
+    }
+    return Optional.empty();
   }
 }
