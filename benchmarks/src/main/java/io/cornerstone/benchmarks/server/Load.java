@@ -51,9 +51,14 @@ record Load(String name, int unitsPerStep, Function<Subject, List<Step>> prepare
 
   /** Writes this number of keys, each once. */
   static void fill(Subject subject, int keys) {
+    repeat(keys, i -> subject.client(i).kv().put(key(i), VALUE));
+  }
+
+  /** Makes a call for each number below {@code count}, several at a time. */
+  static void repeat(int count, IntFunction<CompletableFuture<?>> call) {
     Deque<CompletableFuture<?>> outstanding = new ArrayDeque<>();
-    for (int i = 0; i < keys; i++) {
-      outstanding.add(subject.client(i).kv().put(key(i), VALUE));
+    for (int i = 0; i < count; i++) {
+      outstanding.add(call.apply(i));
       if (outstanding.size() == FILL_OUTSTANDING) {
         outstanding.remove().join();
       }

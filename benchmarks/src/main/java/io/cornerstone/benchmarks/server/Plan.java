@@ -19,7 +19,7 @@ record Plan(Set<Part> parts, int rounds, Duration duration, Pattern loads, Path 
   static final String USAGE =
       """
       Usage, in the root of a checkout:
-        --parts NAME[,NAME...]  of load, cluster, security, client, start, large (all)
+        --parts NAME[,NAME...]  of load, cluster, security, client, start, memory, large (all)
         --rounds N              measurements of each line (3)
         --seconds N             duration of one measurement (2)
         --loads REGEX           only the loads whose names contain a match
@@ -33,6 +33,7 @@ record Plan(Set<Part> parts, int rounds, Duration duration, Pattern loads, Path 
     SECURITY,
     CLIENT,
     START,
+    MEMORY,
     LARGE
   }
 

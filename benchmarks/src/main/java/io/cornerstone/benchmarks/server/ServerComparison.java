@@ -71,6 +71,11 @@ public final class ServerComparison {
           compare("start", LifeCycle::start, plan.rounds());
           compare("warm-up, 100 puts outstanding", LifeCycle::warmUp, 1);
         }
+        case MEMORY ->
+            compare(
+                "live memory, bytes each",
+                binary -> Footprint.measure(binary, binary.equals(ours)),
+                1);
         case LARGE -> compare("1,000,000 keys", LifeCycle::largeStore, 1);
       }
     }
