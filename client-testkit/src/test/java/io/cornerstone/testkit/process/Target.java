@@ -32,8 +32,11 @@ enum Target {
     return this == CORNERSTONE ? checkoutJar() : ServerBinary.of(etcdOrSkip());
   }
 
+  /** With {@code -Dcornerstone.launcher=true}, the jar runs with the JVM flags that users have. */
   static ServerBinary checkoutJar() {
-    return Checkout.JAR;
+    return Boolean.getBoolean("cornerstone.launcher")
+        ? launcher(root().resolve("cli/target/cache").toString(), "")
+        : Checkout.JAR;
   }
 
   /**
@@ -42,12 +45,16 @@ enum Target {
    * @param cache directory of the class-data archive, or {@code off}
    */
   static ServerBinary launcher(String cache) {
+    return launcher(cache, "-Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1");
+  }
+
+  private static ServerBinary launcher(String cache, String jvmFlags) {
     return new ServerBinary(
         "launcher",
         List.of(
             "/usr/bin/env",
             "CORNERSTONE_CACHE=" + cache,
-            "CORNERSTONE_JAVA_OPTS=-Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1",
+            "CORNERSTONE_JAVA_OPTS=" + jvmFlags,
             "JAVA_HOME=" + System.getProperty("java.home"),
             root().resolve("bin/cornerstone").toString()));
   }
