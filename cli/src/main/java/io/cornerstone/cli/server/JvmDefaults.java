@@ -3,6 +3,7 @@ package io.cornerstone.cli.server;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.VMOption;
 import java.lang.management.ManagementFactory;
+import org.slf4j.LoggerFactory;
 
 /**
  * The settings of the JVM that a running program can still change. They also apply to {@code java
@@ -11,6 +12,9 @@ import java.lang.management.ManagementFactory;
 final class JvmDefaults {
   private static final String NETTY = "io.grpc.netty.shaded.io.netty.";
   private static final String IDLE_COLLECTION = "G1PeriodicGCInterval";
+  private static final String G1 = "UseG1GC";
+  private static final String FREE_PERCENT_MIN = "MinHeapFreeRatio";
+  private static final String FREE_PERCENT_MAX = "MaxHeapFreeRatio";
   private static final long IDLE_MILLIS = 30_000;
 
   private JvmDefaults() {}
@@ -27,10 +31,24 @@ final class JvmDefaults {
   static void returnUnusedHeap() {
     final HotSpotDiagnosticMXBean jvm =
         ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-    if (jvm != null
-        && jvm.getVMOption("UseG1GC").getValue().equals("true")
-        && jvm.getVMOption(IDLE_COLLECTION).getOrigin() == VMOption.Origin.DEFAULT) {
+    if (jvm == null || !jvm.getVMOption(G1).getValue().equals("true")) {
+      return;
+    }
+    if (isUnset(jvm, IDLE_COLLECTION)) {
       jvm.setVMOption(IDLE_COLLECTION, Long.toString(IDLE_MILLIS));
     }
+    if (isUnset(jvm, FREE_PERCENT_MIN) && isUnset(jvm, FREE_PERCENT_MAX)) {
+      jvm.setVMOption(FREE_PERCENT_MIN, "20");
+      jvm.setVMOption(FREE_PERCENT_MAX, "40");
+    }
+    if (isUnset(jvm, G1)) {
+      LoggerFactory.getLogger(JvmDefaults.class)
+          .info("the JVM runs with its default collector; bin/cornerstone needs less memory");
+    }
+  }
+
+  private static boolean isUnset(HotSpotDiagnosticMXBean jvm, String option) {
+    final VMOption.Origin origin = jvm.getVMOption(option).getOrigin();
+    return origin == VMOption.Origin.DEFAULT || origin == VMOption.Origin.ERGONOMIC;
   }
 }
