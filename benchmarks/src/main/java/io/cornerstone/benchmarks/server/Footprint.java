@@ -41,11 +41,14 @@ final class Footprint {
 
   static Map<String, Double> measure(ServerBinary binary, boolean isJvm) throws IOException {
     // Frequent cuts keep the length of the log in memory nearly constant.
-    List<String> flags = new ArrayList<>(List.of("--snapshot-count=1000"));
-    if (!isJvm) {
-      flags.add("--enable-pprof");
+    List<String> command = new ArrayList<>(binary.with(List.of("--snapshot-count=1000")));
+    if (isJvm) {
+      // By default, a full collection leaves some garbage in place, which would count as live.
+      command.addAll(0, List.of("env", "CORNERSTONE_JAVA_OPTS=-XX:MarkSweepDeadRatio=0"));
+    } else {
+      command.add("--enable-pprof");
     }
-    ServerBinary inspectable = new ServerBinary(binary.label(), binary.with(flags));
+    ServerBinary inspectable = new ServerBinary(binary.label(), command);
     try (Subject subject = Subject.start(inspectable, 1)) {
       return new Footprint(subject, isJvm).measure();
     }
