@@ -8,10 +8,14 @@ import io.cornerstone.protocol.KVGrpc;
 import io.cornerstone.protocol.PutRequest;
 import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.protocol.RangeResponse;
+import io.cornerstone.protocol.RequestOp;
+import io.cornerstone.protocol.TxnRequest;
+import io.cornerstone.protocol.TxnResponse;
 import io.cornerstone.testkit.cluster.ServerBinary;
 import io.cornerstone.testkit.cluster.ServerProcess;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
+import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
@@ -63,10 +67,11 @@ class UnreadResponsesIT {
   void grpcClientThatReadsGetsEveryResponseBesideOneThatDoesNot() throws Exception {
     ManagedChannel unread = connect();
     for (int i = 0; i < CALLS; i++) {
-      ClientCall<RangeRequest, RangeResponse> call =
-          unread.newCall(KVGrpc.getRangeMethod(), CallOptions.DEFAULT);
+      ClientCall<TxnRequest, TxnResponse> call =
+          unread.newCall(KVGrpc.getTxnMethod(), CallOptions.DEFAULT);
       call.start(new ClientCall.Listener<>() {}, new Metadata());
-      call.sendMessage(GET);
+      call.sendMessage(
+          TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestRange(GET)).build());
       call.halfClose();
     }
     assertSmallCallWorks(unread);
@@ -79,6 +84,7 @@ class UnreadResponsesIT {
     while (!responses.isEmpty()) {
       assertThat(responses.remove().get().getKvs(0).getValue().size()).isEqualTo(VALUE.size());
     }
+    assertThat(unread.getState(false)).isEqualTo(ConnectivityState.READY);
   }
 
   @Test

@@ -54,7 +54,9 @@ final class LargeResponses implements ServerInterceptor {
 
   private static boolean isRead(@Nullable Object request) {
     return request instanceof RangeRequest
-        || (request instanceof TxnRequest txn && TxnShape.isReadOnly(txn));
+        || (request instanceof Received<?> received
+            && received.message() instanceof TxnRequest txn
+            && TxnShape.isReadOnly(txn));
   }
 
   /** One run of the handler of a call. */
@@ -109,6 +111,9 @@ final class LargeResponses implements ServerInterceptor {
     }
 
     private int size(R message) {
+      if (message instanceof Reply reply) {
+        return reply.size();
+      }
       if (message instanceof MessageLite protobuf) {
         return protobuf.getSerializedSize();
       }
