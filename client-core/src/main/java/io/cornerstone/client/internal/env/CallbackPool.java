@@ -11,6 +11,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The client's own pool for user code. It starts with a few threads, which suffice for short
@@ -24,6 +26,7 @@ import java.util.concurrent.atomic.LongAdder;
 final class CallbackPool extends ThreadPoolExecutor {
   static final int THREADS_MAX = 256;
 
+  private static final Logger LOG = LoggerFactory.getLogger(CallbackPool.class);
   private static final int THREADS = 4;
   private static final long IDLE_SECONDS = 30;
 
@@ -77,6 +80,11 @@ final class CallbackPool extends ThreadPoolExecutor {
       lookLater();
     } catch (RejectedExecutionException e) {
       // The shutdown has submitted the tasks.
+    } catch (VirtualMachineError e) {
+      // The process has reached its limit of threads. The next task requests a worker again.
+      isWorkerRequested.set(false);
+      getQueue().add(this::work); // For a thread that exists already.
+      LOG.error("cannot start a thread for callbacks", e);
     }
   }
 

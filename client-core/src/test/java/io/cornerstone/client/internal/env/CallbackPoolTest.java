@@ -8,7 +8,9 @@ import io.cornerstone.protocol.batch.Wakeups;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -55,6 +57,30 @@ class CallbackPoolTest {
           }
         });
     assertThat(first).succeedsWithin(20, SECONDS);
+  }
+
+  @Test
+  void recoversAfterAThreadCouldNotBeStarted() {
+    ThreadFactory threads = pool.getThreadFactory();
+    AtomicBoolean isAtLimit = new AtomicBoolean(true);
+    pool.setThreadFactory(
+        task -> {
+          if (isAtLimit.getAndSet(false)) {
+            // The JVM throws an OutOfMemoryError, which would end the whole test run.
+            throw new InternalError("unable to create native thread");
+          }
+          return threads.newThread(task);
+        });
+    CompletableFuture<String> task = new CompletableFuture<>();
+    CompletableFuture<String> otherWakeup = new CompletableFuture<>();
+    Wakeups.batch(
+        () -> {
+          pool.execute(() -> task.complete("done"));
+          Wakeups.defer(() -> otherWakeup.complete("done"));
+        });
+    assertThat(otherWakeup).isDone();
+    pool.execute(() -> {});
+    assertThat(task).succeedsWithin(20, SECONDS);
   }
 
   @Test
