@@ -25,12 +25,12 @@ final class EncodedKeyValues extends AbstractList<KeyValue> {
   private static final int CHUNK_COUNT = 128;
   private static final int CHUNK_BYTES = 64 << 10;
 
-  private final ByteString bytes;
+  private final List<ByteString> chunks;
   private final int size;
   private volatile @Nullable List<KeyValue> decoded;
 
-  private EncodedKeyValues(ByteString bytes, int size) {
-    this.bytes = bytes;
+  private EncodedKeyValues(List<ByteString> chunks, int size) {
+    this.chunks = chunks;
     this.size = size;
   }
 
@@ -49,7 +49,7 @@ final class EncodedKeyValues extends AbstractList<KeyValue> {
       }
       chunks.add(join(chunk, chunkBytes));
     }
-    return new EncodedKeyValues(ByteString.copyFrom(chunks), items.size()); // Links the chunks.
+    return new EncodedKeyValues(chunks, items.size());
   }
 
   private static ByteString join(List<ByteString> kvs, int bytes) {
@@ -65,8 +65,12 @@ final class EncodedKeyValues extends AbstractList<KeyValue> {
     return UnsafeByteOperations.unsafeWrap(joined);
   }
 
+  /**
+   * Links the chunks without copying them. This fails beyond 2 GiB, so it is not part of the read,
+   * whose failure would stop the member.
+   */
   ByteString bytes() {
-    return bytes;
+    return ByteString.copyFrom(chunks);
   }
 
   @Override
@@ -78,8 +82,12 @@ final class EncodedKeyValues extends AbstractList<KeyValue> {
   public KeyValue get(int index) {
     List<KeyValue> kvs = decoded;
     if (kvs == null) {
+      kvs = new ArrayList<>(size);
       try {
-        kvs = RangeResponse.parseFrom(bytes).getKvsList();
+        // One by one: protobuf parses linked chunks only with the module jdk.unsupported.
+        for (ByteString chunk : chunks) {
+          kvs.addAll(RangeResponse.parseFrom(chunk).getKvsList());
+        }
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
