@@ -1,6 +1,8 @@
 package io.cornerstone.server.rpc;
 
 import io.cornerstone.protocol.KVGrpc;
+import io.cornerstone.protocol.TxnRequest;
+import io.cornerstone.protocol.TxnResponse;
 import io.cornerstone.server.member.MemberApi;
 import io.grpc.BindableService;
 import io.grpc.InternalServerInterceptors;
@@ -10,6 +12,7 @@ import io.grpc.ServerInterceptors;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.protobuf.ProtoUtils;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -67,6 +70,15 @@ public final class RpcServices {
     MethodDescriptor<?, ?> served = method.getMethodDescriptor();
     if (served.getResponseMarshaller() != Reply.MARSHALLER) {
       return method;
+    }
+    MethodDescriptor<TxnRequest, TxnResponse> txn = KVGrpc.getTxnMethod();
+    if (served.getFullMethodName().equals(txn.getFullMethodName())) {
+      // A response is nested deeper than its request, whose depth is limited already.
+      MethodDescriptor.Marshaller<TxnResponse> anyDepth =
+          ProtoUtils.marshallerWithRecursionLimit(
+              TxnResponse.getDefaultInstance(), Integer.MAX_VALUE);
+      return InternalServerInterceptors.wrapMethod(
+          method, txn.toBuilder().setResponseMarshaller(anyDepth).build());
     }
     MethodDescriptor<?, ?> generated =
         KVGrpc.getServiceDescriptor().getMethods().stream()

@@ -147,6 +147,20 @@ class HttpFuzzIT {
     assertIsWell();
   }
 
+  /** The response is nested deeper than the request, and deeper than protobuf parses by default. */
+  @Test
+  void theDeepestTransactionIsAnswered() throws IOException {
+    String body =
+        nestedTxn(49).replace("{}", "{\"success\":[{\"request_put\":{\"key\":\"YQ==\"}}]}");
+    try (Socket socket = open()) {
+      String head = "POST /v3/kv/txn HTTP/1.1\r\nHost: a\r\nConnection: close\r\nContent-Length: ";
+      socket.getOutputStream().write((head + body.length() + "\r\n\r\n" + body).getBytes(UTF_8));
+      assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8))
+          .startsWith("HTTP/1.1 200 OK")
+          .contains("response_put");
+    }
+  }
+
   private static String nestedTxn(int depth) {
     return "{\"success\":[{\"request_txn\":".repeat(depth) + "{}" + "}]}".repeat(depth);
   }
