@@ -301,17 +301,24 @@ public final class ServerRun {
     }
   }
 
+  /** The task must not wait for an end that another thread has begun: that end waits for it. */
   private void endInBackground(Runnable stopMember, Runnable report) {
     if (!isEnding.get()) {
-      scheduler.serial("stop-" + config.name()).execute(() -> end(stopMember, report));
+      scheduler.serial("stop-" + config.name()).execute(() -> tryEnd(stopMember, report));
     }
   }
 
   /** Ends the server, or waits for the end if another thread has begun it. */
   private void end(Runnable actions, Runnable report) {
-    if (!isEnding.compareAndSet(false, true)) {
+    if (!tryEnd(actions, report)) {
       stopped.handle((done, failure) -> done).join();
-      return;
+    }
+  }
+
+  /** Ends the server; returns false at once if another thread has begun to. */
+  private boolean tryEnd(Runnable actions, Runnable report) {
+    if (!isEnding.compareAndSet(false, true)) {
+      return false;
     }
     try {
       closeSocketsAfter(actions);
@@ -323,6 +330,7 @@ public final class ServerRun {
       ready.completeExceptionally(new RefusedException(EtcdError.STOPPED));
       report.run();
     }
+    return true;
   }
 
   private void closeSocketsAfter(Runnable actions) {

@@ -10,6 +10,8 @@ import io.cornerstone.server.Waits;
 import io.cornerstone.server.env.Disk;
 import io.cornerstone.server.env.DiskFile;
 import io.cornerstone.server.env.FileDisk;
+import io.cornerstone.server.env.Scheduler;
+import io.cornerstone.server.env.SerialExecutor;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -21,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -57,6 +60,70 @@ class ServerRunIT {
           .isInstanceOf(ConnectException.class);
     }
     assertThat(openFiles).isEmpty();
+  }
+
+  @Test
+  void aKillThatOvertakesTheStopAfterAFailureDoesNotBlockIt() {
+    CompletableFuture<LateStop> created = new CompletableFuture<>();
+    ServerRun run =
+        ServerRun.start(
+            ServerConfig.DEFAULT,
+            new ServerSeams() {
+              @Override
+              public Scheduler scheduler(Scheduler threads) {
+                created.complete(new LateStop(threads));
+                return created.join();
+              }
+            });
+    Waits.get(run.ready(), Duration.ofMinutes(1));
+    LateStop scheduler = created.join();
+    SerialExecutor failing = scheduler.serial("failing");
+    failing.execute(
+        () -> {
+          throw new IllegalStateException("on purpose");
+        });
+    awaitTasks(failing);
+
+    run.kill();
+
+    assertThat(run.stopped()).isDone();
+  }
+
+  private static void awaitTasks(SerialExecutor executor) {
+    assertThat(CompletableFuture.runAsync(() -> {}, executor))
+        .succeedsWithin(Duration.ofSeconds(30));
+  }
+
+  /** Delays the task that stops a failed server until the close, which fails if the task blocks. */
+  private static final class LateStop implements Scheduler {
+    private final Scheduler threads;
+    private final SerialExecutor stop;
+    private final CompletableFuture<Void> closing = new CompletableFuture<>();
+    private volatile boolean isUsed;
+
+    LateStop(Scheduler threads) {
+      this.threads = threads;
+      this.stop = threads.serial("late-stop");
+      stop.execute(closing::join);
+    }
+
+    @Override
+    public SerialExecutor serial(String name) {
+      if (!name.startsWith("stop-")) {
+        return threads.serial(name);
+      }
+      isUsed = true;
+      return stop;
+    }
+
+    @Override
+    public void close() {
+      try (threads) {
+        closing.complete(null);
+        assertThat(isUsed).isTrue();
+        awaitTasks(stop);
+      }
+    }
   }
 
   /** Tracks open files. Syncs and closes report a failure to the failing thread. */
