@@ -13,12 +13,14 @@ import io.cornerstone.recipes.session.SessionExpiredException;
 import io.cornerstone.testkit.fault.Direction;
 import io.cornerstone.testkit.fault.FaultProxy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -129,6 +131,7 @@ abstract class HoldContract {
     CompletableFuture<LossCause> cause = new CompletableFuture<>();
     holder.onLost(cause::complete);
     CompletableFuture<? extends Hold> behind = recipe.acquire(first, "name");
+    awaitContenders(2); // Behind the other session, it would notice the loss only at a renewal.
     CompletableFuture<? extends Hold> next = recipe.acquire(second, "name");
     awaitContenders(3);
 
@@ -156,26 +159,41 @@ abstract class HoldContract {
     assertThat(get(holder.release())).isEqualTo(ReleaseOutcome.ALREADY_LOST);
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void aHolderThatIsCutOffKnowsItBeforeTheNextOneHolds(Recipe recipe) throws Exception {
+  /** All recipes share one session, so that the test waits for only one expiry. */
+  @Test
+  void aHolderThatIsCutOffKnowsItBeforeTheNextOneHolds() throws Exception {
+    record Handover(
+        Recipe recipe,
+        Hold holder,
+        CompletableFuture<? extends Hold> next,
+        CompletableFuture<Boolean> overlaps) {}
     try (FaultProxy proxy = FaultProxy.before(endpoints().get(0));
         Client distant = connect(List.of(proxy.endpoint()))) {
       Session cutOff = get(Session.open(distant, SHORT));
-      Hold holder = get(recipe.acquire(cutOff, "name"));
-      assertThat(holder.isHeld()).isTrue();
-      CompletableFuture<? extends Hold> next = recipe.acquire(second, "name");
-      awaitContenders(2);
+      List<Handover> handovers = new ArrayList<>();
+      for (Recipe recipe : Recipe.values()) {
+        Hold holder = get(recipe.acquire(cutOff, "name/" + recipe));
+        assertThat(holder.isHeld()).as("%s", recipe).isTrue();
+        CompletableFuture<? extends Hold> next = recipe.acquire(second, "name/" + recipe);
+        handovers.add(
+            new Handover(recipe, holder, next, next.thenApply(successor -> holder.isHeld())));
+      }
+      awaitContenders(2 * handovers.size());
 
       proxy.stall(Direction.TO_SERVER);
       proxy.stall(Direction.TO_CLIENT);
 
-      Hold successor = get(next);
-      assertThat(holder.isHeld()).isFalse();
-      assertThat(get(holder.lost())).isEqualTo(LossCause.SESSION_ENDED);
+      for (Handover each : handovers) {
+        assertThat(get(each.overlaps())).as("%s", each.recipe()).isFalse();
+        assertThat(get(each.holder().lost()))
+            .as("%s", each.recipe())
+            .isEqualTo(LossCause.SESSION_ENDED);
+      }
       proxy.heal();
-      assertThat(isWrittenUnder(holder)).isFalse();
-      assertThat(isWrittenUnder(successor)).isTrue();
+      for (Handover each : handovers) {
+        assertThat(isWrittenUnder(each.holder())).as("%s", each.recipe()).isFalse();
+        assertThat(isWrittenUnder(get(each.next()))).as("%s", each.recipe()).isTrue();
+      }
       cutOff.closeAsync();
     }
   }

@@ -19,7 +19,12 @@ class RealEtcdHoldIT extends HoldContract {
 
   @BeforeAll
   static void start() {
-    etcd = ServerProcess.start(ServerBinary.of(RealEtcd.find().orElseThrow()));
+    // etcd waits for an election timeout at every start.
+    etcd =
+        ServerProcess.start(
+            ServerBinary.of(RealEtcd.find().orElseThrow()),
+            "--heartbeat-interval=20",
+            "--election-timeout=200");
   }
 
   @AfterAll
