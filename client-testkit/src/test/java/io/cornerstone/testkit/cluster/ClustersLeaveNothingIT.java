@@ -38,7 +38,6 @@ class ClustersLeaveNothingIT {
   private static final int TOLERANCE = 8;
 
   private final Set<Path> directories = new HashSet<>();
-  private final Set<Integer> ports = new HashSet<>();
   private final List<WeakReference<EmbeddedServer>> clusters = new ArrayList<>();
 
   private record Usage(int threads, int files) {
@@ -77,7 +76,6 @@ class ClustersLeaveNothingIT {
         "%d clusters: before %s, after %s".formatted(CLUSTERS, before, seen.get(0)));
     Polling.await(PATIENCE, "clusters to be released from the heap", this::areReleased);
     assertThat(directories).isNotEmpty().noneMatch(Files::exists);
-    assertThat(ports).isNotEmpty().allMatch(ClustersLeaveNothingIT::isFree);
   }
 
   /** The last ones may still be on a stack. */
@@ -88,6 +86,7 @@ class ClustersLeaveNothingIT {
 
   private void runClusters(int count) {
     for (int i = 0; i < count; i++) {
+      Set<Integer> ports = new HashSet<>();
       try (TestCluster cluster = TestCluster.start(i % 10 == 0 ? THREE : ONE);
           Client client = cluster.newClient()) {
         clusters.add(new WeakReference<>(cluster.member(0).server()));
@@ -105,6 +104,10 @@ class ClustersLeaveNothingIT {
           ports.add(URI.create(member.ownEndpoint()).getPort());
           ports.add(URI.create(member.endpoint()).getPort());
         }
+      }
+      // Checked now, since the system may soon give the port of a proxy to another process.
+      for (int port : ports) {
+        Polling.await(PATIENCE, "port " + port + " to be free", () -> isFree(port));
       }
     }
   }
