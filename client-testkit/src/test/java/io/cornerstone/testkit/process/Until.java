@@ -23,7 +23,8 @@ final class Until {
     throw new AssertionError(what + ": not after " + timeout + "; " + state.get());
   }
 
-  private static void pause() {
+  /** Waits between two attempts. */
+  static void pause() {
     try {
       // The latch is never released; waiting for it is the pause.
       if (new CountDownLatch(1).await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {

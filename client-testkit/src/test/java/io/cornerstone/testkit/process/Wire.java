@@ -99,6 +99,11 @@ final class Wire implements AutoCloseable {
         .status(StatusRequest.getDefaultInstance());
   }
 
+  /** Connects again now, instead of after gRPC's backoff, which grows to many seconds. */
+  void reconnect() {
+    channel.resetConnectBackoff();
+  }
+
   @Override
   public void close() {
     channel.shutdownNow();

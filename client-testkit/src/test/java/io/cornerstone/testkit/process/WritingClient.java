@@ -65,8 +65,10 @@ final class WritingClient implements AutoCloseable {
         acknowledgedAt.putIfAbsent(begun, now());
         failures = 0;
       } catch (StatusRuntimeException e) {
+        wires.get(member).reconnect();
         member = (member + 1) % members.size();
         failures++;
+        Until.pause(); // A busy loop would take the CPU from members that start.
       }
     }
     wires.forEach(Wire::close);
