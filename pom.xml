@@ -346,6 +346,8 @@
             <trimStackTrace>false</trimStackTrace>
             <!-- Two JVMs share the classes of a module; each has ports of its own (see testkit's Ports). -->
             <forkCount>${test.forks}</forkCount>
+            <!-- The same order on every machine; the default is that of the file system. -->
+            <runOrder>alphabetical</runOrder>
             <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
             <systemPropertyVariables>
               <cornerstone.root>${maven.multiModuleProjectDirectory}</cornerstone.root>
