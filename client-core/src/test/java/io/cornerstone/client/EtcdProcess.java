@@ -51,6 +51,10 @@ final class EtcdProcess implements AutoCloseable {
             "--listen-peer-urls=" + peerUrl,
             "--initial-advertise-peer-urls=" + peerUrl,
             "--initial-cluster=real=" + peerUrl,
+            // etcd waits for an election timeout at every start.
+            "--heartbeat-interval=20",
+            "--election-timeout=200",
+            "--bcrypt-cost=4",
             "--log-level=error");
     List<String> command = Stream.concat(basis.stream(), more.stream()).toList();
     try {

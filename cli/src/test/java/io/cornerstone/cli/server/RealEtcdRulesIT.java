@@ -65,7 +65,10 @@ class RealEtcdRulesIT {
         "--auth-token=simple,a=b --auth-token-ttl=0 --bcrypt-cost=4",
       })
   void bothStart(String arguments) throws IOException {
-    compare(withArguments(arguments), RealEtcdStart.RUNS);
+    // etcd waits for an election timeout before it serves.
+    compare(
+        withArguments("--heartbeat-interval=10 --election-timeout=100 " + arguments),
+        RealEtcdStart.RUNS);
   }
 
   @ParameterizedTest

@@ -35,7 +35,7 @@ public final class ProcessCluster implements AutoCloseable {
   private final List<ServerProcess> members;
   private int named; // Number of names used so far; a name is never reused.
 
-  private ProcessCluster(
+  ProcessCluster(
       ServerBinary binary, int size, List<String> flags, UnaryOperator<MemberAddress> fronts) {
     this.binary = binary;
     this.flags = flags;

@@ -56,7 +56,9 @@ class TokenExchangeIT {
             ServerProcess.start(
                 new ServerBinary("etcd", List.of(judge.orElseThrow().binary().toString())),
                 "--auth-token=jwt,sign-method=%s,priv-key=%s".formatted(method, key),
-                "--bcrypt-cost=4");
+                "--bcrypt-cost=4",
+                "--heartbeat-interval=20",
+                "--election-timeout=200");
         EmbeddedServer ours =
             EmbeddedServer.start(
                 ServerConfig.DEFAULT.withAccess(

@@ -12,8 +12,8 @@ class CtlAuthIT {
   @ParameterizedTest
   @ValueSource(strings = {"simple", "json", "fields"})
   void printsUsersAndRolesLikeEtcdctl(String form) {
-    try (ServerProcess theirs = ServerProcess.start(Target.ETCD.binary());
-        ServerProcess ours = ServerProcess.start(Target.ETCD.binary())) {
+    try (ServerProcess theirs = Target.ETCD.startQuickly();
+        ServerProcess ours = Target.ETCD.startQuickly()) {
       SameOutput same = new SameOutput(theirs.clientUrl(), ours.clientUrl());
       same.all(
           form,

@@ -29,7 +29,7 @@ class DiscoveryIT {
   @ParameterizedTest
   @EnumSource(Target.class)
   void threeMembersFormAClusterAndTheFourthIsRejected(Target target) throws IOException {
-    try (ServerProcess registry = ServerProcess.start(target.binary())) {
+    try (ServerProcess registry = target.startQuickly()) {
       try (Wire wire = new Wire(registry.clientUrl())) {
         wire.put("/_etcd/registry/token/_config/size", "3");
       }

@@ -107,7 +107,7 @@ class LauncherIT {
 
   @Test
   void aClusterRestartsAndOneOfItsMembersContinuesAlone() {
-    try (ProcessCluster cluster = ProcessCluster.start(launcher, 3, Target.CALM)) {
+    try (ProcessCluster cluster = ProcessCluster.start(Target.launcher(), 3, Target.CALM)) {
       assertThat(cluster.members())
           .allSatisfy(member -> assertThat(program(member.pid())).endsWith("/java"))
           .allSatisfy(

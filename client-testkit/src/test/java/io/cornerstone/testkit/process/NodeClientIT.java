@@ -52,7 +52,7 @@ class NodeClientIT {
   @ParameterizedTest
   @EnumSource(Target.class)
   void theClientWorks(Target target) {
-    try (ServerProcess server = ServerProcess.start(target.binary())) {
+    try (ServerProcess server = target.startQuickly()) {
       String run =
           "cd '%s' && exec node %s %s"
               .formatted(directory, SCRIPT, server.clientUrl().getAuthority());

@@ -18,7 +18,7 @@ abstract class OnBothServers {
   static void start() {
     Target.etcdOrSkip();
     for (Target target : Target.values()) {
-      SERVERS.put(target, ServerProcess.start(target.binary()));
+      SERVERS.put(target, ServerProcess.start(target.binary(), "--bcrypt-cost=4"));
     }
   }
 

@@ -7,11 +7,9 @@ import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.testkit.cluster.Polling;
 import io.cornerstone.testkit.cluster.RealEtcd;
-import io.cornerstone.testkit.cluster.ServerBinary;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestPorts;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -62,18 +60,17 @@ class ProxyProcessIT {
   }
 
   private RunningCommand start(TestCluster cluster) {
-    ServerBinary program =
-        ServerBinary.ofCheckout(Path.of(System.getProperty("cornerstone.root", ".")));
     return RunningCommand.start(
-        program.with(
-            List.of(
-                "grpc-proxy",
-                "--endpoints",
-                cluster.endpoints().get(0),
-                "start",
-                "--listen-addr",
-                address,
-                "--namespace=app/")),
+        Target.checkoutJar()
+            .with(
+                List.of(
+                    "grpc-proxy",
+                    "--endpoints",
+                    cluster.endpoints().get(0),
+                    "start",
+                    "--listen-addr",
+                    address,
+                    "--namespace=app/")),
         Map.of(),
         "");
   }

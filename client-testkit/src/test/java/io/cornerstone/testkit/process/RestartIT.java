@@ -35,7 +35,7 @@ class RestartIT {
       versions.add(Path.of(another));
     }
     List<RunningCommand> commands = new ArrayList<>();
-    try (ProcessCluster cluster = ProcessCluster.start(Target.launcher("off"), 3, Target.CALM)) {
+    try (ProcessCluster cluster = ProcessCluster.start(Target.launcher(), 3, Target.CALM)) {
       List<Streams> all = new ArrayList<>();
       for (Path version : versions) {
         all.add(new Streams("v" + all.size(), version, cluster.endpoints(), commands));

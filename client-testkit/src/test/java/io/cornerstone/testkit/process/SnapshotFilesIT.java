@@ -5,15 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cornerstone.testkit.cluster.ProcessCluster;
 import io.cornerstone.testkit.cluster.RealEtcd;
 import io.cornerstone.testkit.cluster.ServerProcess;
+import io.cornerstone.testkit.cluster.Unstarted;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,14 +39,13 @@ class SnapshotFilesIT {
     "ETCD, CORNERSTONE",
     "CORNERSTONE, CORNERSTONE",
   })
-  void restoresASnapshotOfTheOtherServer(Target from, Target to) throws IOException {
+  void restoresASnapshotOfTheOtherServer(Target from, Target to) {
     Path file = temp.resolve("snapshot.db");
     List<String> before;
-    try (ServerProcess source = ServerProcess.start(from.binary())) {
+    try (ServerProcess source = from.startQuickly()) {
       before = fillAndSave(source, file);
     }
-    try (ServerProcess target = ServerProcess.start(to.binary())) {
-      target.stop();
+    try (ServerProcess target = Unstarted.member(to.binary(), Target.QUICK)) {
       restore(to, file, target);
       target.restart();
       Etcdctl ctl = new Etcdctl(etcd, target.clientUrl());
@@ -59,17 +57,16 @@ class SnapshotFilesIT {
 
   @ParameterizedTest
   @CsvSource({"CORNERSTONE, ETCD", "ETCD, CORNERSTONE"})
-  void accessControlStaysOn(Target from, Target to) throws IOException {
+  void accessControlStaysOn(Target from, Target to) {
     Path file = temp.resolve("users.db");
     List<String> before;
-    try (ServerProcess source = ServerProcess.start(from.binary())) {
+    try (ServerProcess source = from.startQuickly()) {
       Etcdctl ctl = new Etcdctl(etcd, source.clientUrl());
       addUsers(ctl);
       before = permissions(ctl);
       ctl.out("--user=root:secret", "snapshot", "save", file.toString());
     }
-    try (ServerProcess target = ServerProcess.start(to.binary())) {
-      target.stop();
+    try (ServerProcess target = Unstarted.member(to.binary(), Target.QUICK)) {
       restore(to, file, target);
       target.restart();
       Etcdctl ctl = new Etcdctl(etcd, target.clientUrl());
@@ -108,14 +105,13 @@ class SnapshotFilesIT {
   }
 
   @Test
-  void restoresThreeMembersFromOneFile() throws IOException {
+  void restoresThreeMembersFromOneFile() {
     Path file = temp.resolve("snapshot.db");
     List<String> before;
-    try (ServerProcess source = ServerProcess.start(Target.ETCD.binary())) {
+    try (ServerProcess source = Target.ETCD.startQuickly()) {
       before = fillAndSave(source, file);
     }
-    try (ProcessCluster cluster = ProcessCluster.start(Target.checkoutJar(), 3)) {
-      cluster.members().forEach(ServerProcess::stop);
+    try (ProcessCluster cluster = Unstarted.cluster(Target.checkoutJar(), 3, Target.CALM)) {
       for (ServerProcess member : cluster.members()) {
         restore(Target.CORNERSTONE, file, member);
       }
@@ -132,7 +128,7 @@ class SnapshotFilesIT {
   @Test
   void reportsTheSameStatusAsEtcdctl() throws IOException {
     Path file = temp.resolve("snapshot.db");
-    try (ServerProcess source = ServerProcess.start(Target.ETCD.binary())) {
+    try (ServerProcess source = Target.ETCD.startQuickly()) {
       fillAndSave(source, file);
       String ours = run(ours("status", file.toString(), "-w", "json")).out();
       String theirs =
@@ -201,8 +197,7 @@ class SnapshotFilesIT {
     }
   }
 
-  private void restore(Target kind, Path file, ServerProcess member) throws IOException {
-    deleteAll(member.dataDir());
+  private void restore(Target kind, Path file, ServerProcess member) {
     List<String> flags =
         member.flags().stream()
             .filter(flag -> flag.matches("--(name|data-dir|initial-(cluster|advertise)[^=]*)=.*"))
@@ -226,13 +221,5 @@ class SnapshotFilesIT {
 
   private static CommandResult run(List<String> command) {
     return RunningCommand.run(command, Map.of("ETCDCTL_API", "3"), "", PATIENCE);
-  }
-
-  private static void deleteAll(Path directory) throws IOException {
-    try (Stream<Path> all = Files.walk(directory)) {
-      for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(path);
-      }
-    }
   }
 }

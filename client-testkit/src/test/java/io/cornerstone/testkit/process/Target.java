@@ -2,6 +2,7 @@ package io.cornerstone.testkit.process;
 
 import io.cornerstone.testkit.cluster.RealEtcd;
 import io.cornerstone.testkit.cluster.ServerBinary;
+import io.cornerstone.testkit.cluster.ServerProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,6 +25,19 @@ enum Target {
    */
   static final String[] CALM = {"--heartbeat-interval=250", "--election-timeout=5000"};
 
+  /** The flags of {@link #startQuickly}. */
+  static final String[] QUICK = {
+    "--bcrypt-cost=4", "--heartbeat-interval=20", "--election-timeout=200"
+  };
+
+  /**
+   * Starts a single member with cheap password hashes and a short election timeout, for which etcd
+   * waits at every start. The minimum TTL of its leases is one second instead of two.
+   */
+  ServerProcess startQuickly() {
+    return ServerProcess.start(binary(), QUICK);
+  }
+
   /**
    * Returns the server to run. Skips the test if it needs a real etcd and none is installed; fails
    * if the build has not created our own jar.
@@ -34,6 +48,16 @@ enum Target {
 
   static ServerBinary checkoutJar() {
     return Checkout.JAR;
+  }
+
+  /** Returns the launcher with the class-data archive of the build. */
+  static ServerBinary launcher() {
+    var unused = checkoutJar(); // Creates the archive if it is missing.
+    return launcher(cacheOfBuild());
+  }
+
+  private static String cacheOfBuild() {
+    return root().resolve("cli/target/cache").toString();
   }
 
   /**
@@ -71,8 +95,7 @@ enum Target {
 
     /** Returns the path of the archive. Waits if the JVM of other tests is creating it. */
     private static String archive() {
-      List<String> prepare =
-          launcher(root().resolve("cli/target/cache").toString()).with(List.of("prepare"));
+      List<String> prepare = launcher(cacheOfBuild()).with(List.of("prepare"));
       List<CommandResult> results = new ArrayList<>();
       Until.holds(
           "the class-data archive",

@@ -1,0 +1,17 @@
+package io.cornerstone.testkit.cluster;
+
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** Members that have ports and flags but have never run, for tests that provide their data. */
+public final class Unstarted {
+  private Unstarted() {}
+
+  public static ServerProcess member(ServerBinary binary, String... flags) {
+    return cluster(binary, 1, flags).members().get(0);
+  }
+
+  public static ProcessCluster cluster(ServerBinary binary, int size, String... flags) {
+    return new ProcessCluster(binary, size, List.of(flags), UnaryOperator.identity());
+  }
+}
