@@ -12,21 +12,13 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A response of a gateway. Values that differ between any two servers, such as ids, sizes and
@@ -35,17 +27,7 @@ import java.util.concurrent.TimeUnit;
  * @param lines lines of the body, normalized if they are JSON
  */
 record Answer(int status, String contentType, List<String> lines) {
-  private static final HttpClient HTTP =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-  private static final Duration TIMEOUT = Duration.ofSeconds(20);
-  private static final long LINES_SECONDS_MAX = 20;
-  private static final ScheduledExecutorService TIMER =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread thread = new Thread(task, "gateway-timer");
-            thread.setDaemon(true);
-            return thread;
-          });
+  private static final int TIMEOUT_MILLIS = 20_000;
   private static final int PRECONDITION_FAILED = 412;
 
   private static final Set<String> OWN =
@@ -65,44 +47,33 @@ record Answer(int status, String contentType, List<String> lines) {
           "peerURLs",
           "clientURLs");
 
-  static Answer to(Step step, URI root) throws IOException, InterruptedException {
-    HttpRequest request =
-        HttpRequest.newBuilder(root.resolve(step.path()))
-            .timeout(TIMEOUT)
-            .POST(HttpRequest.BodyPublishers.ofString(step.body()))
-            .build();
-    HttpResponse<InputStream> response =
-        HTTP.send(request, HttpResponse.BodyHandlers.ofInputStream());
-    return new Answer(
-        response.statusCode(),
-        response.headers().firstValue("Content-Type").orElse("").replaceFirst(";.*", ""),
-        lines(response.body(), step.linesMax() == 0 ? Integer.MAX_VALUE : step.linesMax()));
-  }
-
-  private static List<String> lines(InputStream body, int linesMax) {
-    List<String> lines = new ArrayList<>();
-    Future<?> hangUp = TIMER.schedule(() -> close(body), LINES_SECONDS_MAX, TimeUnit.SECONDS);
-    try (BufferedReader reader = new BufferedReader(new InputStreamReader(body, UTF_8))) {
-      for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-        lines.add(normal(line));
-        if (lines.size() == linesMax) {
-          break;
-        }
-      }
-    } catch (IOException e) {
-      lines.add("... and no further line for " + LINES_SECONDS_MAX + " seconds");
-    } finally {
-      hangUp.cancel(false);
-    }
-    return lines;
-  }
-
-  private static void close(InputStream body) {
+  /** Does not use {@code HttpClient}, which cannot parse the trailers of etcd's errors. */
+  static Answer to(Step step, URI root) throws IOException {
+    HttpURLConnection http = (HttpURLConnection) root.resolve(step.path()).toURL().openConnection();
     try {
-      body.close();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      http.setReadTimeout(TIMEOUT_MILLIS);
+      http.setInstanceFollowRedirects(false);
+      http.setRequestProperty("Content-Type", "application/json");
+      http.setDoOutput(true);
+      http.getOutputStream().write(step.body().getBytes(UTF_8));
+      int status = http.getResponseCode();
+      InputStream body = status < 400 ? http.getInputStream() : http.getErrorStream();
+      return new Answer(
+          status,
+          Objects.toString(http.getContentType(), "").replaceFirst(";.*", ""),
+          body == null ? List.of() : lines(body, step.linesMax()));
+    } finally {
+      http.disconnect();
     }
+  }
+
+  /** Reads this many lines, or all for 0. */
+  private static List<String> lines(InputStream body, int linesMax) {
+    return new BufferedReader(new InputStreamReader(body, UTF_8))
+        .lines()
+        .limit(linesMax == 0 ? Long.MAX_VALUE : linesMax)
+        .map(line -> normal(line))
+        .toList();
   }
 
   /** Returns whether the response is an error in JSON. */
