@@ -74,6 +74,19 @@ class StreamFaultIT {
   }
 
   @Test
+  void readsOnAfterAMessageThatFillsTheQueueOfTheLoop() {
+    try (Client client = client(one.endpoint())) {
+      Events events = new Events();
+      await(client.watch().listen(events).created());
+      store.put("x".repeat(2 << 20));
+      events.awaitCount(1);
+      store.put("next");
+      events.awaitCount(2);
+      assertThat(one.headers).hasSize(1); // On the same stream.
+    }
+  }
+
+  @Test
   void leavesAMemberWithoutALeader() {
     try (Client client = client(one.endpoint(), two.endpoint())) {
       Events events = new Events();
