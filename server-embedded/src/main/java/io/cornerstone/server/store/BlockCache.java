@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
  * never change, so they are never invalidated.
  */
 final class BlockCache {
+  /** 32 MiB, but at most an eighth of the heap. */
+  static final long DEFAULT_BYTES = Math.min(32L << 20, Runtime.getRuntime().maxMemory() / 8);
+
   /** Longer blocks contain one large value and are not cached. */
   private static final int BLOCK_BYTES_MAX = 8 << 10;
 

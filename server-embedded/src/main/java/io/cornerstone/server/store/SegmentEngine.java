@@ -39,10 +39,10 @@ public final class SegmentEngine implements Engine {
    *
    * @param segmentBytes a segment ends at a commit beyond this size; 64 MiB by default
    * @param liveShareMin a segment with a smaller live share is rewritten; 0 to 1, 0.5 by default
-   * @param cacheBytes maximum size of the block cache; 32 MiB by default
+   * @param cacheBytes maximum size of the block cache; up to 32 MiB by default
    */
   public record Options(long segmentBytes, double liveShareMin, long cacheBytes) {
-    public static final Options DEFAULT = new Options(64L << 20, 0.5, 32L << 20);
+    public static final Options DEFAULT = new Options(64L << 20, 0.5, BlockCache.DEFAULT_BYTES);
 
     public Options {
       if (segmentBytes < 1 || liveShareMin < 0 || liveShareMin > 1 || cacheBytes < 0) {
