@@ -11,6 +11,10 @@ import io.cornerstone.protocol.RangeResponse;
 import io.cornerstone.protocol.RequestOp;
 import io.cornerstone.protocol.TxnRequest;
 import io.cornerstone.protocol.TxnResponse;
+import io.cornerstone.protocol.WatchCreateRequest;
+import io.cornerstone.protocol.WatchGrpc;
+import io.cornerstone.protocol.WatchRequest;
+import io.cornerstone.protocol.WatchResponse;
 import io.cornerstone.testkit.cluster.ServerBinary;
 import io.cornerstone.testkit.cluster.ServerProcess;
 import io.grpc.CallOptions;
@@ -19,6 +23,7 @@ import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -26,16 +31,20 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Clients request more data at once than the server has memory. */
 class UnreadResponsesIT {
   private static final int TIMEOUT_SECONDS = 60;
   private static final int CALLS = 120;
+  private static final int STREAMS = 45;
   private static final ByteString KEY = ByteString.copyFromUtf8("k");
   private static final ByteString VALUE = ByteString.copyFrom(new byte[1_400_000]);
   private static final RangeRequest GET = RangeRequest.newBuilder().setKey(KEY).build();
@@ -97,6 +106,45 @@ class UnreadResponsesIT {
     disconnect();
 
     assertThat(request(1).getInputStream().readNBytes(12)).asString(US_ASCII).endsWith("200");
+  }
+
+  /** Not in the default build: a client on an overloaded machine would become overdue. */
+  @Test
+  @EnabledIfSystemProperty(named = "cornerstone.fanOut", matches = "true")
+  void largeEventReachesMoreStreamsThanFitTheBudget() throws Exception {
+    WatchGrpc.WatchStub watch = WatchGrpc.newStub(connect());
+    BlockingQueue<String> seen = new LinkedBlockingQueue<>();
+    WatchRequest create =
+        WatchRequest.newBuilder()
+            .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY))
+            .build();
+    for (int i = 0; i < STREAMS; i++) {
+      watch.watch(new Recorder(seen)).onNext(create);
+      assertThat(seen.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isEqualTo("events: 0");
+    }
+
+    putLargeValue();
+
+    for (int i = 0; i < STREAMS; i++) {
+      assertThat(seen.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isEqualTo("events: 1");
+    }
+  }
+
+  private record Recorder(BlockingQueue<String> seen) implements StreamObserver<WatchResponse> {
+    @Override
+    public void onNext(WatchResponse response) {
+      seen.add("events: " + response.getEventsCount());
+    }
+
+    @Override
+    public void onError(Throwable failure) {
+      seen.add(failure.toString());
+    }
+
+    @Override
+    public void onCompleted() {
+      seen.add("completed");
+    }
   }
 
   private Socket request(int count) throws IOException {

@@ -11,9 +11,6 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -27,17 +24,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class LargeResponses implements ServerInterceptor {
   /** gRPC's own flow control lets each stream buffer as much. */
-  private static final int SMALL_BYTES_MAX = 32 << 10;
+  static final int SMALL_BYTES_MAX = 32 << 10;
 
-  /** Responses wait in direct memory, which by default has the same limit as the heap. */
-  private final ResponseBudget budget = new ResponseBudget(Runtime.getRuntime().maxMemory() / 4);
+  private final ResponseBudget budget;
+
+  LargeResponses(ResponseBudget budget) {
+    this.budget = budget;
+  }
 
   @Override
   public <Q, R> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
     final Attempt<Q, R> attempt = new Attempt<>(call, headers, next);
-    return new ForwardingServerCallListener.SimpleForwardingServerCallListener<>(
-        next.startCall(attempt, headers)) {
+    return new ForwardingServerCallListener.SimpleForwardingServerCallListener<>(attempt.start()) {
       @Override
       public void onMessage(Q message) {
         attempt.request = message;
@@ -75,6 +74,16 @@ final class LargeResponses implements ServerInterceptor {
       this.handler = handler;
     }
 
+    ServerCall.Listener<Q> start() {
+      final ClientSocket socket = isUnary() ? null : getAttributes().get(ClientSocket.KEY);
+      if (socket == null) {
+        return handler.startCall(this, headers);
+      }
+      final EventRoom room = new EventRoom(budget, socket, context);
+      return Callers.in(
+          context.withValue(EventRoom.KEY, room), () -> handler.startCall(this, headers));
+    }
+
     @Override
     public void sendHeaders(Metadata responseHeaders) {
       if (reservedBytes == 0) {
@@ -105,23 +114,18 @@ final class LargeResponses implements ServerInterceptor {
 
     @Override
     public void close(Status status, Metadata trailers) {
+      if (reservedBytes > 0) {
+        Objects.requireNonNull(claim).startClock();
+      }
       if (!isDiscarded) {
         super.close(status, trailers);
       }
     }
 
     private int size(R message) {
-      if (message instanceof Reply reply) {
-        return reply.size();
-      }
-      if (message instanceof MessageLite protobuf) {
-        return protobuf.getSerializedSize();
-      }
-      try (InputStream encoded = getMethodDescriptor().streamResponse(message)) {
-        return encoded.available();
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      return message instanceof Reply reply
+          ? reply.size()
+          : ((MessageLite) message).getSerializedSize();
     }
 
     private boolean reserve(long size) {
@@ -153,7 +157,7 @@ final class LargeResponses implements ServerInterceptor {
       final Attempt<Q, R> second = new Attempt<>(delegate(), headers, handler);
       second.claim = claim;
       second.reservedBytes = bytes;
-      final ServerCall.Listener<Q> listener = handler.startCall(second, headers);
+      final ServerCall.Listener<Q> listener = second.start();
       listener.onMessage(Objects.requireNonNull(request));
       listener.onHalfClose();
     }

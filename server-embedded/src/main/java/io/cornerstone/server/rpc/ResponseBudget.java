@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <ul>
  *   <li>A read waits while the budget is full, or while its connection has used up its share.
+ *   <li>Watch events wait while the budget is full one and a half times.
  *   <li>Other responses cannot wait. They may fill the budget twice; one that does not fit then
  *       closes its connection.
  *   <li>While the budget is full, connections with an overdue response are closed.
@@ -46,6 +47,9 @@ final class ResponseBudget {
 
   private long totalBytes;
 
+  @GuardedBy("lock")
+  private long queuedEventBytes; // Admitted, but not yet part of a claim.
+
   ResponseBudget(long bytesMax) {
     this.bytesMax = bytesMax;
     this.shareBytes = Math.min(SHARE_BYTES_MAX, bytesMax / 4);
@@ -70,6 +74,28 @@ final class ResponseBudget {
     return claim;
   }
 
+  /** The limit is above that of reads, so that these do not starve the watchers. */
+  boolean hasRoomForEvents() {
+    synchronized (lock) {
+      return totalBytes + queuedEventBytes < bytesMax + bytesMax / 2;
+    }
+  }
+
+  /** Keeps room for events until {@link #releaseEvents}. Returns false if there is none. */
+  boolean reserveEvents(long bytes) {
+    synchronized (lock) {
+      final boolean hasRoom = hasRoomForEvents();
+      queuedEventBytes += hasRoom ? bytes : 0;
+      return hasRoom;
+    }
+  }
+
+  void releaseEvents(long bytes) {
+    synchronized (lock) {
+      queuedEventBytes -= bytes;
+    }
+  }
+
   /**
    * Counts seconds on the event loop, so that a pause of the server is not held against clients.
    */
@@ -87,6 +113,7 @@ final class ResponseBudget {
         return;
       }
       connection.seconds++;
+      connection.claims.forEach(Claim::noteBacklog);
       isOverdue = totalBytes >= bytesMax && connection.claims.stream().anyMatch(Claim::isOverdue);
     }
     if (isOverdue) {
@@ -121,6 +148,7 @@ final class ResponseBudget {
         final Read read = connection.waiting.values().iterator().next();
         connection.waiting.remove(read.claim());
         read.claim().set(read.bytes());
+        read.claim().sentSeconds = Long.MAX_VALUE; // Until the read has run again.
         admitted.add(read.onRoom());
         offerTurn(connection);
       }
@@ -143,6 +171,7 @@ final class ResponseBudget {
     private final Set<Claim> claims = new HashSet<>();
     private final Map<Claim, Read> waiting = new LinkedHashMap<>();
     private long bytes; // Of the claims that use the share.
+    private long allBytes;
     private long seconds;
     private boolean hasTurn;
     private boolean isDropped;
@@ -157,7 +186,8 @@ final class ResponseBudget {
     private final Connection connection;
     private final boolean usesShare;
     private long bytes;
-    private long dueSeconds;
+    private long sentSeconds;
+    private long backlogBytes; // The most that has competed for the connection since then.
 
     private Claim(Connection connection, boolean usesShare) {
       this.connection = connection;
@@ -199,6 +229,13 @@ final class ResponseBudget {
       return false;
     }
 
+    /** Called when a read that has waited is answered. */
+    void startClock() {
+      synchronized (lock) {
+        sentSeconds = connection.seconds;
+      }
+    }
+
     /** Called when all responses so far are sent. */
     void release() {
       final List<Runnable> admitted;
@@ -224,14 +261,21 @@ final class ResponseBudget {
     }
 
     private boolean isOverdue() {
-      return bytes > 0 && connection.seconds > dueSeconds;
+      return bytes > 0 && connection.seconds - sentSeconds > GRACE_SECONDS + (backlogBytes >> 20);
+    }
+
+    /** HTTP/2 interleaves responses, so later ones delay this one too. */
+    private void noteBacklog() {
+      backlogBytes = Math.max(backlogBytes, Math.min(connection.allBytes, shareBytes));
     }
 
     private void set(long unsent) {
       totalBytes += unsent - bytes;
       connection.bytes += usesShare ? unsent - bytes : 0;
+      connection.allBytes += unsent - bytes;
       bytes = unsent;
-      dueSeconds = connection.seconds + GRACE_SECONDS + (Math.max(bytes, connection.bytes) >> 20);
+      sentSeconds = connection.seconds;
+      backlogBytes = Math.max(bytes, connection.bytes);
     }
   }
 }

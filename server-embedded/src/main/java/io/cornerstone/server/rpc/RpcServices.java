@@ -49,7 +49,9 @@ public final class RpcServices {
             new HealthService());
     Callers callers = new Callers(member, logins.usesCertificates());
     RoleGuard roles = new RoleGuard(member);
-    LargeResponses large = new LargeResponses();
+    // Responses wait in direct memory, which by default has the same limit as the heap.
+    LargeResponses large =
+        new LargeResponses(new ResponseBudget(Runtime.getRuntime().maxMemory() / 4));
     return services
         .map(service -> ServerInterceptors.intercept(service, large))
         .map(

@@ -117,6 +117,8 @@ final class WatchService extends WatchGrpc.WatchImplBase {
     /** The event loop of the connection; null if the call has none, as in a simulation. */
     private final @Nullable Executor eventLoop = ThreadExecutorMap.currentExecutor();
 
+    private final @Nullable EventRoom room = EventRoom.KEY.get();
+
     /** Number of further requests to read once the client is ready again. */
     private final AtomicInteger held = new AtomicInteger();
 
@@ -147,6 +149,18 @@ final class WatchService extends WatchGrpc.WatchImplBase {
     @Override
     public boolean isReady() {
       return client.isReady();
+    }
+
+    @Override
+    public boolean reserve(long eventBytes, WatchStream stream) {
+      return room == null || room.reserve(eventBytes, stream);
+    }
+
+    @Override
+    public void queued(long eventBytes) {
+      if (room != null) {
+        room.queued(eventBytes);
+      }
     }
 
     @Override

@@ -182,6 +182,18 @@ final class ClientStream implements WatchStream {
       return isLive(watcher) ? Offer.BLOCKED : Offer.ENDED;
     }
     WatchResponse whole = Responses.events(watcher.id, header(revision), events);
+    long bytes = eventBytes(whole);
+    if (!sink.reserve(bytes, this)) {
+      return isLive(watcher) ? Offer.BLOCKED : Offer.ENDED;
+    }
+    try {
+      return enqueue(watcher, whole);
+    } finally {
+      sink.queued(bytes);
+    }
+  }
+
+  private Offer enqueue(Watcher watcher, WatchResponse whole) {
     List<WatchResponse> parts =
         watcher.wantsFragments()
             ? Responses.fragments(whole, hub.responseBytesMax())
@@ -194,8 +206,8 @@ final class ClientStream implements WatchStream {
         queue.add(part);
         queuedBytes += eventBytes(part);
       }
-      hub.counts().waitingEvents.add(events.size());
-      hub.counts().sentEvents.add(events.size());
+      hub.counts().waitingEvents.add(whole.getEventsCount());
+      hub.counts().sentEvents.add(whole.getEventsCount());
     }
     drain();
     return Offer.SENT;

@@ -28,6 +28,17 @@ public interface WatchSink {
   boolean isReady();
 
   /**
+   * Reserves memory for sending events. Returns false if there is none; {@link WatchStream#ready}
+   * follows then.
+   */
+  default boolean reserve(long eventBytes, WatchStream stream) {
+    return true;
+  }
+
+  /** Follows each successful {@link #reserve}, once the events have a sender or are dropped. */
+  default void queued(long eventBytes) {}
+
+  /**
    * Called after each request was handled, whether it was answered or not. Answers are queued
    * without a limit, so the RPC layer must read the next request only after this call to bound
    * them. Apply thread.

@@ -76,6 +76,23 @@ class ResponseBudgetTest {
   }
 
   @Test
+  void responseGetsTimeForLaterOnesThatShareItsConnection() {
+    ResponseBudget large = new ResponseBudget(100 << 20);
+    assertThat(large.open(client, true).reserveOrWait(1 << 20, () -> {})).isTrue();
+    Claim later = large.open(client, true);
+    assertThat(later.reserveOrWait(19 << 20, () -> {})).isTrue();
+    assertThat(large.open(connect(), true).reserveOrClose(100 << 20)).isTrue();
+
+    pass(client, 19);
+    later.end();
+    pass(client, ResponseBudget.GRACE_SECONDS + 1);
+    assertThat(client.isOpen()).isTrue();
+
+    pass(client, 1);
+    assertThat(client.isOpen()).isFalse();
+  }
+
+  @Test
   void responsesThatCannotWaitFillTheBudgetTwice() {
     assertThat(budget.open(connect(), true).reserveOrClose(ALL)).isTrue();
     assertThat(budget.open(connect(), true).reserveOrClose(ALL)).isTrue();
@@ -102,13 +119,13 @@ class ResponseBudgetTest {
     return claim;
   }
 
-  private static EmbeddedChannel connect() {
+  static EmbeddedChannel connect() {
     EmbeddedChannel channel = new EmbeddedChannel();
     channel.freezeTime();
     return channel;
   }
 
-  private static void pass(EmbeddedChannel channel, int seconds) {
+  static void pass(EmbeddedChannel channel, int seconds) {
     for (int i = 0; i < seconds; i++) {
       channel.advanceTimeBy(1, TimeUnit.SECONDS);
       channel.runScheduledPendingTasks();
