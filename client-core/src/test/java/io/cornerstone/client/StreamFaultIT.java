@@ -74,7 +74,7 @@ class StreamFaultIT {
   }
 
   @Test
-  void readsOnAfterAMessageThatFillsTheQueueOfTheLoop() {
+  void resumesReadingAfterALargeMessageFillsTheQueue() {
     try (Client client = client(one.endpoint())) {
       Events events = new Events();
       await(client.watch().listen(events).created());

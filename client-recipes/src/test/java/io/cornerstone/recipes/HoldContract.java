@@ -131,7 +131,8 @@ abstract class HoldContract {
     CompletableFuture<LossCause> cause = new CompletableFuture<>();
     holder.onLost(cause::complete);
     CompletableFuture<? extends Hold> behind = recipe.acquire(first, "name");
-    awaitContenders(2); // Behind the other session, it would notice the loss only at a renewal.
+    // Fixes the order: queued after `next`, `behind` would notice the loss only at a renewal.
+    awaitContenders(2);
     CompletableFuture<? extends Hold> next = recipe.acquire(second, "name");
     awaitContenders(3);
 
@@ -161,7 +162,7 @@ abstract class HoldContract {
 
   /** All recipes share one session, so that the test waits for only one expiry. */
   @Test
-  void aHolderThatIsCutOffKnowsItBeforeTheNextOneHolds() throws Exception {
+  void aPartitionedHolderDetectsTheLossBeforeItsSuccessorAcquires() throws Exception {
     record Handover(
         Recipe recipe,
         Hold holder,

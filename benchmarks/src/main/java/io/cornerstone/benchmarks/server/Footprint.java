@@ -40,7 +40,7 @@ final class Footprint {
   }
 
   static Map<String, Double> measure(ServerBinary binary, boolean isJvm) throws IOException {
-    // Frequent cuts keep the length of the log in memory nearly constant.
+    // Frequent log compactions keep the length of the in-memory log nearly constant.
     List<String> command = new ArrayList<>(binary.with(List.of("--snapshot-count=1000")));
     if (isJvm) {
       // By default, a full collection leaves some garbage in place, which would count as live.
@@ -99,7 +99,7 @@ final class Footprint {
     return number(profile, "# HeapAlloc = ") + number(profile, "# Stack = ");
   }
 
-  /** Runs a full collection first. */
+  /** Returns the histogram of live objects; jcmd runs a full collection first. */
   private String classHistogram() throws IOException {
     String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
     String pid = Long.toString(subject.firstMember().pid());

@@ -43,7 +43,7 @@ final class JvmDefaults {
     }
     if (isUnset(jvm, G1)) {
       LoggerFactory.getLogger(JvmDefaults.class)
-          .info("the JVM runs with its default collector; bin/cornerstone needs less memory");
+          .info("the JVM uses its default collector; start with bin/cornerstone to save memory");
     }
   }
 

@@ -5,7 +5,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 
 /**
- * The handler in front of gRPC's own. It handles each read from the connection as one batch of
+ * Precedes gRPC's handler in the pipeline. Handles each read from the connection as one batch of
  * {@link Wakeups}, and installs a {@link WriteBatcher}.
  */
 public final class BatchingHandler extends ChannelInboundHandlerAdapter {

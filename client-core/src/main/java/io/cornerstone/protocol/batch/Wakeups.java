@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  * Defers the wake-ups of other threads until the current thread has finished a batch of work.
  *
  * <p>One read from a socket may contain hundreds of messages. A thread that is woken for the first
- * one handles it and sleeps again before the second is decoded, and these switches cost more than
- * the work. Woken once after the read, it finds all of them.
+ * one handles it and sleeps again before the second is decoded, and these context switches cost
+ * more than the work. A single wake-up after the read lets the thread handle all messages together.
  */
 public final class Wakeups {
   /** Null outside a batch. */
@@ -39,7 +39,10 @@ public final class Wakeups {
     }
   }
 
-  /** Ends the current batch early. Required before user code, which may wait for other threads. */
+  /**
+   * Ends the current batch early. Must be called before running user code, which may wait for a
+   * thread whose wake-up is deferred.
+   */
   public static void endBatch() {
     List<Runnable> deferred = DEFERRED.get();
     if (deferred != null) {

@@ -3,7 +3,7 @@ package io.cornerstone.testkit.cluster;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Members that have ports and flags but have never run, for tests that provide their data. */
+/** Creates members without starting them, so that a test can fill their data directories. */
 public final class Unstarted {
   private Unstarted() {}
 

@@ -67,7 +67,7 @@ record Answer(int status, String contentType, List<String> lines) {
     }
   }
 
-  /** Reads this many lines, or all for 0. */
+  /** Reads at most {@code linesMax} lines; 0 means no limit. */
   private static List<String> lines(InputStream body, int linesMax) {
     return new BufferedReader(new InputStreamReader(body, UTF_8))
         .lines()

@@ -31,8 +31,8 @@ enum Target {
   };
 
   /**
-   * Starts a single member with cheap password hashes and a short election timeout, for which etcd
-   * waits at every start. The minimum TTL of its leases is one second instead of two.
+   * Starts a single member with cheap password hashes and a short election timeout, since etcd
+   * waits for that timeout at every start. The minimum lease TTL is then one second instead of two.
    */
   ServerProcess startQuickly() {
     return ServerProcess.start(binary(), QUICK);
@@ -46,7 +46,7 @@ enum Target {
     return this == CORNERSTONE ? checkoutJar() : ServerBinary.of(etcdOrSkip());
   }
 
-  /** With {@code -Dcornerstone.launcher=true}, the jar runs with the JVM flags that users have. */
+  /** With {@code -Dcornerstone.launcher=true}, uses the launcher and its default JVM flags. */
   static ServerBinary checkoutJar() {
     return Boolean.getBoolean("cornerstone.launcher")
         ? launcher(root().resolve("cli/target/cache").toString(), "")

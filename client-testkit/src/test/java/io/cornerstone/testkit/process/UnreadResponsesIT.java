@@ -64,7 +64,7 @@ class UnreadResponsesIT {
   }
 
   @Test
-  void grpcClientThatReadsGetsEveryResponseBesideOneThatDoesNot() throws Exception {
+  void unreadGrpcResponsesDoNotBlockOtherClients() throws Exception {
     ManagedChannel unread = connect();
     for (int i = 0; i < CALLS; i++) {
       ClientCall<TxnRequest, TxnResponse> call =

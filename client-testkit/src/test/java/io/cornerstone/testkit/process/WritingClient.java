@@ -68,7 +68,7 @@ final class WritingClient implements AutoCloseable {
         wires.get(member).reconnect();
         member = (member + 1) % members.size();
         failures++;
-        Until.pause(); // A busy loop would take the CPU from members that start.
+        Until.pause(); // A busy loop would take the CPU from starting members.
       }
     }
     wires.forEach(Wire::close);

@@ -301,7 +301,7 @@ public final class ServerRun {
     }
   }
 
-  /** The task must not wait for an end that another thread has begun: that end waits for it. */
+  /** Uses {@link #tryEnd} to avoid a deadlock: a concurrent shutdown waits for this task. */
   private void endInBackground(Runnable stopMember, Runnable report) {
     if (!isEnding.get()) {
       scheduler.serial("stop-" + config.name()).execute(() -> tryEnd(stopMember, report));
@@ -315,7 +315,7 @@ public final class ServerRun {
     }
   }
 
-  /** Ends the server; returns false at once if another thread has begun to. */
+  /** Ends the server; returns false at once if another thread is already ending it. */
   private boolean tryEnd(Runnable actions, Runnable report) {
     if (!isEnding.compareAndSet(false, true)) {
       return false;

@@ -133,7 +133,7 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> implements RequestBody {
     give();
   }
 
-  /** Ends a call that would otherwise outlive its client unnoticed. */
+  /** Cancels an endless stream, since a disconnect is not detected while reading is stopped. */
   @Override
   public void readingStopped() {
     if (ENDLESS_METHODS.contains(method.getFullMethodName())) {

@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Key-values in the encoding of the field {@code kvs} of a {@link RangeResponse}. The engine stores
- * them encoded, so a response can be sent without decoding them. They are decoded when the first
- * element is accessed. Immutable.
+ * them encoded, so a response can be sent without decoding them. The first access to any element
+ * decodes all of them. Immutable.
  */
 final class EncodedKeyValues extends AbstractList<KeyValue> {
-  // Limits of the key-values that are copied into one array. Until then, each keeps a block of the
-  // engine in memory.
-  private static final int CHUNK_COUNT = 128;
+  // A chunk ends when it reaches either limit. Chunks are small because each key-value keeps a
+  // block of the engine in memory until it is copied into its chunk.
+  private static final int CHUNK_KEY_VALUES = 128;
   private static final int CHUNK_BYTES = 64 << 10;
 
   private final List<ByteString> chunks;
@@ -42,7 +42,7 @@ final class EncodedKeyValues extends AbstractList<KeyValue> {
     final List<ByteString> chunk = new ArrayList<>();
     for (Iterator<T> rest = items.iterator(); rest.hasNext(); chunk.clear()) {
       int chunkBytes = 0;
-      while (rest.hasNext() && chunk.size() < CHUNK_COUNT && chunkBytes < CHUNK_BYTES) {
+      while (rest.hasNext() && chunk.size() < CHUNK_KEY_VALUES && chunkBytes < CHUNK_BYTES) {
         final ByteString kv = encoding.apply(rest.next());
         chunk.add(kv);
         chunkBytes += CodedOutputStream.computeBytesSize(RangeResponse.KVS_FIELD_NUMBER, kv);
@@ -66,8 +66,8 @@ final class EncodedKeyValues extends AbstractList<KeyValue> {
   }
 
   /**
-   * Links the chunks without copying them. This fails beyond 2 GiB, so it is not part of the read,
-   * whose failure would stop the member.
+   * Concatenates the chunks without copying them; fails beyond 2 GiB. This runs after the store
+   * read, because a failure during that read would stop the member.
    */
   ByteString bytes() {
     return ByteString.copyFrom(chunks);
@@ -84,7 +84,7 @@ final class EncodedKeyValues extends AbstractList<KeyValue> {
     if (kvs == null) {
       kvs = new ArrayList<>(size);
       try {
-        // One by one: protobuf parses linked chunks only with the module jdk.unsupported.
+        // One by one: protobuf parses concatenated chunks only with the module jdk.unsupported.
         for (ByteString chunk : chunks) {
           kvs.addAll(RangeResponse.parseFrom(chunk).getKvsList());
         }

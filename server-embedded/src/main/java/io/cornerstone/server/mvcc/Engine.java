@@ -32,7 +32,7 @@ public interface Engine extends AutoCloseable {
   void append(Revision revision, boolean tombstone, KeyValue kv);
 
   /**
-   * A change as it is stored. Use it at once: {@code kv} keeps a whole block of the engine in
+   * A change as it is stored. Do not retain it: {@code kv} keeps a whole block of the engine in
    * memory.
    *
    * @param kv an encoded {@link KeyValue}
@@ -42,7 +42,7 @@ public interface Engine extends AutoCloseable {
   /** Returns the change at exactly this revision, which must exist and not be marked dead. */
   StoredChange stored(Revision revision);
 
-  /** Like {@link #stored}, and decodes the change. */
+  /** Like {@link #stored}, but decodes the change. */
   default Change get(Revision revision) {
     StoredChange stored = stored(revision);
     try {

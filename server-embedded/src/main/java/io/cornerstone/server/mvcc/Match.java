@@ -42,7 +42,7 @@ final class Match {
     return latest != null ? latest.version() : kv(engine).getVersion();
   }
 
-  /** Needs the engine only for an older version, or for the id of a lease. */
+  /** Reads from the engine only for an older version or a key with a lease. */
   KeyValue withoutValue(Engine engine) {
     if (latest == null || latest.isLeased()) {
       // Not kv(), which would keep the value in memory.

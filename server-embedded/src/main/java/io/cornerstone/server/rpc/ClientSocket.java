@@ -8,15 +8,15 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 /**
  * The connection of a call.
  *
- * @param expansion estimated size of a response on this connection, relative to protobuf
+ * @param expansion estimated ratio of a response's size on this connection to its protobuf size
  */
 public record ClientSocket(Channel channel, int expansion) {
-  /** The attribute of a call. Calls from within the process do not have it. */
+  /** The call attribute that holds the socket. In-process calls do not have it. */
   public static final Attributes.Key<ClientSocket> KEY = Attributes.Key.create("client socket");
 
   /**
-   * Runs an action when the data written so far no longer blocks the socket, or the socket is
-   * closed.
+   * Runs an action at once if the socket is writable or closed; otherwise after the pending writes
+   * have completed or failed.
    */
   void afterDrained(Runnable action) {
     final ChannelHandlerContext first = channel.pipeline().firstContext();

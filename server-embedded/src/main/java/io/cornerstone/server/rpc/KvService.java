@@ -27,9 +27,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * gRPC service for key-value operations. To save decoding and encoding, its frequent methods have
- * other types than the generated ones: writes arrive as {@link Received}, and responses are a
- * {@link Reply}.
+ * gRPC service for key-value operations. To save decoding and encoding, its unary methods replace
+ * the generated message types: writes and transactions arrive as {@link Received}, and each
+ * response is a {@link Reply}.
  */
 final class KvService implements BindableService {
   private final MemberApi member;

@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
  * Keeps large responses within a {@link ResponseBudget}, so that clients that do not read cannot
  * exhaust the memory. Small responses touch no shared state.
  *
- * <p>The size of a response is only known when it exists. If the response of a read does not fit,
- * it is discarded, and the read runs a second time when there is room. This must be the innermost
- * interceptor, so that the others see one call.
+ * <p>The size of a response is known only after it is built. If the response of a read does not
+ * fit, it is discarded, and the read runs a second time when there is room. This must be the
+ * innermost interceptor, so that the others see one call.
  */
 final class LargeResponses implements ServerInterceptor {
-  /** gRPC's own flow control lets each stream buffer as much. */
+  /** Equals the amount that gRPC's flow control lets each stream buffer. */
   private static final int SMALL_BYTES_MAX = 32 << 10;
 
   /** Responses wait in direct memory, which by default has the same limit as the heap. */
@@ -67,7 +67,7 @@ final class LargeResponses implements ServerInterceptor {
     private @Nullable Q request;
     private long reservedBytes; // Positive in the second attempt of a read.
     private boolean isDiscarded; // Nothing may follow a discarded response.
-    private volatile ResponseBudget.@Nullable Claim claim; // From the first large response on.
+    private volatile ResponseBudget.@Nullable Claim claim; // Null until a response is large.
 
     Attempt(ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> handler) {
       super(call);

@@ -14,7 +14,7 @@ import java.io.InputStream;
 /**
  * A request together with its bytes, which go into the log as the client sent them.
  *
- * @param message its keys and values share the memory of {@code bytes}
+ * @param message the parsed request; its keys and values share the memory of {@code bytes}
  */
 record Received<Q>(Q message, ByteString bytes) {
   static <Q> MethodDescriptor.Marshaller<Received<Q>> marshaller(Parser<Q> parser) {
@@ -31,8 +31,8 @@ record Received<Q>(Q message, ByteString bytes) {
           CodedInputStream in = bytes.newCodedInput();
           in.enableAliasing(true);
           Q message = parser.parseFrom(in);
-          // A stray end-group tag ends the parsing without an error here, but not when the request
-          // is applied.
+          // Rejects a stray end-group tag. The parser above accepts it, but parsing would fail
+          // when the request is applied.
           in.checkLastTagWas(0);
           return new Received<>(message, bytes);
         } catch (IOException e) {

@@ -54,7 +54,7 @@ record Reply(ResponseHeader header, ByteString encodedFields, MessageLite rest) 
     out.flush();
   }
 
-  /** gRPC drains this stream into its buffers. Only callers in this process read it. */
+  /** gRPC drains this stream into its buffers. Only in-process callers use {@code read}. */
   private static final class Encoding extends InputStream implements Drainable, KnownLength {
     private final Reply reply;
     private final int size;

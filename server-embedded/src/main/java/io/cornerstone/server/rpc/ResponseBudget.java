@@ -15,12 +15,12 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Counts the large responses that clients have not accepted yet. Thread-safe.
+ * Limits the total size of the large responses that clients have not accepted yet. Thread-safe.
  *
  * <ul>
  *   <li>A read waits while the budget is full, or while its connection has used up its share.
- *   <li>Other responses cannot wait. They may fill the budget twice; one that does not fit then
- *       closes its connection.
+ *   <li>Other responses cannot wait. They are sent until the total reaches twice the budget; after
+ *       that, their connection is closed instead.
  *   <li>While the budget is full, connections with an overdue response are closed.
  * </ul>
  *
@@ -52,7 +52,7 @@ final class ResponseBudget {
   }
 
   /**
-   * Opens the claim of a call, which must be ended.
+   * Opens the claim of a call. The caller must call {@link Claim#end}.
    *
    * @param usesShare false for streams, since a paused stream must not block its client's reads
    */
@@ -70,9 +70,7 @@ final class ResponseBudget {
     return claim;
   }
 
-  /**
-   * Counts seconds on the event loop, so that a pause of the server is not held against clients.
-   */
+  /** Counts seconds on the event loop, so that a server pause does not make responses overdue. */
   private void checkLater(Connection connection) {
     var unused =
         connection.channel.eventLoop().schedule(() -> check(connection), 1, TimeUnit.SECONDS);
@@ -142,7 +140,7 @@ final class ResponseBudget {
     private final Channel channel;
     private final Set<Claim> claims = new HashSet<>();
     private final Map<Claim, Read> waiting = new LinkedHashMap<>();
-    private long bytes; // Of the claims that use the share.
+    private long bytes; // Sum of the claims that count toward the share.
     private long seconds;
     private boolean hasTurn;
     private boolean isDropped;
@@ -205,7 +203,7 @@ final class ResponseBudget {
       synchronized (lock) {
         set(0);
         offerTurn(connection);
-        // The connections that arrived with a dropped one probably do not read either.
+        // After a drop, admit the newest connections first: older ones are probably stalled too.
         admitted = admitWaiting(connection.isDropped);
       }
       admitted.forEach(Runnable::run);

@@ -7,8 +7,10 @@ import java.nio.file.Path;
 
 /** Creates and opens the segments of one engine. Writer thread only. */
 final class SegmentFiles {
-  /** Bytes of a segment that stay in memory after they were written to the file. */
-  // Small, so that its chunks are garbage before they reach the old generation.
+  /**
+   * Bytes of a segment that stay in memory after they were written to the file. Kept small, so that
+   * the buffers are collected before they reach the old generation.
+   */
   private static final long TAIL_BYTES = 512 << 10;
 
   private final Disk disk;

@@ -82,7 +82,7 @@ final class LogReplay {
     return body.hasRemaining() ? Optional.of("a record is too long") : Optional.empty();
   }
 
-  /** Keeps at least the last entry, against which the next one is checked. */
+  /** Drops the entries before {@code index}, but keeps the last entry to validate the next one. */
   private void dropBefore(long index) {
     long count = Math.min(index - base, entries.size() - 1L);
     if (count > 0) {

@@ -63,7 +63,7 @@ class ServerRunIT {
   }
 
   @Test
-  void aKillThatOvertakesTheStopAfterAFailureDoesNotBlockIt() {
+  void killDoesNotDeadlockWithThePendingStopOfAFailedServer() {
     CompletableFuture<LateStop> created = new CompletableFuture<>();
     ServerRun run =
         ServerRun.start(
@@ -94,7 +94,7 @@ class ServerRunIT {
         .succeedsWithin(Duration.ofSeconds(30));
   }
 
-  /** Delays the task that stops a failed server until the close, which fails if the task blocks. */
+  /** Delays the stop task of a failed server until {@link #close}, and asserts that it finishes. */
   private static final class LateStop implements Scheduler {
     private final Scheduler threads;
     private final SerialExecutor stop;

@@ -44,7 +44,7 @@ class ResponseBudgetTest {
     read(client, 1, "first");
     read(client, 1, "second");
     read(connect(), 1, "other");
-    pass(client, 100);
+    advanceSeconds(client, 100);
     assertThat(sent).containsExactly("huge");
 
     huge.end();
@@ -53,22 +53,22 @@ class ResponseBudgetTest {
   }
 
   @Test
-  void slowClientStaysWhileThereIsRoom() {
+  void slowClientStaysConnectedWhileThereIsRoom() {
     read(client, ALL - 1, "slow");
-    pass(client, 100);
+    advanceSeconds(client, 100);
 
     assertThat(client.isOpen()).isTrue();
   }
 
   @Test
-  void overdueClientMakesRoomForTheNewestOne() {
+  void overdueConnectionIsClosedAndTheNewestIsAdmittedFirst() {
     Claim unread = read(client, ALL, "unread");
     read(connect(), ALL, "older");
     read(connect(), ALL, "newest");
-    pass(client, ResponseBudget.GRACE_SECONDS);
+    advanceSeconds(client, ResponseBudget.GRACE_SECONDS);
     assertThat(client.isOpen()).isTrue();
 
-    pass(client, 1);
+    advanceSeconds(client, 1);
     unread.end();
 
     assertThat(client.isOpen()).isFalse();
@@ -76,7 +76,7 @@ class ResponseBudgetTest {
   }
 
   @Test
-  void responsesThatCannotWaitFillTheBudgetTwice() {
+  void responsesThatCannotWaitMayUseTwiceTheBudget() {
     assertThat(budget.open(connect(), true).reserveOrClose(ALL)).isTrue();
     assertThat(budget.open(connect(), true).reserveOrClose(ALL)).isTrue();
 
@@ -108,7 +108,7 @@ class ResponseBudgetTest {
     return channel;
   }
 
-  private static void pass(EmbeddedChannel channel, int seconds) {
+  private static void advanceSeconds(EmbeddedChannel channel, int seconds) {
     for (int i = 0; i < seconds; i++) {
       channel.advanceTimeBy(1, TimeUnit.SECONDS);
       channel.runScheduledPendingTasks();

@@ -79,11 +79,11 @@ final class CallbackPool extends ThreadPoolExecutor {
       super.execute(this::work);
       lookLater();
     } catch (RejectedExecutionException e) {
-      // The shutdown has submitted the tasks.
+      // shutdown() has already submitted the waiting tasks.
     } catch (VirtualMachineError e) {
       // The process has reached its limit of threads. The next task requests a worker again.
       isWorkerRequested.set(false);
-      getQueue().add(this::work); // For a thread that exists already.
+      getQueue().add(this::work); // An existing thread can still run the worker.
       LOG.error("cannot start a thread for callbacks", e);
     }
   }

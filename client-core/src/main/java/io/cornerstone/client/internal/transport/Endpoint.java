@@ -54,7 +54,8 @@ public final class Endpoint {
 
   /**
    * Creates a call outside the gRPC context of the current thread. If the application is a gRPC
-   * server, the end of its own call would otherwise cancel this one, such as the release of a lock.
+   * server, the end of an incoming call would otherwise cancel this call, which may be releasing a
+   * lock.
    */
   <Q, P> ClientCall<Q, P> newCall(MethodDescriptor<Q, P> method, SentMark mark) {
     Context before = Context.ROOT.attach();

@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
  * <p>Everything runs on the client loop, including the handler. Streams require a member with a
  * leader: a member that has lost its quorum ends the stream instead of keeping it without messages.
  *
- * <p>Messages are requested from gRPC only while few wait for the loop. So a busy loop slows the
- * connection down instead of filling a queue.
+ * <p>Messages are requested from gRPC only while the backlog on the loop is small. So a busy loop
+ * slows the connection down instead of filling a queue.
  */
 public final class StreamKeeper<Q, P extends MessageLite> implements MessageStream<Q> {
   private static final Logger LOG = LoggerFactory.getLogger(StreamKeeper.class);
@@ -43,7 +43,7 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
    */
   private static final long STALE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** No further message is requested while more than this waits for the loop. */
+  /** No further message is requested while the messages queued for the loop exceed this size. */
   private static final long WAITING_BYTES_MAX = 1 << 20;
 
   /** Estimated memory of a waiting message, in addition to its encoded size. */
