@@ -1,7 +1,7 @@
 package io.cornerstone.server.rpc;
 
+import static io.cornerstone.server.rpc.ResponseBudgetTest.advanceSeconds;
 import static io.cornerstone.server.rpc.ResponseBudgetTest.connect;
-import static io.cornerstone.server.rpc.ResponseBudgetTest.pass;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.protocol.WatchRequest;
@@ -27,11 +27,11 @@ class EventRoomTest {
     assertThat(room.reserve(ALL, stream)).isFalse();
     assertThat(room.reserve(ALL, stream)).isFalse();
     assertThat(room.reserve(1, stream)).isTrue();
-    pass(client, 2);
+    advanceSeconds(client, 2);
     assertThat(stream.wakeUps).isZero();
 
     room.queued(ALL);
-    pass(client, 2);
+    advanceSeconds(client, 2);
 
     assertThat(stream.wakeUps).isEqualTo(1);
     assertThat(room.reserve(ALL, stream)).isTrue();
@@ -43,7 +43,7 @@ class EventRoomTest {
     assertThat(room.reserve(ALL, stream)).isFalse();
 
     call.cancel(null);
-    pass(client, 1);
+    advanceSeconds(client, 1);
 
     assertThat(client.runScheduledPendingTasks()).isEqualTo(-1);
   }

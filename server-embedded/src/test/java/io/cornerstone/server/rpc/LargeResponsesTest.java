@@ -1,7 +1,7 @@
 package io.cornerstone.server.rpc;
 
+import static io.cornerstone.server.rpc.ResponseBudgetTest.advanceSeconds;
 import static io.cornerstone.server.rpc.ResponseBudgetTest.connect;
-import static io.cornerstone.server.rpc.ResponseBudgetTest.pass;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -49,9 +49,9 @@ class LargeResponsesTest {
 
   @Test
   void timeOfTheServerDoesNotCountAgainstTheClient() {
-    pass(client, 100);
+    advanceSeconds(client, 100);
     answer(ALL);
-    pass(client, ResponseBudget.GRACE_SECONDS);
+    advanceSeconds(client, ResponseBudget.GRACE_SECONDS);
 
     assertThat(client.isOpen()).isTrue();
     assertThat(responses).isEqualTo(1);
@@ -60,7 +60,7 @@ class LargeResponsesTest {
   @Test
   void unreadResponseBecomesOverdueEvenIfItHasShrunk() {
     answer(1);
-    pass(client, ResponseBudget.GRACE_SECONDS + 1);
+    advanceSeconds(client, ResponseBudget.GRACE_SECONDS + 1);
 
     assertThat(client.isOpen()).isFalse();
   }
