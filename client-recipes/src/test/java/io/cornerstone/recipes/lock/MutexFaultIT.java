@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.EtcdException;
@@ -62,9 +63,13 @@ class MutexFaultIT {
   }
 
   @AfterEach
-  void close() {
+  void close(TestCluster cluster) {
     session.close();
     client.close();
+    // A test that has closed its client leaves its key, which would block the next test.
+    try (Client cleaner = PatientClient.of(cluster)) {
+      cleaner.kv().delete(KeyRange.prefix(Bytes.of("lock/"))).join();
+    }
   }
 
   @Test

@@ -19,15 +19,15 @@ class EtcdctlStreamsIT extends OnEitherServer {
 
   @Test
   void interactiveWatchTakesSeveralWatchersAndAsksForProgress() {
-    ctl.out("put", "two/a", "1");
-    ctl.out("put", "two/b", "2");
-    ctl.out("del", "two/b");
+    ctl.out("put", "pair/a", "1");
+    ctl.out("put", "pair/b", "2");
+    ctl.out("del", "pair/b");
     try (RunningCommand watch = ctl.startOpen("watch", "-i")) {
-      watch.type("watch two/a --rev=%d\n".formatted(base + 1));
-      String first = "PUT\ntwo/a\n1\n";
+      watch.type("watch pair/a --rev=%d\n".formatted(base + 1));
+      String first = "PUT\npair/a\n1\n";
       assertThat(watch.awaitOutput(first.length(), PATIENCE)).isEqualTo(first);
-      watch.type("watch two/b --prev-kv --rev=%d\n".formatted(base + 1));
-      String second = first + "PUT\ntwo/b\n2\nDELETE\ntwo/b\n2\ntwo/b\n\n";
+      watch.type("watch pair/b --prev-kv --rev=%d\n".formatted(base + 1));
+      String second = first + "PUT\npair/b\n2\nDELETE\npair/b\n2\npair/b\n\n";
       assertThat(watch.awaitOutput(second.length(), PATIENCE)).isEqualTo(second);
       String progress = second + "progress notify: " + (base + 3) + "\n";
       Until.holds(
@@ -39,12 +39,12 @@ class EtcdctlStreamsIT extends OnEitherServer {
             return watch.awaitOutput(0, PATIENCE).startsWith(progress);
           },
           () -> watch.awaitOutput(0, PATIENCE));
-      ctl.out("put", "two/a", "3");
+      ctl.out("put", "pair/a", "3");
       Until.holds(
           "the first watcher sees another put",
           PATIENCE,
           // Responses to repeated questions may follow.
-          () -> watch.awaitOutput(0, PATIENCE).contains("PUT\ntwo/a\n3\n"),
+          () -> watch.awaitOutput(0, PATIENCE).contains("PUT\npair/a\n3\n"),
           () -> watch.awaitOutput(0, PATIENCE));
     }
   }
