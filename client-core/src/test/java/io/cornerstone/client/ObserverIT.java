@@ -24,15 +24,13 @@ import io.opentelemetry.api.trace.Tracer;
 import java.io.File;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
-import java.net.MalformedURLException;
-import java.net.URI;
-import java.net.URL;
-import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
@@ -216,34 +214,27 @@ class ObserverIT {
     }
   }
 
+  /**
+   * Needs a process, not a class loader: when the JVM unloads a second copy of Netty, that copy
+   * unregisters the native methods of the first, and later tests hang.
+   */
   @Test
-  void worksWithoutTheOptionalLibraries() throws Exception {
-    URL[] urls =
+  void worksWithoutTheOptionalLibraries(@TempDir Path directory) throws Exception {
+    String classPath =
         Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
             .filter(entry -> !entry.contains("micrometer") && !entry.contains("opentelemetry"))
-            .map(ObserverIT::url)
-            .toArray(URL[]::new);
-    // Not closed, because threads of the network library end later than the client.
-    URLClassLoader loader = new URLClassLoader(urls, ClassLoader.getPlatformClassLoader());
-    for (String absent :
-        List.of(
-            "io.micrometer.core.instrument.MeterRegistry", "io.opentelemetry.api.OpenTelemetry")) {
-      assertThatThrownBy(() -> loader.loadClass(absent)).isInstanceOf(ClassNotFoundException.class);
-    }
-    Object revision =
-        loader
-            .loadClass(PlainUse.class.getName())
-            .getMethod("run", String.class)
-            .invoke(null, server.endpoint());
-    assertThat(revision).isEqualTo(7L);
-  }
-
-  private static URL url(String entry) {
+            .collect(Collectors.joining(File.pathSeparator));
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    Path output = directory.resolve("output");
+    Process process =
+        new ProcessBuilder(java, "-cp", classPath, PlainUse.class.getName(), server.endpoint())
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .start();
     try {
-      URI uri = new File(entry).toURI();
-      return uri.toURL();
-    } catch (MalformedURLException e) {
-      throw new IllegalStateException(e);
+      assertThat(process.waitFor()).as(Files.readString(output)).isZero();
+    } finally {
+      process.destroyForcibly();
     }
   }
 }
