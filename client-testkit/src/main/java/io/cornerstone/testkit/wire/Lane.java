@@ -23,12 +23,12 @@ public final class Lane {
     }
   }
 
-  /** Removes an effect. */
-  public void end(Effect effect) {
-    effects.remove(effect);
+  /** Removes an effect. The end of a drop closes the connections, as bytes are missing in them. */
+  public synchronized void end(Effect effect) {
     if (effect.kind() == Effect.Kind.DROP) {
-      closeConnections(); // Bytes are missing in them.
+      closeConnections(); // First, so that nothing passes in between.
     }
+    effects.remove(effect);
   }
 
   /** Replaces all effects; open connections remain. */
@@ -66,7 +66,8 @@ public final class Lane {
                     && ThreadLocalRandom.current().nextDouble() < effect.share());
   }
 
-  void add(Closeable connection) throws IOException {
+  /** Adds a connection. The lock keeps it from losing bytes to a drop that is about to end. */
+  synchronized void add(Closeable connection) throws IOException {
     connections.add(connection);
     if (has(Effect.Kind.CUT)) { // Checked last, since the cut may begin at any time.
       connection.close();

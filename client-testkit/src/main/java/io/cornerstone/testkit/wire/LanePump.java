@@ -42,13 +42,13 @@ final class LanePump {
     InputStream input = from.getInputStream();
     byte[] buffer = new byte[CHUNK_BYTES];
     int count = 0;
-    while (count >= 0) {
+    while (count >= 0 && !to.isClosed()) {
       writeDue();
-      if (waiting.size() < WAITING_MAX) {
-        count = read(input, buffer);
-      } else {
+      if (waiting.size() >= WAITING_MAX) {
         pause();
+        continue;
       }
+      count = read(input, buffer);
       if (count > 0 && !lane.has(Effect.Kind.DROP)) {
         pass(buffer, count);
       }

@@ -1,5 +1,6 @@
 package io.cornerstone.testkit.wire;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -160,13 +161,15 @@ public final class TcpProxy implements AutoCloseable {
   }
 
   private void pump(Lane lane, Socket from, Socket to) {
+    // Both sockets: with only one closed, the pump could still write what it has read.
+    Closeable connection = () -> end(from, to);
     try {
-      lane.add(from);
+      lane.add(connection);
       new LanePump(lane, from, to).run();
     } catch (IOException e) {
       // The connection was cut, or one of its ends closed it.
     } finally {
-      lane.remove(from);
+      lane.remove(connection);
       end(from, to);
     }
   }
