@@ -14,6 +14,7 @@ import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.testkit.fault.Fault;
 import io.cornerstone.testkit.fault.FaultProxy;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -88,6 +89,20 @@ class JvmFaultsIT {
         () ->
             kv.get("a", GetOptions.DEFAULT.withRevision(old)).handle((got, e) -> e).join()
                 instanceof CompactedException);
+  }
+
+  @Test
+  void aClientMayRenewItsLeaseWhileTheTimeMoves() {
+    LeaseId lease = leased("minute", Duration.ofMinutes(1));
+    JvmMember leader = (JvmMember) cluster.awaitLeader();
+    Runnable advance =
+        () -> {
+          cluster.faults().jumpClock(leader, HOUR);
+          assertThat(client.leases().withTimeout(PATIENCE).keepAliveOnce(lease).join().exists())
+              .isTrue();
+        };
+    leader.run().member().renewDuring(advance, List.of(lease.value())).join();
+    assertThat(exists("minute")).isTrue();
   }
 
   @Test

@@ -19,7 +19,9 @@ import io.cornerstone.server.replica.PendingRenewals;
 import io.cornerstone.server.request.OpenCalls;
 import io.cornerstone.server.request.PendingRead;
 import java.util.Collection;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
@@ -36,6 +38,9 @@ final class LeaseCalls {
   private final Meter meter;
   private final Clock clock;
   private final Clock lifetimes;
+
+  /** The leases of a running {@link #renewDuring}; their renewals count from its start. */
+  private final Map<Long, PendingRenewals.Arrival> kept = new ConcurrentHashMap<>();
 
   LeaseCalls(
       LeaderCalls leader,
@@ -73,24 +78,30 @@ final class LeaseCalls {
   CompletableFuture<Long> renewHere(long leaseId) {
     final PendingRenewals renewals = apply.renewals();
     final PendingRenewals.Arrival arrival = renewals.add();
-    return renewHere(leaseId, arrival, () -> renewals.remove(arrival));
+    return renewHere(leaseId, kept.getOrDefault(leaseId, arrival), () -> renewals.remove(arrival));
   }
 
   /** See {@link RunningMember#renewDuring}. */
   CompletableFuture<Void> renewDuring(Runnable advance, Collection<Long> leaseIds) {
     final PendingRenewals renewals = apply.renewals();
     final PendingRenewals.Arrival before = renewals.add();
+    leaseIds.forEach(leaseId -> kept.put(leaseId, before));
+    final Runnable end =
+        () -> {
+          leaseIds.forEach(leaseId -> kept.remove(leaseId, before));
+          renewals.remove(before);
+        };
     try {
       advance.run();
     } catch (RuntimeException | Error e) {
-      renewals.remove(before);
+      end.run();
       throw e;
     }
     return CompletableFuture.allOf(
             leaseIds.stream()
                 .map(leaseId -> renewHere(leaseId, before, () -> {}))
                 .toArray(CompletableFuture<?>[]::new))
-        .whenComplete((done, failure) -> renewals.remove(before));
+        .whenComplete((done, failure) -> end.run());
   }
 
   /**
