@@ -10,6 +10,7 @@ import io.cornerstone.server.raft.RaftStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** What this package asks of the member that makes a change. Any thread. */
 public interface ClusterMember {
@@ -27,6 +28,9 @@ public interface ClusterMember {
   RaftStatus raftStatus();
 
   CompletableFuture<Progress> progress();
+
+  /** Runs a computation; if linearizable, after all entries committed so far are applied. */
+  <T> CompletableFuture<T> read(boolean linearizable, Supplier<T> computation);
 
   /** Proposes a command. Completes when this member has applied it; fails if it was refused. */
   CompletableFuture<Outcome> propose(CommandKind kind, ByteString payload, Identity identity);

@@ -121,6 +121,7 @@ public final class MembershipChanges implements MembershipApi {
   public CompletableFuture<MemberPromoteResponse> promoteHere(long memberId, Identity identity) {
     return member
         .progress()
+        .thenCompose(progress -> caughtUp(memberId, progress))
         .thenCompose(
             progress -> {
               checkReady(memberId, progress);
@@ -132,6 +133,17 @@ public final class MembershipChanges implements MembershipApi {
                   MemberPromoteResponse.class);
             })
         .whenComplete((response, failure) -> promoted(failure));
+  }
+
+  /** A follower may have confirmed the addition of a learner before the leader has applied it. */
+  private CompletableFuture<ClusterMember.Progress> caughtUp(
+      long memberId, ClusterMember.Progress progress) {
+    final boolean isUnknown =
+        progress.leader().role() == Role.LEADER
+            && progress.followers().stream().noneMatch(follower -> follower.memberId() == memberId);
+    return isUnknown
+        ? member.read(true, () -> true).thenCompose(done -> member.progress())
+        : CompletableFuture.completedFuture(progress);
   }
 
   private void promoted(@Nullable Throwable failure) {
