@@ -77,7 +77,7 @@ public final class ClusterTime {
   }
 
   /** A member that is suspended or cut off learns later what the leader commits. */
-  private static boolean reaches(Lanes lanes, TestMember leader, TestMember member) {
+  static boolean reaches(Lanes lanes, TestMember leader, TestMember member) {
     return member.isRunning()
         && !member.isDown()
         && Stream.of(

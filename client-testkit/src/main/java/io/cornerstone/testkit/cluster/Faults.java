@@ -53,7 +53,7 @@ public final class Faults implements Timeline.Source {
     this.cluster = cluster;
     this.lanes = lanes;
     this.log = log;
-    this.membership = new Membership(cluster);
+    this.membership = new Membership(cluster, lanes);
   }
 
   /**

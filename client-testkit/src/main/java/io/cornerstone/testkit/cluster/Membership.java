@@ -3,6 +3,7 @@ package io.cornerstone.testkit.cluster;
 import io.cornerstone.client.cluster.Cluster;
 import io.cornerstone.client.cluster.Member;
 import io.cornerstone.client.maintenance.Maintenance;
+import io.cornerstone.testkit.wire.Lanes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +26,11 @@ final class Membership {
   private static final CompletableFuture<Boolean> DONE = CompletableFuture.completedFuture(true);
 
   private final TestCluster cluster;
+  private final Lanes lanes;
 
-  Membership(TestCluster cluster) {
+  Membership(TestCluster cluster, Lanes lanes) {
     this.cluster = cluster;
+    this.lanes = lanes;
   }
 
   /** Replaces a member whose data is lost. */
@@ -57,6 +60,7 @@ final class Membership {
                         found.isPresent()
                             ? DONE
                             : again(client().memberAdd(List.of(member.peerUrl())))));
+    awaitApplied();
     cluster.change(
         members -> {
           if (!members.contains(member)) {
@@ -75,6 +79,18 @@ final class Membership {
     member.kill();
     member.deleteData();
     cluster.change(members -> members.remove(member));
+    awaitApplied();
+  }
+
+  /**
+   * A member that lags gives an old member list to a joining member, and in etcd 3.4 also to
+   * clients.
+   */
+  private void awaitApplied() {
+    cluster
+        .leader()
+        .ifPresent(
+            leader -> cluster.awaitApplied(member -> ClusterTime.reaches(lanes, leader, member)));
   }
 
   private void remove(TestMember member) {
