@@ -5,12 +5,14 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,7 @@ public final class ServerProcess implements AutoCloseable {
 
   private static final Pattern READY =
       Pattern.compile("ready to serve (insecure )?client requests");
+  private static final Pattern ACTIVE = Pattern.compile("State:\\s+[RSD]");
   private static final long POLL_MILLIS = 20;
   private static final long KILL_SECONDS = 10;
   private static final int FAILURE_LINES = 40;
@@ -243,6 +246,19 @@ public final class ServerProcess implements AutoCloseable {
   /** Suspends the process (SIGSTOP): it stops responding, but its connections stay open. */
   public void pause() {
     signal("STOP");
+    // The other threads run on until the main thread has handled the signal.
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(KILL_SECONDS);
+    while (isMainThreadActive() && System.nanoTime() - end < 0) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+    }
+  }
+
+  private boolean isMainThreadActive() {
+    try {
+      return ACTIVE.matcher(Files.readString(Path.of("/proc/" + pid() + "/status"))).find();
+    } catch (IOException e) {
+      return false; // The process has ended, or the system is not Linux.
+    }
   }
 
   /** Resumes the process after {@link #pause} (SIGCONT). */
