@@ -156,7 +156,10 @@ public abstract class LiveAdminContract {
     long target =
         members.stream().mapToLong(Member::id).filter(id -> id != leader).findFirst().orElseThrow();
     answer(client.maintenance().moveLeader(target));
-    Eventually.holds(() -> answer(client.maintenance().status()).leaderId() == target);
+    // A member that still follows the former leader would lose a write of the next test.
+    for (String endpoint : endpoints()) {
+      Eventually.holds(() -> answer(client.maintenance().status(endpoint)).leaderId() == target);
+    }
   }
 
   @Test

@@ -32,6 +32,11 @@ abstract class FaultsContract {
     }
   }
 
+  /** A write is lost if its member still forwards it to a former leader. */
+  private static void awaitAllFollowTheLeader(TestCluster cluster) {
+    assertThat(cluster.members()).allMatch(member -> answers(member, PATIENCE));
+  }
+
   @Test
   void membersRunAgainWhenTheirFaultEnds(TestCluster cluster, Client client) {
     Faults faults = cluster.faults();
@@ -71,6 +76,7 @@ abstract class FaultsContract {
 
   @Test
   void aMemberThatLostItsDataIsReplaced(TestCluster cluster, Client client) {
+    awaitAllFollowTheLeader(cluster);
     patient(client).put("a", "survives").join();
     TestMember member = cluster.awaitFollower();
     long before = id(cluster, member);
@@ -118,6 +124,7 @@ abstract class FaultsContract {
   void leasesEndAndTheLeaderMovesAtOnce(TestCluster cluster, Client client) {
     Faults faults = cluster.faults();
     assertThat(faults.moveLeader()).isEqualTo(cluster.awaitLeader());
+    awaitAllFollowTheLeader(cluster);
 
     KeepAlive kept =
         client.leases().withTimeout(PATIENCE).grantAndKeepAlive(Duration.ofHours(1)).join();
