@@ -53,6 +53,7 @@ class AccessControlIT {
           }
         }
         root.auth().disable().join();
+        cluster.awaitAllApplied(); // A member that lags still requires a login.
         operator.kv().put("other", "").join();
       }
     }

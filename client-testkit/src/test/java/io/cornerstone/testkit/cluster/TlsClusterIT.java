@@ -35,12 +35,12 @@ class TlsClusterIT {
     try (TestCluster cluster = TestCluster.start(config);
         Client client = cluster.newClient()) {
       assertThat(cluster.endpoints()).hasSize(3).allMatch(url -> url.startsWith("https://"));
+      client.kv().put("k", "v").join();
+      cluster.awaitAllApplied(); // The member list of etcd 3.4 is not linearizable.
       assertThat(client.cluster().memberList().join().members())
           .hasSize(3)
           .allMatch(member -> member.peerUrls().get(0).startsWith("https://"))
           .allMatch(member -> member.clientUrls().get(0).startsWith("https://"));
-      client.kv().put("k", "v").join();
-      cluster.awaitAllApplied();
       for (TestMember member : cluster.members()) {
         assertThat(String.join("\n", member.lastOutput(Integer.MAX_VALUE)))
             .doesNotContain(key.get(1));

@@ -43,7 +43,9 @@ abstract class ThreeMembersContract {
   @Test
   void recoversFromALostQuorumWithoutLosingData() {
     try (Client client = connect()) {
-      await(client.watch().prefix("quorum/").listen(this::saw).created());
+      // A member that lags would otherwise report writes of the previous test.
+      long now = await(client.kv().withTimeout(PATIENT).get("quorum/key")).header().revision();
+      await(client.watch().prefix("quorum/").from(now + 1).listen(this::saw).created());
       List<LeaseState> shortStates = new CopyOnWriteArrayList<>();
       KeepAlive shortLease =
           await(client.leases().grantAndKeepAlive(Duration.ofSeconds(6), shortStates::add));
