@@ -209,6 +209,11 @@ abstract class ClientFaultContract {
           .publish(4)
           .subscribe(new Subscriber(subscribed, events));
       for (int i = 1; i < 200; i++) {
+        if (i < 4) {
+          // A watcher that lags receives many events in one batch. The first response has none.
+          int batches = i;
+          await(() -> client.diagnose().join().watches().received() > batches);
+        }
         put(direct, "slow/", i);
       }
       // No batch was requested: the buffer is full, so the watcher has left the server.
@@ -303,7 +308,7 @@ abstract class ClientFaultContract {
           client.leases().withTimeout(Duration.ofSeconds(20)).grant(Duration.ofSeconds(60));
       await(() -> !added(direct, before).isEmpty());
       assertThat(grant).isNotDone();
-      proxy.cut();
+      proxy.refuse(); // A new connection would lose its handshake while replies are dropped.
       proxy.heal();
       GrantResult granted = grant.get(30, SECONDS);
       assertThat(added(direct, before)).containsExactly(granted.id());
