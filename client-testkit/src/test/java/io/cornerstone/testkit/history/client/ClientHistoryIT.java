@@ -20,6 +20,7 @@ import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestMember;
+import io.cornerstone.testkit.cluster.WatchedEvents;
 import io.cornerstone.testkit.history.Call;
 import io.cornerstone.testkit.history.History;
 import io.cornerstone.testkit.history.Invocation;
@@ -214,43 +215,46 @@ class ClientHistoryIT {
 
   @Test
   void aRepeatedEventIsFound() {
-    receiveTwoEvents(2);
+    receiveTwoEvents("twice", 2);
     assertThatThrownBy(history::check)
-        .hasMessageStartingWith("bert received event = 1 (revision ")
+        .hasMessageStartingWith("bert received twice = 1 (revision ")
         .hasMessageContaining(" again.");
   }
 
   @Test
   void aMissingEventIsFound() {
-    receiveTwoEvents(0);
+    receiveTwoEvents("never", 0);
     assertThatThrownBy(history::check)
-        .hasMessageStartingWith("bert did not receive event = 1 (revision ");
+        .hasMessageStartingWith("bert did not receive never = 1 (revision ");
   }
 
   /** Delivers the first event several times, or never. */
-  private void receiveTwoEvents(int times) {
+  private void receiveTwoEvents(String key, int times) {
+    WatchedEvents handled = new WatchedEvents();
     Keyspace broken =
         new Tap(
             client,
             call -> {
               if (call.is("listen") && call.arguments()[0] instanceof WatchListener listener) {
-                call.arguments()[0] = new FirstRepeated(listener, times);
+                call.arguments()[0] = new FirstRepeated(listener, times, handled);
               }
               return call.proceed();
             });
-    history.record("bert", broken).watch().key("event").listen(new Silent()).created().join();
+    history.record("bert", broken).watch().key(key).listen(new Silent()).created().join();
     Kv anna = history.record("anna", client).kv().withTimeout(PATIENCE);
-    anna.put("event", "1").join();
-    anna.put("event", "2").join();
+    handled.await(anna.put(key, "1").join().revision());
+    anna.put(key, "2").join();
   }
 
-  private record FirstRepeated(WatchListener listener, int times) implements WatchListener {
+  private record FirstRepeated(WatchListener listener, int times, WatchedEvents handled)
+      implements WatchListener {
     @Override
     public void onEvents(WatchBatch batch) {
       boolean isFirst = ((WatchEvent.Put) batch.events().get(0)).kv().value().utf8().equals("1");
       for (int i = 0; i < (isFirst ? times : 1); i++) {
         listener.onEvents(batch);
       }
+      handled.onEvents(batch);
     }
 
     @Override
