@@ -84,15 +84,15 @@ class TestNamespaceIT {
             .join();
       }
     }
+    Polling.await(PATIENCE, "a compaction", TestNamespaceIT::isCompacted);
+  }
+
+  /** A namespace that is opened before the earlier ones are cleaned keeps their history. */
+  private static boolean isCompacted() {
     try (TestNamespace keys = TestNamespace.open(CONFIG)) {
-      Client client = keys.newClient();
       GetOptions old = GetOptions.DEFAULT.withRevision(2);
-      Polling.await(
-          PATIENCE,
-          "a compaction",
-          () ->
-              client.kv().get("a", old).handle((got, failure) -> failure).join()
-                  instanceof CompactedException);
+      return keys.newClient().kv().get("a", old).handle((got, failure) -> failure).join()
+          instanceof CompactedException;
     }
   }
 
