@@ -150,7 +150,8 @@ public final class Console {
       builder.redirectOutput(ProcessBuilder.Redirect.PIPE);
     }
     Process process = builder.start();
-    CompletableFuture<Void> unused = stopRequest.thenRun(process::destroy);
+    // Process.destroy would also close the output, which may still be read.
+    CompletableFuture<Void> unused = stopRequest.thenRun(process.toHandle()::destroy);
     if (!isProcess) {
       process.getInputStream().transferTo(out);
     }
