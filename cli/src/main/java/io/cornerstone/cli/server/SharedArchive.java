@@ -185,7 +185,7 @@ final class SharedArchive {
       writeLock();
       return true;
     } catch (FileAlreadyExistsException e) {
-      if (isHolderAlive()) {
+      if (isHeld(lock)) {
         return false;
       }
       // Two processes can get here at the same time and both create one: wasteful, but harmless.
@@ -203,8 +203,13 @@ final class SharedArchive {
         StandardOpenOption.WRITE);
   }
 
-  private boolean isHolderAlive() throws IOException {
+  /** Returns whether a lock file belongs to a running process. */
+  static boolean isHeld(Path lock) throws IOException {
     final String text = Files.readString(lock, StandardCharsets.US_ASCII).strip();
+    if (text.isEmpty()) { // The holder writes its process id after it has created the file.
+      final Instant oldest = InstantSource.system().instant().minus(TIMEOUT);
+      return Files.getLastModifiedTime(lock).toInstant().isAfter(oldest);
+    }
     return text.matches("[0-9]{1,18}")
         && ProcessHandle.of(Long.parseLong(text)).map(ProcessHandle::isAlive).orElse(false);
   }
