@@ -38,6 +38,7 @@ class MembershipIT {
         ServerProcess learner = add(cluster, stays, "--learner");
         client.awaitMore(20, PATIENCE);
         repeat(ctl(follower(cluster)), NOT_READY, "member", "promote", id(stays, learner));
+        awaitPromotion(learner);
         ServerProcess fifth = add(cluster, learner);
         awaitMembers(stays, 5);
         client.awaitMore(20, PATIENCE);
@@ -127,6 +128,13 @@ class MembershipIT {
           assertThat(repeat(ctl(asked), UNHEALTHY, command))
               .contains("ETCD_INITIAL_CLUSTER_STATE=\"existing\"");
         });
+  }
+
+  /** A learner refuses calls until it has applied its own promotion. */
+  private static void awaitPromotion(ServerProcess learner) {
+    try (Wire wire = new Wire(learner.clientUrl())) {
+      Until.holds("the promotion", PATIENCE, () -> !wire.status().getIsLearner(), wire::status);
+    }
   }
 
   private static void remove(ProcessCluster cluster, ServerProcess removed, ServerProcess asked) {
