@@ -9,6 +9,9 @@ import io.cornerstone.protocol.LeaseGrpc;
 import io.cornerstone.protocol.LeaseLeasesRequest;
 import io.cornerstone.protocol.LeaseRevokeRequest;
 import io.cornerstone.protocol.LeaseStatus;
+import io.cornerstone.protocol.MaintenanceGrpc;
+import io.cornerstone.protocol.StatusRequest;
+import io.cornerstone.testkit.cluster.Polling;
 import io.cornerstone.testkit.cluster.ServerBinary;
 import io.cornerstone.testkit.cluster.ServerProcess;
 import io.cornerstone.testkit.cluster.TestCluster;
@@ -64,12 +67,16 @@ enum Target {
       TestCluster cluster = TestCluster.start(1);
       return new Running(cluster.endpoints().get(0), cluster);
     }
+    Judge judge = Judge.find().orElseThrow();
     // Members in this JVM do not sync either.
     ServerProcess process =
         ServerProcess.start(
-            new ServerBinary("etcd", List.of(Judge.find().orElseThrow().binary().toString())),
-            "--unsafe-no-fsync");
-    return new Running(process.clientUrl().toString(), process);
+            new ServerBinary("etcd", List.of(judge.binary().toString())), "--unsafe-no-fsync");
+    Running etcd = new Running(process.clientUrl().toString(), process);
+    if (!judge.isOlder()) {
+      etcd.awaitStorageVersion();
+    }
+    return etcd;
   }
 
   /** A running server and a channel to it. */
@@ -90,6 +97,19 @@ enum Target {
                   URI.create(endpoint).getAuthority(), InsecureChannelCredentials.create())
               .maxInboundMessageSize(Integer.MAX_VALUE)
               .build();
+    }
+
+    /** etcd sets it in the background, and may already serve clients before. */
+    private void awaitStorageVersion() {
+      var maintenance = MaintenanceGrpc.newBlockingStub(channel);
+      Polling.await(
+          ServerProcess.PATIENCE,
+          "the storage version",
+          () ->
+              maintenance
+                  .status(StatusRequest.getDefaultInstance())
+                  .getStorageVersion()
+                  .startsWith("3.6"));
     }
 
     /** Returns a channel that sends the token, if there is one. */
