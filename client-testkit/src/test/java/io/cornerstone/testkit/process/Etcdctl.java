@@ -75,6 +75,7 @@ final class Etcdctl {
     command.add(binary.toString());
     command.add("--endpoints=" + endpoint);
     command.add("--command-timeout=15s"); // The default of 5 s is too short on a busy machine.
+    command.add("--dial-timeout=15s"); // Includes the login. The default is 2 s.
     command.addAll(List.of(arguments));
     return command;
   }

@@ -77,25 +77,21 @@ class EtcdctlAuthIT extends OnBothServers {
 
   private static void comparePassword() {
     String[] command = (ROOT + "user passwd ann --interactive=false").split(" ");
-    assertThat(patient(Target.CORNERSTONE, "new-pw\n", command))
-        .isEqualTo(patient(Target.ETCD, "new-pw\n", command));
+    assertThat(printed(Target.CORNERSTONE, "new-pw\n", command))
+        .isEqualTo(printed(Target.ETCD, "new-pw\n", command));
   }
 
   private static void same(String... commands) {
     for (String command : commands) {
       String[] words = command.split(" ");
-      assertThat(patient(Target.CORNERSTONE, "", words))
+      assertThat(printed(Target.CORNERSTONE, "", words))
           .as(command)
-          .isEqualTo(patient(Target.ETCD, "", words));
+          .isEqualTo(printed(Target.ETCD, "", words));
     }
   }
 
-  /** etcdctl logs in while it connects, for which the default of 2 s is too short here. */
-  private static String patient(Target target, String input, String... words) {
-    String[] all = new String[words.length + 1];
-    all[0] = "--dial-timeout=15s";
-    System.arraycopy(words, 0, all, 1, words.length);
-    CommandResult result = ctl(target).runWith(input, all);
+  private static String printed(Target target, String input, String... words) {
+    CommandResult result = ctl(target).runWith(input, words);
     String errors = result.err().replaceAll("(?m)^\\{\"level\".*\n", ""); // Logs with times.
     return result.exitCode() + "\n" + result.out() + errors;
   }
