@@ -80,6 +80,11 @@ class RestartIT {
       this.keepAlive = keepAlive(ctl.out("lease", "grant", "60").split(" ")[1]);
       listener.awaitOutput(leaderKey, PATIENCE);
       Until.holds(
+          "the candidate has written its key",
+          PATIENCE,
+          () -> ctl.out("get", "election-" + name + "/", "--prefix").contains("oslo"),
+          candidate::output);
+      Until.holds(
           "the watch has begun",
           PATIENCE,
           () -> {
