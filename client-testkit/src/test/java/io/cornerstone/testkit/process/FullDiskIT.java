@@ -44,8 +44,11 @@ class FullDiskIT {
 
         disk.resize(LARGER_MIB);
         server.restart();
-        assertThat(wire.readAll(true)).containsAllEntriesOf(acknowledged);
-        wire.put("after", "goes on");
+        // The first channel may still be in its backoff after a refused connection.
+        try (Wire again = new Wire(server.clientUrl())) {
+          assertThat(again.readAll(true)).containsAllEntriesOf(acknowledged);
+          again.put("after", "goes on");
+        }
       }
     }
   }
