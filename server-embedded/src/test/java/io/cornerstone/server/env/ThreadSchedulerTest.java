@@ -3,6 +3,7 @@ package io.cornerstone.server.env;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.server.Waits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -243,7 +244,15 @@ final class ThreadSchedulerTest {
   @Test
   void anInterruptedThreadStillWaitsAndWorks() throws Exception {
     SerialExecutor executor = scheduler.serial("interrupted");
-    executor.execute(() -> Thread.currentThread().interrupt());
+    Thread thread =
+        CompletableFuture.supplyAsync(
+                () -> {
+                  Thread.currentThread().interrupt();
+                  return Thread.currentThread();
+                },
+                executor)
+            .get(10, TimeUnit.SECONDS);
+    Waits.until("the idle thread clears the flag", () -> !thread.isInterrupted());
     CompletableFuture<Boolean> ran = new CompletableFuture<>();
     executor.schedule(
         Duration.ofMillis(10), () -> ran.complete(Thread.currentThread().isInterrupted()));
