@@ -33,6 +33,11 @@ final class CaseRun {
             .matcher(line)
             .replaceAll(index -> Long.toString(base + Long.parseLong(index.group(1))))
             .replace("$ID", lastId);
+    if (request.matches("(PUT|POST|DELETE) /v2/members.*")) {
+      // etcd 3.4 answers a change of the members before Raft regards it as applied, and drops the
+      // next change until then. A quorum read passes through Raft's log, so it ends after that.
+      http.ok("GET /?quorum=true");
+    }
     String[] words = request.split(" ", 2);
     switch (words[0]) {
       case "WAIT" -> {
