@@ -83,6 +83,7 @@ class DashboardMetricsIT {
       cluster.awaitLeader();
       List<Scrape> idle = scrapeAll(cluster);
       load(cluster, 0);
+      awaitProbes(cluster);
       List<Scrape> before = scrapeAll(cluster);
       assertThat(failedProposals(before)).isEqualTo(failedProposals(idle));
       load(cluster, 1);
@@ -124,6 +125,16 @@ class DashboardMetricsIT {
       }
       client.delete("load/" + round + "/" + i + "/9");
       client.kv().compact(CompactionRequest.newBuilder().setRevision(revision + 1).build());
+    }
+  }
+
+  /** The round-trip time has no series until a peer has answered a probe in time. */
+  private static void awaitProbes(Cluster cluster) {
+    for (int i = 0; i < cluster.size(); i++) {
+      int member = i;
+      Waits.until(
+          "member " + i + " has probed a peer",
+          () -> scrape(cluster, member).sum("etcd_network_peer_round_trip_time_seconds_count") > 0);
     }
   }
 
