@@ -52,6 +52,10 @@ class PeerMetricsIT {
       for (int i = 0; i < 200; i++) {
         cluster.client(leader).put("k" + i, "v");
       }
+      // The second sync starts only after the first cut.
+      Waits.until(
+          "the log is cut",
+          () -> scrape(cluster, leader).sum("etcd_snap_fsync_duration_seconds_count") >= 2);
       cluster.launch(follower);
       Waits.until(
           "the snapshot is in place", () -> cluster.client(follower).getHere("k199").isPresent());
@@ -71,8 +75,6 @@ class PeerMetricsIT {
       assertThat(received.sum("etcd_network_snapshot_receive_inflights_total")).isZero();
       assertThat(received.sum("etcd_snap_db_save_total_duration_seconds_count")).isPositive();
       assertThat(received.sum("etcd_server_snapshot_apply_in_progress_total")).isZero();
-      assertThat(scrape(cluster, leader).sum("etcd_snap_fsync_duration_seconds_count"))
-          .isPositive();
       rareWork(cluster, leader);
     }
   }
