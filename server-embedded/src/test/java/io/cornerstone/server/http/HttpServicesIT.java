@@ -160,8 +160,10 @@ class HttpServicesIT {
 
   @Test
   void refusesABodyThatIsTooLarge() throws Exception {
-    HttpResponse<String> response = post("/v3/kv/put", " ".repeat(4 << 20));
-    assertThat(response.statusCode()).isEqualTo(413);
+    // Not with HttpClient, which may still be sending when the server closes the connection.
+    String body = " ".repeat(4 << 20);
+    String head = "POST /v3/kv/put HTTP/1.1\r\nHost: a\r\nContent-Length: " + body.length();
+    assertThat(raw((head + "\r\n\r\n" + body).getBytes(UTF_8), false)).startsWith("HTTP/1.1 413 ");
   }
 
   @ParameterizedTest
