@@ -194,6 +194,7 @@ class V2ServerIT {
       }
       Waits.until("the polls have ended", () -> watchers(http) == 0);
       var poll = http.begin("GET /k?wait=true");
+      Waits.until("the poll is registered", () -> watchers(http) == 1);
       server.close();
       assertThat(Reply.of(poll).body()).isEmpty();
     }
