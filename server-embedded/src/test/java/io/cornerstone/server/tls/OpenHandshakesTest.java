@@ -54,7 +54,10 @@ class OpenHandshakesTest {
   }
 
   private static EmbeddedChannel connect(TlsAcceptor acceptor) {
-    return new EmbeddedChannel(acceptor.newHandler(ChannelInboundHandlerAdapter::new, null));
+    final EmbeddedChannel channel = new EmbeddedChannel();
+    channel.freezeTime();
+    channel.pipeline().addLast(acceptor.newHandler(ChannelInboundHandlerAdapter::new, null));
+    return channel;
   }
 
   private static void pass(EmbeddedChannel channel, int seconds) {
