@@ -69,6 +69,17 @@ public final class TappedClient {
     return gate;
   }
 
+  /** Runs an action on the calling thread before the next call of this name is sent. */
+  public void beforeNext(String method, Runnable action) {
+    onNext(
+        method,
+        call ->
+            () -> {
+              action.run();
+              return call.get();
+            });
+  }
+
   /** Runs an action between the next answer of this name and its arrival. */
   public void beforeNextAnswer(String method, Runnable action) {
     onNext(

@@ -16,6 +16,7 @@ import io.cornerstone.recipes.session.SessionKeeper;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,7 +45,8 @@ public final class Candidate implements AutoCloseable {
   private final Slot sessions = new Slot();
 
   /** The current or the last candidacy. */
-  private volatile CompletableFuture<LeaderKey> candidacy = new CompletableFuture<>();
+  private final AtomicReference<CompletableFuture<LeaderKey>> candidacy =
+      new AtomicReference<>(new CompletableFuture<>());
 
   private volatile boolean isClosed;
 
@@ -97,7 +99,7 @@ public final class Candidate implements AutoCloseable {
 
   /** The current leadership; empty while this process does not lead. */
   public Optional<Leadership> leadership() {
-    CompletableFuture<LeaderKey> last = candidacy;
+    CompletableFuture<LeaderKey> last = requireNonNull(candidacy.get());
     return last.isDone() && !last.isCompletedExceptionally()
         ? Optional.<Leadership>of(last.join()).filter(Leadership::isHeld)
         : Optional.empty();
@@ -109,7 +111,8 @@ public final class Candidate implements AutoCloseable {
     }
     CompletableFuture<LeaderKey> elected =
         election.candidacy(session, value, LeaderKey::new).acquire();
-    candidacy = elected;
+    // If the session has ended meanwhile, the next one may already have a candidacy.
+    var unusedCurrent = candidacy.updateAndGet(last -> session.state().isFinal() ? last : elected);
     if (isClosed) {
       closeAsync();
     }
@@ -178,7 +181,7 @@ public final class Candidate implements AutoCloseable {
   public CompletableFuture<Void> closeAsync() {
     isClosed = true;
     sessions.close();
-    CompletableFuture<LeaderKey> last = candidacy;
+    CompletableFuture<LeaderKey> last = requireNonNull(candidacy.get());
     return last.cancel(true) || last.isCompletedExceptionally()
         ? CompletableFuture.completedFuture(null)
         : last.join().release().thenAccept(outcome -> {});

@@ -15,6 +15,7 @@ import io.cornerstone.recipes.TappedClient;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionKeeper;
 import io.cornerstone.testkit.junit.WithCluster;
+import io.cornerstone.testkit.namespace.TestNamespace;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -108,6 +109,33 @@ class ElectionIT {
       assertThat(lost).isEmpty();
     }
     assertThat(get(election.candidates())).isEmpty();
+  }
+
+  /** With a direct executor, the first campaign runs on the test's thread, within the start. */
+  @Test
+  void aSlowCampaignOfALostSessionDoesNotHideTheLeadership(TestNamespace keys, Client client)
+      throws Exception {
+    try (Client direct = Client.connect(client.config().withCallbackExecutor(Runnable::run))) {
+      TappedClient tapped = new TappedClient(direct);
+      Election election = new Election(direct, keys.prefix() + "slow");
+      CompletableFuture<Leadership> elected = new CompletableFuture<>();
+      try (SessionKeeper sessions = SessionKeeper.start(tapped.client(), TTL)) {
+        await(() -> sessions.current().isPresent());
+        Session lost = sessions.current().orElseThrow();
+        tapped.beforeNext(
+            "commit",
+            () -> {
+              direct.leases().revoke(lost.leaseId()).join();
+              lost.leaseIsGone();
+              elected.orTimeout(30, SECONDS).join(); // With the next session.
+            });
+
+        try (Candidate candidate =
+            Candidate.start(election, sessions, Bytes.of("host-1"), elected::complete)) {
+          assertThat(candidate.leadership()).contains(get(elected));
+        }
+      }
+    }
   }
 
   @Test
