@@ -235,9 +235,10 @@ class SyncIT {
   @Test
   void endsARoundForAMemberThatSeesOnlyTheNextOne(Client client) throws Exception {
     TappedClient tapped = new TappedClient(client);
-    try (Session session = Session.open(tapped.client(), TTL).join()) {
+    try (Session session = Session.open(tapped.client(), TTL).join();
+        Session untapped = Session.open(client, TTL).join()) {
       DoubleBarrier slow = new DoubleBarrier(session, "rounds", 2);
-      DoubleBarrier fast = new DoubleBarrier(session, "rounds", 2);
+      DoubleBarrier fast = new DoubleBarrier(untapped, "rounds", 2);
       CompletableFuture<Void> entered = slow.enter();
       get(fast.enter());
       get(entered);
