@@ -229,6 +229,8 @@ abstract class HoldContract {
     awaitContenders(2);
 
     restart();
+    // A read first, because a write on the lost connection could be indeterminate.
+    get(client.kv().get("any"));
 
     assertThat(isWrittenUnder(holder)).isTrue();
     assertThat(holder.isHeld()).isTrue();

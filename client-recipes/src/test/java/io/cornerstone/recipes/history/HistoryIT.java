@@ -120,7 +120,8 @@ class HistoryIT {
 
   private static HoldHistory readUntilNow(Client observer, BlockingQueue<WatchEvent> events)
       throws Exception {
-    long last = observer.kv().put("end", "").join().revision();
+    // A read, because a write right after the last fault could be indeterminate.
+    long last = observer.kv().get("now").join().revision();
     HoldHistory history = new HoldHistory(PLACES);
     WatchEvent event;
     do {

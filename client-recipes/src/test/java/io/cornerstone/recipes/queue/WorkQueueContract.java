@@ -350,6 +350,8 @@ abstract class WorkQueueContract {
     awaitTakersInLine(1);
 
     restart();
+    // A read first, because a write on the lost connection could be indeterminate.
+    get(client.kv().get("any"));
     get(client.kv().compact(get(client.kv().put("results/x", "x")).revision()));
 
     assertThat(a.isHeld()).isTrue();
