@@ -8,6 +8,7 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Registration;
+import io.cornerstone.recipes.TappedClient;
 import io.cornerstone.recipes.session.SessionKeeper;
 import io.cornerstone.testkit.junit.WithCluster;
 import java.time.Duration;
@@ -61,9 +62,10 @@ class GroupIT {
 
   @Test
   void followersSeeMembersJoinChangeLeaveAndComeBack(Client client) throws Exception {
+    TappedClient tapped = new TappedClient(client);
     Group group = new Group(client, "group");
     get(client.kv().put("group/settings", "not a member"));
-    try (SessionKeeper sessions = SessionKeeper.start(client, Duration.ofSeconds(60));
+    try (SessionKeeper sessions = SessionKeeper.start(tapped.client(), Duration.ofSeconds(60));
         Membership first = group.join(sessions, Bytes.of("one"))) {
       get(first.joined());
       Journal journal = new Journal();
@@ -77,8 +79,12 @@ class GroupIT {
       second.close();
       journal.expect("left two, busy", "members [one]");
 
+      // Changes that arrive together are reported as one.
+      CompletableFuture<Void> rejoin = tapped.holdNext("commit");
       get(client.kv().delete(get(group.members()).get(0).key()));
-      journal.expect("left one", "members []", "joined one", "members [one]");
+      journal.expect("left one", "members []");
+      rejoin.complete(null);
+      journal.expect("joined one", "members [one]");
 
       CompletableFuture<Void> updated = first.update(Bytes.of("one, new"));
       get(client.leases().revoke(sessions.current().orElseThrow().leaseId()));
