@@ -12,7 +12,6 @@ import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.junit.WithCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -86,13 +85,17 @@ class LiveConfigIT {
       assertThatThrownBy(() -> empty.ready().get(60, SECONDS))
           .hasMessageContaining("permission denied");
       assertThat(saved.get()).isEqualTo(6);
+      // Listeners run after the file is written, so the directory can then be deleted.
+      CompletableFuture<Long> changed = new CompletableFuture<>();
+      saved.listen(changed::complete);
 
       root.auth()
           .withTimeout(TestCluster.PATIENCE)
           .roleGrant("anna", Permission.read(KeyRange.all()))
           .join();
 
-      cluster.await(Duration.ofMinutes(1), "the current value", () -> saved.get() == 7);
+      assertThat(changed.get(60, SECONDS)).isEqualTo(7);
+      assertThat(saved.get()).isEqualTo(7);
     }
   }
 }
