@@ -32,6 +32,7 @@ public final class QuickStart {
 
   private final PrintStream out;
   private final CountDownLatch firstJobs = new CountDownLatch(JOBS_BEFORE_THE_CRASH);
+  private volatile long printedRevision;
 
   QuickStart(PrintStream out) {
     this.out = out;
@@ -51,6 +52,8 @@ public final class QuickStart {
         putAndGet(client);
         workWithALock(cluster);
         showThatNothingIsLost(cluster);
+        long last = client.kv().withTimeout(PATIENCE).get("greeting").join().revision();
+        cluster.await("the watcher to print all changes", () -> printedRevision >= last);
       }
     }
     say("Done: the cluster is stopped and its data deleted.");
@@ -147,6 +150,7 @@ public final class QuickStart {
     } else {
       say("    [watch] revision " + event.modRevision() + ": " + event.key() + " deleted");
     }
+    printedRevision = event.modRevision();
   }
 
   private void say(String line) {
