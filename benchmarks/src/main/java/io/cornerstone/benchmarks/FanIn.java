@@ -60,7 +60,7 @@ final class FanIn {
 
   private void rounds(Duration duration, Histogram latencies) throws InterruptedException {
     Stopwatch whole = Stopwatch.start();
-    while (whole.nanos() < duration.toNanos()) {
+    do {
       missing.set(watchers);
       Stopwatch round = Stopwatch.start();
       client.put(KEY, VALUE, this::answered);
@@ -69,7 +69,7 @@ final class FanIn {
             missing.get() + " watchers have not received an event", failure.get());
       }
       latencies.recordValue(round.nanos());
-    }
+    } while (whole.nanos() < duration.toNanos());
   }
 
   private void answered(@Nullable Throwable refused) {
