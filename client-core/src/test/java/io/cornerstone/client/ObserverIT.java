@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -70,10 +71,12 @@ class ObserverIT {
       recording.enable("io.cornerstone.client.Call").withoutThreshold();
       recording.start();
       try (Client client = connect()) {
+        CompletableFuture<?> recorded = endOfNextCall(client);
         await(client.kv().put(Bytes.of("k"), Bytes.of("v")));
         await(client.watch().listen(event -> {}).created());
         store.failStreams(FakeEtcd.status(EtcdError.NO_LEADER));
         Eventually.holds(() -> store.opened() == 2);
+        await(recorded);
       }
       recording.stop();
       recording.dump(file);
@@ -88,6 +91,19 @@ class ObserverIT {
     RecordedEvent lost = named(events, "StreamLost").findFirst().orElseThrow();
     assertThat(lost.getString("method")).isEqualTo(WATCH);
     assertThat(lost.getString("reason")).contains("no leader");
+  }
+
+  /** A call may be recorded after its caller has continued, but before observers are notified. */
+  private static CompletableFuture<?> endOfNextCall(Client client) {
+    CompletableFuture<Object> ended = new CompletableFuture<>();
+    client.observe(
+        new ClientObserver() {
+          @Override
+          public CallObserver callStarted(String method) {
+            return ended::complete;
+          }
+        });
+    return ended;
   }
 
   private static Stream<RecordedEvent> named(List<RecordedEvent> events, String name) {
