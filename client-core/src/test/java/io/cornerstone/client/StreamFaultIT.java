@@ -293,9 +293,7 @@ class StreamFaultIT {
   }
 
   private static ClientConfig config(String... endpoints) {
-    return ClientConfig.DEFAULT
-        .withEndpoints(List.of(endpoints))
-        .withConnectTimeout(Duration.ofMillis(500));
+    return ClientConfig.DEFAULT.withEndpoints(List.of(endpoints));
   }
 
   private static Client client(String... endpoints) {
