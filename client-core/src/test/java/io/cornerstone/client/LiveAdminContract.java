@@ -60,19 +60,29 @@ public abstract class LiveAdminContract {
   void addsUpdatesAndRemovesALearner() {
     int before = answer(client.cluster().memberList()).members().size();
     MemberAddResult added =
-        answer(client.cluster().memberAddLearner(List.of("http://127.0.0.1:1")));
+        changed(client.cluster().memberAddLearner(List.of("http://127.0.0.1:1")));
     long id = added.member().id();
     assertThat(added.member().isLearner()).isTrue();
     assertThat(added.members()).hasSize(before + 1).contains(added.member());
     assertRefused(client.cluster().memberPromote(id), EtcdError.LEARNER_NOT_READY);
 
     MemberListResult moved =
-        answer(client.cluster().memberUpdate(id, List.of("http://127.0.0.1:2")));
+        changed(client.cluster().memberUpdate(id, List.of("http://127.0.0.1:2")));
     Member now = moved.members().stream().filter(m -> m.id() == id).findFirst().orElseThrow();
     assertThat(now.peerUrls()).containsExactly("http://127.0.0.1:2");
 
-    assertThat(answer(client.cluster().memberRemove(id)).members()).hasSize(before);
+    assertThat(changed(client.cluster().memberRemove(id)).members()).hasSize(before);
     assertRefused(client.cluster().memberRemove(id), EtcdError.MEMBER_NOT_FOUND);
+  }
+
+  /**
+   * Waits for a change of the members. etcd 3.4 responds before its Raft node counts the change as
+   * applied, and drops another change until then. A linearizable read completes only after that.
+   */
+  private <T> T changed(CompletableFuture<T> change) {
+    T result = answer(change);
+    answer(client.kv().get("any"));
+    return result;
   }
 
   @Test
