@@ -64,6 +64,9 @@ public abstract class LiveAdminContract {
     long id = added.member().id();
     assertThat(added.member().isLearner()).isTrue();
     assertThat(added.members()).hasSize(before + 1).contains(added.member());
+    // The leader checks the promotion, and may apply the addition later than a follower.
+    long later = answer(client.kv().put("learner", "added")).revision();
+    endpoints().forEach(endpoint -> awaitRevision(endpoint, later));
     assertRefused(client.cluster().memberPromote(id), EtcdError.LEARNER_NOT_READY);
 
     MemberListResult moved =
