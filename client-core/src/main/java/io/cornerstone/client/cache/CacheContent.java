@@ -28,6 +28,10 @@ import org.jspecify.annotations.Nullable;
  * so the keys at r are a subset of the keys here. If their number is equal too, the content at c
  * and at r is the same. Otherwise events are still to arrive, and the digest is compared again
  * after each of them.
+ *
+ * <p>Keys may have been created and deleted again between c and r. Their events arrive when the
+ * content already counts as that at r. They are held back until these keys are deleted and then
+ * applied together, so listeners receive them, but no read returns such a key.
  */
 final class CacheContent<V> {
   private final Codec<V> codec;
@@ -36,7 +40,10 @@ final class CacheContent<V> {
   // digest.
   private final TreeSet<Bytes> withoutValue = new TreeSet<>();
   private final List<Undecodable> undecodable = new ArrayList<>();
-  // All events up to this revision have been applied. applied <= revision, always.
+  private final List<WatchEvent> heldBack = new ArrayList<>();
+  // The keys that the held events have created and not yet deleted.
+  private final Set<Bytes> awaitingDeletion = new HashSet<>();
+  // All events up to this revision have been applied or held back. applied <= revision, always.
   private long applied;
   // The content equals that of the cluster at this revision.
   private long revision;
@@ -70,10 +77,35 @@ final class CacheContent<V> {
   /** Applies the events of complete revisions. */
   List<CacheChange<V>> apply(WatchBatch batch) {
     List<CacheChange<V>> changes = new ArrayList<>(batch.events().size());
+    long previous = applied;
     for (WatchEvent event : batch.events()) {
       if (event.modRevision() <= applied) {
         continue;
       }
+      if (event.modRevision() > previous) {
+        applyHeldBack(changes); // Only between revisions.
+        previous = event.modRevision();
+      }
+      heldBack.add(event);
+      if (event.modRevision() > revision) {
+        awaitingDeletion.clear();
+      } else if (event instanceof WatchEvent.Put) {
+        awaitingDeletion.add(event.key());
+      } else {
+        awaitingDeletion.remove(event.key());
+      }
+    }
+    applyHeldBack(changes);
+    progress(batch.revision());
+    return changes;
+  }
+
+  /** Applies the held events, unless they would leave a key that is known to be deleted. */
+  private void applyHeldBack(List<CacheChange<V>> changes) {
+    if (!awaitingDeletion.isEmpty()) {
+      return;
+    }
+    for (WatchEvent event : heldBack) {
       if (event instanceof WatchEvent.Put put) {
         put(put.kv(), false, changes);
       } else {
@@ -81,8 +113,7 @@ final class CacheContent<V> {
         change(event.key(), Optional.empty(), event.modRevision(), false, changes);
       }
     }
-    progress(batch.revision());
-    return changes;
+    heldBack.clear();
   }
 
   /** All events up to this revision have arrived. */
@@ -93,6 +124,8 @@ final class CacheContent<V> {
 
   /** Replaces the content by a list of all keys, and returns the changes in order of revisions. */
   List<CacheChange<V>> replace(List<KeyValue> listed, long listRevision) {
+    heldBack.clear();
+    awaitingDeletion.clear();
     Set<Bytes> existing = new HashSet<>();
     listed.forEach(kv -> existing.add(kv.key()));
     withoutValue.retainAll(existing);

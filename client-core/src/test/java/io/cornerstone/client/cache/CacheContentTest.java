@@ -87,6 +87,39 @@ class CacheContentTest {
     assertThat(mirror.revision()).isEqualTo(9); // One key does not prove the state of the others.
   }
 
+  @Test
+  void neverShowsAKeyThatADigestHasProvedDeleted() {
+    mirror.replace(List.of(kv("a", "1", 3)), 5);
+    assertThat(mirror.covers(new RangeDigest(ALL, 9, 1, 3), true)).isTrue();
+
+    assertThat(mirror.apply(batch(put("x", "1", 6)))).isEmpty();
+    assertThat(mirror.get(Bytes.of("x"))).isEmpty();
+    assertThat(mirror.apply(batch(delete("x", 7), put("y", "1", 7)))).isEmpty();
+    assertThat(mirror.get(Bytes.of("y"))).isEmpty();
+
+    assertThat(mirror.apply(batch(delete("y", 8), put("x", "2", 10))))
+        .extracting(CacheChange::revision)
+        .containsExactly(6L, 7L, 7L, 8L, 10L);
+    assertThat(mirror.get(Bytes.of("x")).orElseThrow().value()).isEqualTo(2);
+  }
+
+  @Test
+  void aListReplacesEventsThatWereHeldBack() {
+    mirror.replace(List.of(), 5);
+    assertThat(mirror.covers(new RangeDigest(ALL, 9, 0, 0), true)).isTrue();
+    mirror.apply(batch(put("x", "1", 6)));
+
+    assertThat(mirror.replace(List.of(), 10)).isEmpty();
+
+    assertThat(mirror.apply(batch(put("a", "1", 11))))
+        .extracting(CacheChange::revision)
+        .containsExactly(11L);
+  }
+
+  private static WatchEvent delete(String key, long revision) {
+    return new WatchEvent.Delete(Bytes.of(key), revision, Optional.empty(), false);
+  }
+
   private static WatchBatch batch(WatchEvent... events) {
     return new WatchBatch(Header.NONE, List.of(events));
   }
