@@ -146,7 +146,7 @@ final class EndpointPool {
   Endpoint open(Address address) {
     lock.lock();
     try {
-      Endpoint endpoint = new Endpoint(address, connect(address));
+      Endpoint endpoint = new Endpoint(address, connect(address), config.connectTimeout());
       unlisted.add(endpoint);
       if (closed) {
         endpoint.shutdownNow();
@@ -196,7 +196,7 @@ final class EndpointPool {
       for (Address address : new LinkedHashSet<>(addresses)) {
         Optional<Endpoint> known = find(address);
         if (known.isEmpty()) {
-          made.add(new Endpoint(address, connect(address)));
+          made.add(new Endpoint(address, connect(address), config.connectTimeout()));
         }
         all.add(known.orElseGet(() -> made.get(made.size() - 1)));
       }

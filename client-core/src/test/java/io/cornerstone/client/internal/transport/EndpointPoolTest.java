@@ -1,5 +1,6 @@
 package io.cornerstone.client.internal.transport;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cornerstone.client.ClientConfig;
@@ -7,11 +8,18 @@ import io.cornerstone.client.fake.Eventually;
 import io.cornerstone.client.internal.address.Address;
 import io.cornerstone.client.internal.address.EndpointSpec;
 import io.cornerstone.client.internal.retry.BackoffPolicy;
+import io.grpc.ConnectivityState;
 import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,10 +27,11 @@ import org.junit.jupiter.api.io.TempDir;
 class EndpointPoolTest {
   private static final ClientConfig CONFIG = ClientConfig.DEFAULT;
 
+  private final AtomicLong nanos = new AtomicLong();
   private final EndpointPool pool =
       new EndpointPool(
           CONFIG,
-          () -> 0,
+          nanos::get,
           new BackoffPolicy(CONFIG.backoffFirst(), CONFIG.backoffMax(), new SplittableRandom(1)),
           null);
 
@@ -40,6 +49,27 @@ class EndpointPoolTest {
     pool.shutdownNow();
     Eventually.nothingIsLeft(
         () -> unixThreads().stream().filter(thread -> !before.contains(thread)).toList());
+  }
+
+  @Test
+  void replacesAConnectionWhoseHandshakeNeverEnds() throws IOException {
+    try (ServerSocket mute = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      mute.setSoTimeout(30_000);
+      pool.set(List.of(EndpointSpec.parseAddress("http://127.0.0.1:" + mute.getLocalPort())));
+      Eventually.holds(() -> pool.pick().channel().getState(true) == ConnectivityState.CONNECTING);
+      try (Socket first = mute.accept()) {
+        pool.pick();
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(20));
+        assertThat(pool.pick().channel().getState(false)).isEqualTo(ConnectivityState.CONNECTING);
+
+        nanos.addAndGet(CONFIG.connectTimeout().toNanos() + 1);
+        Eventually.holds(() -> pool.pick().channel().getState(false) == ConnectivityState.IDLE);
+        pool.pick().channel().getState(true);
+        mute.accept().close();
+      }
+    } finally {
+      pool.shutdownNow();
+    }
   }
 
   private static Set<Thread> unixThreads() {
