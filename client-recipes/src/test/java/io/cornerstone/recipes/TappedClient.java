@@ -7,13 +7,13 @@ import io.cornerstone.client.txn.Txn;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -108,7 +108,7 @@ public final class TappedClient {
   }
 
   private void onNext(String method, UnaryOperator<Supplier<CompletableFuture<Object>>> fault) {
-    faults.computeIfAbsent(method, name -> new ArrayDeque<>()).add(fault);
+    faults.computeIfAbsent(method, name -> new ConcurrentLinkedQueue<>()).add(fault);
   }
 
   private <T> T tap(Class<T> type, Object target) {

@@ -49,7 +49,7 @@ final class Outbox implements WorkLoop.Work {
   /** Only used by the loop, one step at a time. */
   private volatile @Nullable Writer writer;
 
-  /** Whether the queue was full in the last step. */
+  /** Whether the loop waits for room. It may not read meanwhile, so offers are refused at once. */
   private volatile boolean isFull;
 
   private volatile boolean isClosed;
@@ -158,9 +158,11 @@ final class Outbox implements WorkLoop.Work {
         .thenCompose(
             seen -> {
               long room = capacity > 0 ? capacity - seen.get(1).count() : BATCH_MAX;
-              isFull = room <= 0;
-              if (isFull) {
+              isFull = room <= 0 && waiting.stream().anyMatch(Parcel::canWait);
+              if (room <= 0) {
                 refuseImpatient();
+              }
+              if (isFull) {
                 return CompletableFuture.completedFuture(
                     Optional.of(
                         new WorkLoop.Obstacle(seen.revision(), WorkLoop.Obstacle.NO_LIMIT)));
@@ -299,6 +301,11 @@ final class Outbox implements WorkLoop.Work {
 
   private void tell(Runnable completion) {
     sessions.client().callbackExecutor().execute(completion);
+  }
+
+  @Override
+  public void roundEnded() {
+    isFull = false;
   }
 
   @Override

@@ -299,10 +299,7 @@ final class TakenItem<T> implements Delivery<T> {
     }
   }
 
-  /**
-   * The guard also fails if an earlier attempt was successful and its response was lost. While the
-   * session is alive, no other process can have removed the item.
-   */
+  /** The guard also fails if an earlier attempt was successful and its response was lost. */
   private void answered(TxnResult answer, @Nullable IndeterminateException doubt, Settlement next) {
     if (answer.succeeded()) {
       settled(next, ReleaseOutcome.RELEASED);
@@ -310,11 +307,29 @@ final class TakenItem<T> implements Delivery<T> {
       settled(next, doubt == null ? ReleaseOutcome.ALREADY_LOST : ReleaseOutcome.RELEASED);
     } else if (doubt == null || !answer.get(0).kvs().isEmpty()) {
       next.done().completeExceptionally(over());
-    } else if (session.isAlive()) {
-      settled(next, ReleaseOutcome.RELEASED);
     } else {
-      next.done().completeExceptionally(doubt);
+      confirmAck(doubt, next);
     }
+  }
+
+  /**
+   * If the lease still exists, no other process can have removed the item. Only the cluster knows
+   * that: the session notices a revocation at its next renewal.
+   */
+  private void confirmAck(IndeterminateException doubt, Settlement next) {
+    var unused =
+        Retry.untilAnswered(
+                client(),
+                () -> client().leases().timeToLive(session.leaseId()),
+                failure -> session.state().isFinal())
+            .whenComplete(
+                (lease, failure) -> {
+                  if (failure == null && lease.exists()) {
+                    settled(next, ReleaseOutcome.RELEASED);
+                  } else {
+                    next.done().completeExceptionally(doubt);
+                  }
+                });
   }
 
   private void settled(Settlement last, ReleaseOutcome outcome) {

@@ -60,6 +60,9 @@ final class WorkLoop {
     /** Does a part of the work, or returns why it cannot proceed. One call at a time. */
     CompletableFuture<Optional<Obstacle>> step(Session session);
 
+    /** The loop no longer waits for an obstacle to go away. */
+    default void roundEnded() {}
+
     /** The work has failed. Reports the failure to all waiting callers. */
     void fail(Throwable failure);
   }
@@ -112,11 +115,14 @@ final class WorkLoop {
 
   /** Completes when the current round has ended. */
   CompletableFuture<Void> lastRound() {
-    return lastRound.handle((done, failure) -> null);
+    return lastRound.copy();
   }
 
   private void next() {
+    CompletableFuture<Void> ended = new CompletableFuture<>();
+    lastRound = ended; // First, since the work may be closed as soon as it was found wanted.
     if (!work.isWanted()) {
+      ended.complete(null);
       isRunning.set(false);
       if (work.isWanted()) {
         start(); // For a caller that came after the first look.
@@ -124,10 +130,11 @@ final class WorkLoop {
       return;
     }
     CompletableFuture<Void> round = pausing(session(sessions)).thenCompose(this::round);
-    lastRound = round;
+    var unusedEnd = round.whenComplete((done, failure) -> ended.complete(null));
     var unused =
         round.whenCompleteAsync(
             (done, failure) -> {
+              work.roundEnded();
               if (failure != null && !(Retry.unwrap(failure) instanceof CancellationException)) {
                 work.fail(Retry.unwrap(failure));
               }

@@ -284,6 +284,22 @@ abstract class WorkQueueContract {
   }
 
   @Test
+  void offersAreAcceptedAgainWhenThereIsRoom() throws Exception {
+    WorkQueue<String> queue = queue(here, QueueOptions.DEFAULT.withCapacity(1));
+    get(queue.put("a"));
+    assertThat(get(queue.offer("x", ItemOptions.DEFAULT))).isFalse();
+    get(get(queue.take()).ack());
+    assertThat(get(queue.offer("b", ItemOptions.DEFAULT))).isTrue();
+
+    CompletableFuture<Void> cancelled = queue.put("x");
+    await(() -> client.kv().get(KeyRange.prefix("jobs/waiting/writers/")).join().count() == 1);
+    cancelled.cancel(true);
+    get(get(queue.take()).ack());
+    await(() -> queue.offer("c", ItemOptions.DEFAULT).join());
+    get(get(queue.take()).ack());
+  }
+
+  @Test
   void manyProducersNeverExceedTheCapacity() throws Exception {
     QueueOptions small = QueueOptions.DEFAULT.withCapacity(3);
     List<CompletableFuture<Boolean>> offers = new ArrayList<>();

@@ -158,6 +158,38 @@ class WorkQueueFaultIT {
   }
 
   @Test
+  void aLostAckDoesNotSucceedBecauseAnotherWorkerHasFinishedTheItem() throws Exception {
+    get(queue.put("a"));
+    Delivery<String> item = get(queue.take());
+    tapped.failNext("commit", LOST);
+    CompletableFuture<Void> repeat = tapped.holdNext("commit");
+    CompletableFuture<Void> ack = item.ack(Op.put("results/a", "done"));
+
+    try (Client other = Client.connect(client.config());
+        SessionKeeper otherSessions = SessionKeeper.start(other, Duration.ofSeconds(60));
+        WorkQueue<String> otherQueue = new WorkQueue<>(otherSessions, "jobs", Codec.UTF8)) {
+      get(other.leases().revoke(sessions.current().orElseThrow().leaseId()));
+      get(get(otherQueue.take()).ack());
+    }
+    repeat.complete(null);
+
+    assertThatThrownBy(() -> get(ack)).hasCause(LOST);
+  }
+
+  @Test
+  void aCloseDuringTheFirstPutLeavesNoKey() throws Exception {
+    CompletableFuture<CompletableFuture<Void>> closing = new CompletableFuture<>();
+    CompletableFuture<Boolean> isEarly = closing.thenApply(CompletableFuture::isDone);
+    tapped.beforeNext("commit", () -> closing.complete(queue.closeAsync()));
+
+    assertThat(queue.put("a")).failsWithin(Duration.ofSeconds(30));
+
+    assertThat(get(isEarly)).as("closed before the key of the writer was created").isFalse();
+    get(get(closing));
+    assertThat(get(client.kv().get(KeyRange.prefix("jobs/"))).kvs()).isEmpty();
+  }
+
+  @Test
   void aRefusalReachesTheCallersThatWait() throws Exception {
     tapped.failNext("commit", DENIED);
     assertThatThrownBy(() -> get(queue.take())).hasCause(DENIED);
