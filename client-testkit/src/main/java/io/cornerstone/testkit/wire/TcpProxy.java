@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -80,7 +81,7 @@ public final class TcpProxy implements AutoCloseable {
 
   /** Closes all connections; new ones are accepted. */
   public void cut() {
-    sockets.forEach(TcpProxy::close);
+    List.copyOf(sockets).forEach(TcpProxy::close); // A client may reconnect meanwhile.
   }
 
   /** Closes all connections and refuses new ones until {@link #accept()}. */
