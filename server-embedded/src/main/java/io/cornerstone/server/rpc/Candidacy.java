@@ -41,12 +41,13 @@ final class Candidacy {
    * @param key key of the owner
    * @param createRevision create revision of the key, which is the fencing token
    * @param enteredRevision store revision when the candidate joined the queue
-   * @param waited whether there was another owner first
+   * @param wonRevision store revision at which no older key was found. If it is later than {@code
+   *     enteredRevision}, the key of this candidate may be gone too
    */
   record Won(
-      ByteString key, long createRevision, long lease, long enteredRevision, boolean waited) {
-    private Won afterWaiting() {
-      return new Won(key, createRevision, lease, enteredRevision, true);
+      ByteString key, long createRevision, long lease, long enteredRevision, long wonRevision) {
+    private Won at(long revision) {
+      return new Won(key, createRevision, lease, enteredRevision, revision);
     }
   }
 
@@ -120,10 +121,10 @@ final class Candidacy {
     TxnResponse response = CallerKv.response(outcome);
     if (response.getSucceeded()) {
       return CompletableFuture.completedFuture(
-          new Won(key, outcome.revision(), lease, outcome.revision(), false));
+          new Won(key, outcome.revision(), lease, outcome.revision(), 0));
     }
     KeyValue own = response.getResponses(0).getResponseRange().getKvs(0);
-    Won won = new Won(key, own.getCreateRevision(), lease, outcome.revision(), false);
+    Won won = new Won(key, own.getCreateRevision(), lease, outcome.revision(), 0);
     if (!replacesValue || own.getValue().equals(value)) {
       return CompletableFuture.completedFuture(won);
     }
@@ -149,27 +150,25 @@ final class Candidacy {
               }
             });
     kv.onCallerGone(() -> fail(new RefusedException(EtcdError.CONTEXT_CANCELED)));
-    turn.execute(() -> await(won, false));
+    turn.execute(() -> await(won));
   }
 
   /** Waits for the next older key. Without one, the candidate is the owner. */
-  private void await(Won won, boolean waited) {
+  private void await(Won won) {
     if (result.isDone()) {
       return;
     }
     CompletableFuture<RangeResult> before =
         kv.range(CallerKv.youngestBefore(CallerKv.prefixOf(name), won.createRevision()));
     var unused =
-        before.whenComplete(
-            (found, failure) -> turn.execute(() -> found(won, waited, found, failure)));
+        before.whenComplete((found, failure) -> turn.execute(() -> found(won, found, failure)));
   }
 
-  private void found(
-      Won won, boolean waited, @Nullable RangeResult found, @Nullable Throwable failure) {
+  private void found(Won won, @Nullable RangeResult found, @Nullable Throwable failure) {
     if (found == null) {
       fail(failure == null ? new NullPointerException("neither result nor failure") : failure);
     } else if (found.kvs().isEmpty()) {
-      result.complete(waited ? won.afterWaiting() : won);
+      result.complete(won.at(found.revision()));
     } else if (!result.isDone()) {
       awaitDeletion(found.kvs().get(0).getKey(), found.revision(), won);
     }
@@ -184,7 +183,7 @@ final class Candidacy {
                 turn.execute(
                     () -> {
                       stopWatching();
-                      await(won, true);
+                      await(won);
                     }));
   }
 

@@ -48,7 +48,7 @@ final class LockService extends LockGrpc.LockImplBase {
    * Checks that the caller's key still exists, since its lease may have expired while it waited.
    */
   private CompletableFuture<LockResponse> confirmed(CallerKv kv, Candidacy.Won won) {
-    if (!won.waited()) {
+    if (won.wonRevision() == won.enteredRevision()) {
       return CompletableFuture.completedFuture(response(won, won.enteredRevision()));
     }
     return kv.range(RangeRequest.newBuilder().setKey(won.key()).build())

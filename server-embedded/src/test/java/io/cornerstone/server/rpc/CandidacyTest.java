@@ -3,6 +3,7 @@ package io.cornerstone.server.rpc;
 import static io.cornerstone.server.rpc.RpcFixture.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.protocol.DeleteRangeRequest;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.LeaseGrantRequest;
 import io.cornerstone.protocol.LeaseGrpc;
@@ -11,6 +12,8 @@ import io.cornerstone.protocol.LockRequest;
 import io.cornerstone.protocol.LockResponse;
 import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.server.Waits;
+import io.cornerstone.server.apply.CommandKind;
+import io.cornerstone.server.auth.Identity;
 import io.grpc.Context;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -54,6 +57,22 @@ class CandidacyTest {
     caller.cancel(null);
     cancelled.complete(null);
     Waits.until("only the owner is left", () -> keys() == 1);
+  }
+
+  /** Both keys are deleted before the candidate reads its predecessor for the first time. */
+  @Test
+  void grantsNoLockToACandidateWhoseKeyIsGone() throws InterruptedException {
+    at.put("lock/1", "owner");
+    CompletableFuture<Void> queued = new CompletableFuture<>();
+    at.member.apply.execute(queued::join);
+    StreamRecorder<LockResponse> answer = lock();
+    Waits.until("the key is proposed", () -> at.member.calls.contains("propose TXN"));
+    DeleteRangeRequest all =
+        DeleteRangeRequest.newBuilder().setKey(bytes("lock/")).setRangeEnd(bytes("lock0")).build();
+    var unused = at.member.propose(CommandKind.DELETE_RANGE, all.toByteString(), Identity.NONE);
+    queued.complete(null);
+
+    assertThat(answer.end().getDescription()).isEqualTo(EtcdError.LOCK_SESSION_EXPIRED.message());
   }
 
   private StreamRecorder<LockResponse> lock() {

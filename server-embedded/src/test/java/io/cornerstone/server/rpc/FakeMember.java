@@ -108,7 +108,13 @@ final class FakeMember implements MemberApi, AutoCloseable {
   @Override
   public CompletableFuture<Outcome> propose(
       CommandKind kind, ByteString payload, Identity identity) {
-    calls.add("propose " + kind);
+    CompletableFuture<Outcome> outcome = enqueue(kind, payload, identity);
+    calls.add("propose " + kind); // Last, so that a test can enqueue a command after this one.
+    return outcome;
+  }
+
+  private CompletableFuture<Outcome> enqueue(
+      CommandKind kind, ByteString payload, Identity identity) {
     if (isFull) {
       return CompletableFuture.failedFuture(
           new RefusedException(EtcdError.REQUEST_TOO_MANY_REQUESTS));
