@@ -29,9 +29,10 @@ import org.jspecify.annotations.Nullable;
  * and at r is the same. Otherwise events are still to arrive, and the digest is compared again
  * after each of them.
  *
- * <p>Keys may have been created and deleted again between c and r. Their events arrive when the
- * content already counts as that at r. They are held back until these keys are deleted and then
- * applied together, so listeners receive them, but no read returns such a key.
+ * <p>A digest of the whole range advances the cache to r. The events of keys that were created and
+ * deleted again between c and r can arrive after that. The cache holds them back until each key's
+ * delete event has arrived, then applies them together. Listeners receive the events, but reads
+ * never return these keys.
  */
 final class CacheContent<V> {
   private final Codec<V> codec;
@@ -126,6 +127,10 @@ final class CacheContent<V> {
   List<CacheChange<V>> replace(List<KeyValue> listed, long listRevision) {
     heldBack.clear();
     awaitingDeletion.clear();
+    if (listRevision < revision) { // A digest has shown that the content is newer than the list.
+      progress(listRevision);
+      return List.of();
+    }
     Set<Bytes> existing = new HashSet<>();
     listed.forEach(kv -> existing.add(kv.key()));
     withoutValue.retainAll(existing);

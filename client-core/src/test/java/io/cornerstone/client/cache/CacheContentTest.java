@@ -116,6 +116,17 @@ class CacheContentTest {
         .containsExactly(11L);
   }
 
+  @Test
+  void ignoresAListThatIsOlderThanADigest() {
+    mirror.replace(List.of(), 5);
+    assertThat(mirror.covers(new RangeDigest(ALL, 9, 0, 0), true)).isTrue();
+
+    assertThat(mirror.replace(List.of(kv("x", "1", 6)), 7)).isEmpty();
+
+    assertThat(mirror.get(Bytes.of("x"))).isEmpty();
+    assertThat(mirror.apply(batch(delete("x", 8)))).isEmpty();
+  }
+
   private static WatchEvent delete(String key, long revision) {
     return new WatchEvent.Delete(Bytes.of(key), revision, Optional.empty(), false);
   }
