@@ -64,8 +64,19 @@ public final class TappedClient {
 
   /** The answer to the next call of this name arrives once the returned future is completed. */
   public CompletableFuture<Void> holdNextAnswer(String method) {
+    return holdNextAnswer(method, new CompletableFuture<>());
+  }
+
+  /** As {@link #holdNextAnswer(String)}, and completes a future when the cluster has answered. */
+  public CompletableFuture<Void> holdNextAnswer(String method, CompletableFuture<Void> answered) {
     CompletableFuture<Void> gate = new CompletableFuture<>();
-    onNext(method, call -> () -> call.get().thenCombine(gate, (answer, open) -> answer));
+    onNext(
+        method,
+        call ->
+            () ->
+                call.get()
+                    .whenComplete((answer, failure) -> answered.complete(null))
+                    .thenCombine(gate, (answer, open) -> answer));
     return gate;
   }
 

@@ -49,8 +49,10 @@ final class Outbox implements WorkLoop.Work {
   /** Only used by the loop, one step at a time. */
   private volatile @Nullable Writer writer;
 
-  /** Whether the loop waits for room. It may not read meanwhile, so offers are refused at once. */
-  private volatile boolean isFull;
+  /**
+   * While this is set, the next step can be delayed indefinitely, so offers are refused at once.
+   */
+  private volatile boolean isWaitingForRoom;
 
   private volatile boolean isClosed;
 
@@ -90,8 +92,8 @@ final class Outbox implements WorkLoop.Work {
 
   CompletableFuture<Boolean> put(Parcel parcel) {
     waiting.add(parcel);
-    if (isFull) {
-      refuseImpatient();
+    if (isWaitingForRoom) {
+      refuseImpatient(waiting);
     }
     var unused =
         parcel
@@ -109,8 +111,8 @@ final class Outbox implements WorkLoop.Work {
     return parcel.result();
   }
 
-  private void refuseImpatient() {
-    for (Parcel parcel : waiting) {
+  private static void refuseImpatient(Iterable<Parcel> parcels) {
+    for (Parcel parcel : parcels) {
       if (!parcel.canWait()) {
         parcel.result().complete(false);
       }
@@ -150,6 +152,8 @@ final class Outbox implements WorkLoop.Work {
    * were acknowledged before these were called.
    */
   private CompletableFuture<Optional<WorkLoop.Obstacle>> step(Session session, Writer own) {
+    // The read says nothing about the time of parcels that are added while it is under way.
+    List<Parcel> earlier = waiting.stream().limit(BATCH_MAX).toList();
     Txn read = session.client().txn().then(Op.get(layout.gate()));
     if (capacity > 0) {
       read = read.then(Op.get(layout.backlog(), GetOptions.DEFAULT.withCountOnly()));
@@ -158,16 +162,16 @@ final class Outbox implements WorkLoop.Work {
         .thenCompose(
             seen -> {
               long room = capacity > 0 ? capacity - seen.get(1).count() : BATCH_MAX;
-              isFull = room <= 0 && waiting.stream().anyMatch(Parcel::canWait);
+              isWaitingForRoom = room <= 0 && waiting.stream().anyMatch(Parcel::canWait);
               if (room <= 0) {
-                refuseImpatient();
+                refuseImpatient(isWaitingForRoom ? waiting : earlier);
               }
-              if (isFull) {
+              if (isWaitingForRoom) {
                 return CompletableFuture.completedFuture(
                     Optional.of(
                         new WorkLoop.Obstacle(seen.revision(), WorkLoop.Obstacle.NO_LIMIT)));
               }
-              List<Parcel> batch = nextBatch(room);
+              List<Parcel> batch = nextBatch(earlier, room);
               return batch.isEmpty()
                   ? CompletableFuture.completedFuture(Optional.empty())
                   : send(own, batch, transaction(own, batch, seen))
@@ -175,12 +179,12 @@ final class Outbox implements WorkLoop.Work {
             });
   }
 
-  private List<Parcel> nextBatch(long room) {
+  private List<Parcel> nextBatch(List<Parcel> parcels, long room) {
     List<Parcel> batch = new ArrayList<>();
     long bytes = 0;
-    while (batch.size() < Math.min(room, BATCH_MAX)) {
-      Parcel next = waiting.peek();
-      if (next == null || (!batch.isEmpty() && bytes + next.body().size() > BATCH_BYTES_MAX)) {
+    for (Parcel next : parcels) {
+      if (batch.size() >= room
+          || (!batch.isEmpty() && bytes + next.body().size() > BATCH_BYTES_MAX)) {
         break;
       }
       if (waiting.remove(next) && !next.result().isDone()) { // Its caller may have cancelled it.
@@ -305,7 +309,7 @@ final class Outbox implements WorkLoop.Work {
 
   @Override
   public void roundEnded() {
-    isFull = false;
+    isWaitingForRoom = false;
   }
 
   @Override

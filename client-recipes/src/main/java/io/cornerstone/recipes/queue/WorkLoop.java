@@ -60,7 +60,7 @@ final class WorkLoop {
     /** Does a part of the work, or returns why it cannot proceed. One call at a time. */
     CompletableFuture<Optional<Obstacle>> step(Session session);
 
-    /** The loop no longer waits for an obstacle to go away. */
+    /** Called after every round, including a failed or cancelled one. */
     default void roundEnded() {}
 
     /** The work has failed. Reports the failure to all waiting callers. */
@@ -120,7 +120,7 @@ final class WorkLoop {
 
   private void next() {
     CompletableFuture<Void> ended = new CompletableFuture<>();
-    lastRound = ended; // First, since the work may be closed as soon as it was found wanted.
+    lastRound = ended; // Before isWanted(), so that a concurrent close waits for this round.
     if (!work.isWanted()) {
       ended.complete(null);
       isRunning.set(false);

@@ -128,7 +128,8 @@ public final class WorkQueue<T> implements AutoCloseable {
   /**
    * Adds an item as {@link #put(Object, ItemOptions)} does, but does not wait if the queue is full.
    *
-   * @return whether the item was added; false if the queue is full
+   * @return whether the item was added; false if the queue is full, or if a put of this object is
+   *     still waiting for room
    * @throws IllegalStateException if the queue object is closed
    */
   public CompletableFuture<Boolean> offer(T payload, ItemOptions options) {

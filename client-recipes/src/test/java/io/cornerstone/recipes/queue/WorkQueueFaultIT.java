@@ -19,6 +19,8 @@ import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.junit.Isolation;
 import io.cornerstone.testkit.junit.WithCluster;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -158,7 +160,7 @@ class WorkQueueFaultIT {
   }
 
   @Test
-  void aLostAckDoesNotSucceedBecauseAnotherWorkerHasFinishedTheItem() throws Exception {
+  void aLostAckStaysIndeterminateIfAnotherWorkerFinishesTheItem() throws Exception {
     get(queue.put("a"));
     Delivery<String> item = get(queue.take());
     tapped.failNext("commit", LOST);
@@ -187,6 +189,30 @@ class WorkQueueFaultIT {
     assertThat(get(isEarly)).as("closed before the key of the writer was created").isFalse();
     get(get(closing));
     assertThat(get(client.kv().get(KeyRange.prefix("jobs/"))).kvs()).isEmpty();
+  }
+
+  @Test
+  void aPutDoesNotOvertakeOneThatWasAcknowledgedBeforeIt() throws Exception {
+    roundTrip(0);
+    CompletableFuture<Void> answered = new CompletableFuture<>();
+    CompletableFuture<Void> read = tapped.holdNextAnswer("commit", answered);
+    CompletableFuture<Void> first = queue.put("a");
+    get(answered);
+    try (WorkQueue<String> other = new WorkQueue<>(sessions, "jobs", Codec.UTF8)) {
+      get(other.put("b"));
+    }
+    CompletableFuture<Void> last = queue.put("c");
+
+    read.complete(null);
+
+    get(CompletableFuture.allOf(first, last));
+    List<String> taken = new ArrayList<>();
+    for (int i = 0; i < 3; i++) {
+      Delivery<String> item = get(queue.take());
+      taken.add(item.payload());
+      get(item.ack());
+    }
+    assertThat(taken).containsExactly("a", "b", "c");
   }
 
   @Test
