@@ -27,7 +27,7 @@ class ForwardedPromotionIT {
 
   /** The followers commit and apply the addition while the leader waits for its disk. */
   @Test
-  @WithCluster(members = 3, needs = Capability.DISK)
+  @WithCluster(members = 3, needs = Capability.DISK, flags = "--election-timeout=10000")
   void aLeaderThatLagsFindsANewLearner(TestCluster cluster) {
     try (Client client = Client.connect(cluster.awaitFollower().endpoint());
         Fault slow = cluster.faults().slowDisk(cluster.awaitLeader(), Duration.ofMillis(300))) {

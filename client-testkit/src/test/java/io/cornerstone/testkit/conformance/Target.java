@@ -99,7 +99,7 @@ enum Target {
               .build();
     }
 
-    /** etcd sets it in the background, and may already serve clients before. */
+    /** etcd may serve clients before it has set its storage version. */
     private void awaitStorageVersion() {
       var maintenance = MaintenanceGrpc.newBlockingStub(channel);
       Polling.await(
@@ -109,7 +109,7 @@ enum Target {
               maintenance
                   .status(StatusRequest.getDefaultInstance())
                   .getStorageVersion()
-                  .startsWith("3.6"));
+                  .matches("3\\.([6-9]|\\d\\d)\\..*"));
     }
 
     /** Returns a channel that sends the token, if there is one. */

@@ -160,9 +160,9 @@ class HttpServicesIT {
 
   @Test
   void refusesABodyThatIsTooLarge() throws Exception {
-    // Not with HttpClient, which may still be sending when the server closes the connection.
-    String body = " ".repeat(4 << 20);
-    String head = "POST /v3/kv/put HTTP/1.1\r\nHost: a\r\nContent-Length: " + body.length();
+    // Only the start of the body: the server may close the connection before all of it is sent.
+    String body = " ".repeat(16 << 10);
+    String head = "POST /v3/kv/put HTTP/1.1\r\nHost: a\r\nContent-Length: " + (4 << 20);
     assertThat(raw((head + "\r\n\r\n" + body).getBytes(UTF_8), false)).startsWith("HTTP/1.1 413 ");
   }
 
