@@ -93,7 +93,7 @@ class ObserverIT {
     assertThat(lost.getString("reason")).contains("no leader");
   }
 
-  /** A call may be recorded after its caller has continued, but before observers are notified. */
+  /** Completes when the next call is recorded. The call's own future can complete earlier. */
   private static CompletableFuture<?> endOfNextCall(Client client) {
     CompletableFuture<Object> ended = new CompletableFuture<>();
     client.observe(

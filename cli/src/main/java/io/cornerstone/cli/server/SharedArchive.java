@@ -203,7 +203,10 @@ final class SharedArchive {
         StandardOpenOption.WRITE);
   }
 
-  /** Returns whether a lock file belongs to a running process. */
+  /**
+   * Returns whether a lock file names a running process, or is empty and newer than {@link
+   * #TIMEOUT}.
+   */
   static boolean isHeld(Path lock) throws IOException {
     final String text = Files.readString(lock, StandardCharsets.US_ASCII).strip();
     if (text.isEmpty()) { // The holder writes its process id after it has created the file.

@@ -66,7 +66,10 @@ public final class Lane {
                     && ThreadLocalRandom.current().nextDouble() < effect.share());
   }
 
-  /** Adds a connection. The lock keeps it from losing bytes to a drop that is about to end. */
+  /**
+   * Adds a connection. Synchronized with {@link #end}; otherwise a connection added while a drop
+   * ends could lose bytes and stay open.
+   */
   synchronized void add(Closeable connection) throws IOException {
     connections.add(connection);
     if (has(Effect.Kind.CUT)) { // Checked last, since the cut may begin at any time.

@@ -39,8 +39,11 @@ final class LeaseCalls {
   private final Clock clock;
   private final Clock lifetimes;
 
-  /** The leases of a running {@link #renewDuring}; their renewals count from its start. */
-  private final Map<Long, PendingRenewals.Arrival> kept = new ConcurrentHashMap<>();
+  /**
+   * Start of the running {@link #renewDuring}, by lease ID. A renewal checks whether the lease was
+   * alive at that time.
+   */
+  private final Map<Long, PendingRenewals.Arrival> backdated = new ConcurrentHashMap<>();
 
   LeaseCalls(
       LeaderCalls leader,
@@ -78,17 +81,18 @@ final class LeaseCalls {
   CompletableFuture<Long> renewHere(long leaseId) {
     final PendingRenewals renewals = apply.renewals();
     final PendingRenewals.Arrival arrival = renewals.add();
-    return renewHere(leaseId, kept.getOrDefault(leaseId, arrival), () -> renewals.remove(arrival));
+    return renewHere(
+        leaseId, backdated.getOrDefault(leaseId, arrival), () -> renewals.remove(arrival));
   }
 
   /** See {@link RunningMember#renewDuring}. */
   CompletableFuture<Void> renewDuring(Runnable advance, Collection<Long> leaseIds) {
     final PendingRenewals renewals = apply.renewals();
     final PendingRenewals.Arrival before = renewals.add();
-    leaseIds.forEach(leaseId -> kept.put(leaseId, before));
+    leaseIds.forEach(leaseId -> backdated.put(leaseId, before));
     final Runnable end =
         () -> {
-          leaseIds.forEach(leaseId -> kept.remove(leaseId, before));
+          leaseIds.forEach(leaseId -> backdated.remove(leaseId, before));
           renewals.remove(before);
         };
     try {

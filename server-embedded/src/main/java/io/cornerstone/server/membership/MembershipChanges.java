@@ -121,7 +121,7 @@ public final class MembershipChanges implements MembershipApi {
   public CompletableFuture<MemberPromoteResponse> promoteHere(long memberId, Identity identity) {
     return member
         .progress()
-        .thenCompose(progress -> caughtUp(memberId, progress))
+        .thenCompose(progress -> refreshIfUnknown(memberId, progress))
         .thenCompose(
             progress -> {
               checkReady(memberId, progress);
@@ -135,8 +135,8 @@ public final class MembershipChanges implements MembershipApi {
         .whenComplete((response, failure) -> promoted(failure));
   }
 
-  /** A follower may have confirmed the addition of a learner before the leader has applied it. */
-  private CompletableFuture<ClusterMember.Progress> caughtUp(
+  /** A follower can respond to MemberAdd before the leader has applied it. */
+  private CompletableFuture<ClusterMember.Progress> refreshIfUnknown(
       long memberId, ClusterMember.Progress progress) {
     final boolean isUnknown =
         progress.leader().role() == Role.LEADER

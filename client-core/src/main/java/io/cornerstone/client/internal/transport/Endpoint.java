@@ -93,8 +93,9 @@ public final class Endpoint {
   }
 
   /**
-   * Makes the next call open a new connection if there has been none for long. gRPC waits without a
-   * limit for a server that has accepted a connection but never sends its HTTP/2 settings.
+   * Resets a channel that has not connected in time, so that the next call opens a new connection.
+   * gRPC waits without a limit for a server that has accepted a connection but never sends its
+   * HTTP/2 settings.
    */
   private void restartIfStuck(ConnectivityState state, long now) {
     OptionalLong since = unconnectedSince;
