@@ -267,6 +267,19 @@
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-source-plugin</artifactId>
+          <version>${maven-source-plugin.version}</version>
+          <executions>
+            <execution>
+              <id>sources</id>
+              <goals>
+                <goal>jar-no-fork</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
           <version>${maven-install-plugin.version}</version>
         </plugin>
@@ -604,13 +617,36 @@
         <maven.test.skip>true</maven.test.skip>
       </properties>
     </profile>
+    <!-- mvn install -Dquickstart=libraries: all published modules with their sources, without tests and checks. -->
+    <profile>
+      <id>libraries</id>
+      <activation>
+        <property>
+          <name>quickstart</name>
+          <value>libraries</value>
+        </property>
+      </activation>
+      <modules>
+        <module>bom</module>
+        <module>cli</module>
+      </modules>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Published modules have a descriptor, so that nobody uses what is internal. It is added to the finished jar: the
          build itself works on the class path, where tests reach everything. -->
     <profile>
       <id>module</id>
       <activation>
         <property>
-          <name>!quickstart</name>
+          <name>quickstart</name>
+          <value>!true</value>
         </property>
         <file>
           <exists>${basedir}/src/main/module/module-info.java</exists>
@@ -649,15 +685,6 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>${maven-source-plugin.version}</version>
-            <executions>
-              <execution>
-                <id>sources</id>
-                <goals>
-                  <goal>jar-no-fork</goal>
-                </goals>
-              </execution>
-            </executions>
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
@@ -687,7 +714,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- mvn -Dquick ...: the inner loop. Compiles with ErrorProne still on; skips format and length checks. -->
+    <!-- mvn -Dquick ...: the inner loop. Skips ErrorProne and the checks of format and length. -->
     <profile>
       <id>quick</id>
       <activation>
@@ -696,6 +723,7 @@
         </property>
       </activation>
       <properties>
+        <errorprone.flags>-XepDisableAllChecks -XepExcludedPaths:.*</errorprone.flags>
         <spotless.check.skip>true</spotless.check.skip>
         <checkstyle.skip>true</checkstyle.skip>
         <enforcer.skip>true</enforcer.skip>

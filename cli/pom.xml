@@ -42,13 +42,6 @@
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
     </dependency>
-    <dependency>
-      <groupId>io.cornerstone</groupId>
-      <artifactId>cornerstone-server-embedded</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -120,6 +113,23 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!quickstart</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.cornerstone</groupId>
+          <artifactId>cornerstone-server-embedded</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <!-- Creates the class-data archive, so that the first start through the launcher is fast too. -->
       <id>archive</id>

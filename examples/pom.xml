@@ -65,6 +65,7 @@
       <activation>
         <property>
           <name>quickstart</name>
+          <value>true</value>
         </property>
       </activation>
       <build>
