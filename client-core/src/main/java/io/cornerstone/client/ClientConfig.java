@@ -344,6 +344,14 @@ public final class ClientConfig {
     return Optional.ofNullable(callbackExecutor);
   }
 
+  /**
+   * @deprecated Use {@link #callbackExecutor}.
+   */
+  @Deprecated
+  public @Nullable Executor suppliedExecutor() {
+    return callbackExecutor;
+  }
+
   /** The user name and password; empty if the client does not log in. */
   public Optional<Credentials> credentials() {
     return Optional.ofNullable(credentials);

@@ -21,7 +21,14 @@ public final class TlsFiles {
   private final @Nullable Path certificate;
   private final @Nullable Path key;
 
-  private TlsFiles(@Nullable Path trustedCa, @Nullable Path certificate, @Nullable Path key) {
+  /**
+   * @deprecated Start from {@link #DEFAULT}.
+   */
+  @Deprecated
+  public TlsFiles(@Nullable Path trustedCa, @Nullable Path certificate, @Nullable Path key) {
+    if ((certificate == null) != (key == null)) {
+      throw new IllegalArgumentException("certificate and key must be given together");
+    }
     this.trustedCa = trustedCa;
     this.certificate = certificate;
     this.key = key;

@@ -1,6 +1,11 @@
 package io.cornerstone.server;
 
+import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -19,6 +24,7 @@ import java.util.function.Consumer;
  * that the server listens on free ports of the loopback interface and stores its data in a
  * temporary directory.
  */
+@SuppressWarnings("InlineMeSuggester")
 public final class ServerConfig {
   /** A cluster of one member on free ports, with its data in a temporary directory. */
   public static final ServerConfig DEFAULT = new ServerConfig(new Draft());
@@ -180,5 +186,259 @@ public final class ServerConfig {
   /** Sets the tokens of logged-in users and the hashing of passwords. */
   public ServerConfig withAccess(AccessConfig access) {
     return with(changed -> changed.access = Check.notNull("access", access));
+  }
+
+  /** Replaced by {@code storage().dataDir()}. */
+  @Deprecated
+  public Optional<Path> dataDir() {
+    return storage().dataDir();
+  }
+
+  /** Replaced by {@code storage().walDir()}. */
+  @Deprecated
+  public Optional<Path> walDir() {
+    return storage().walDir();
+  }
+
+  /** Replaced by {@code storage().snapshotCount()}. */
+  @Deprecated
+  public long snapshotCount() {
+    return storage().snapshotCount();
+  }
+
+  /** Replaced by {@code storage().snapshotCatchUpEntries()}. */
+  @Deprecated
+  public long snapshotCatchUpEntries() {
+    return storage().snapshotCatchUpEntries();
+  }
+
+  /** Replaced by {@code listeners().clientUrls()}. */
+  @Deprecated
+  public List<URI> listenClientUrls() {
+    return listeners().clientUrls();
+  }
+
+  /** Replaced by {@code listeners().advertisedClientUrls()}. */
+  @Deprecated
+  public List<URI> advertiseClientUrls() {
+    return listeners().advertisedClientUrls();
+  }
+
+  /** Replaced by {@code listeners().peerUrls()}. */
+  @Deprecated
+  public List<URI> listenPeerUrls() {
+    return listeners().peerUrls();
+  }
+
+  /** Replaced by {@code listeners().advertisedPeerUrls()}. */
+  @Deprecated
+  public List<URI> initialAdvertisePeerUrls() {
+    return listeners().advertisedPeerUrls();
+  }
+
+  /** Replaced by {@code cluster().initialMembers()}. */
+  @Deprecated
+  public Map<String, List<URI>> initialCluster() {
+    return cluster().initialMembers();
+  }
+
+  /** Replaced by {@code cluster().token()}. */
+  @Deprecated
+  public String initialClusterToken() {
+    return cluster().token();
+  }
+
+  /** Replaced by {@code cluster().isReconfigStrict()}. */
+  @Deprecated
+  public boolean isReconfigStrict() {
+    return cluster().isReconfigStrict();
+  }
+
+  /** Replaced by {@code cluster().forcesNewCluster()}. */
+  @Deprecated
+  public boolean forcesNewCluster() {
+    return cluster().forcesNewCluster();
+  }
+
+  /** Replaced by {@code cluster().learnersMax()}. */
+  @Deprecated
+  public int learnersMax() {
+    return cluster().learnersMax();
+  }
+
+  /** Replaced by {@code raft().heartbeatInterval()}. */
+  @Deprecated
+  public Duration heartbeatInterval() {
+    return raft().heartbeatInterval();
+  }
+
+  /** Replaced by {@code raft().electionTimeout()}. */
+  @Deprecated
+  public Duration electionTimeout() {
+    return raft().electionTimeout();
+  }
+
+  /** Replaced by {@code raft().isPreVote()}. */
+  @Deprecated
+  public boolean isPreVote() {
+    return raft().isPreVote();
+  }
+
+  /** Replaced by {@code raft().isFirstElectionFast()}. */
+  @Deprecated
+  public boolean isFirstElectionFast() {
+    return raft().isFirstElectionFast();
+  }
+
+  /** Replaced by {@code limits().requestBytesMax()}. */
+  @Deprecated
+  public int requestBytesMax() {
+    return limits().requestBytesMax();
+  }
+
+  /** Replaced by {@code limits().txnOpsMax()}. */
+  @Deprecated
+  public int txnOpsMax() {
+    return limits().txnOpsMax();
+  }
+
+  /** Replaced by {@code storage().quotaBytes()}. Here, only a negative number means no limit. */
+  @Deprecated
+  public long quotaBackendBytes() {
+    return storage().quotaBytes() == 0 ? -1 : storage().quotaBytes();
+  }
+
+  /** Replaced by {@code cluster().joinsExisting()}. */
+  @Deprecated
+  public ClusterState clusterState() {
+    return cluster().joinsExisting() ? ClusterState.EXISTING : ClusterState.NEW;
+  }
+
+  /** Replaced by {@link #DEFAULT} and the {@code with} methods. */
+  @Deprecated
+  public static Builder builder() {
+    return new Builder();
+  }
+
+  /** Replaced by {@link ClusterConfig#joinsExisting}. */
+  @Deprecated
+  public enum ClusterState {
+    NEW,
+    EXISTING
+  }
+
+  /** Replaced by {@link ServerConfig#DEFAULT} and the {@code with} methods. For one thread. */
+  @Deprecated
+  public static final class Builder {
+    private final Draft draft = new Draft();
+
+    // These two are valid only as a pair, and may be set in either order.
+    private Duration heartbeatInterval = draft.raft.heartbeatInterval();
+    private Duration electionTimeout = draft.raft.electionTimeout();
+
+    private Builder() {}
+
+    private Builder set(Consumer<Draft> change) {
+      change.accept(draft);
+      return this;
+    }
+
+    public Builder name(String name) {
+      return set(draft -> draft.name = checkedName(name));
+    }
+
+    public Builder dataDir(Path directory) {
+      return set(draft -> draft.storage = draft.storage.withDataDir(directory));
+    }
+
+    public Builder walDir(Path directory) {
+      return set(draft -> draft.storage = draft.storage.withWalDir(directory));
+    }
+
+    public Builder snapshotCount(long entries) {
+      return set(draft -> draft.storage = draft.storage.withSnapshotCount(entries));
+    }
+
+    public Builder snapshotCatchUpEntries(long entries) {
+      return set(draft -> draft.storage = draft.storage.withSnapshotCatchUpEntries(entries));
+    }
+
+    public Builder listenClientUrls(List<URI> urls) {
+      return set(draft -> draft.listeners = draft.listeners.withClientUrls(urls));
+    }
+
+    public Builder advertiseClientUrls(List<URI> urls) {
+      return set(draft -> draft.listeners = draft.listeners.withAdvertisedClientUrls(urls));
+    }
+
+    public Builder listenPeerUrls(List<URI> urls) {
+      return set(draft -> draft.listeners = draft.listeners.withPeerUrls(urls));
+    }
+
+    public Builder initialAdvertisePeerUrls(List<URI> urls) {
+      return set(draft -> draft.listeners = draft.listeners.withAdvertisedPeerUrls(urls));
+    }
+
+    public Builder initialCluster(Map<String, List<URI>> members) {
+      return set(draft -> draft.cluster = draft.cluster.withInitialMembers(members));
+    }
+
+    public Builder initialClusterToken(String token) {
+      return set(draft -> draft.cluster = draft.cluster.withToken(token));
+    }
+
+    public Builder reconfigStrict(boolean isStrict) {
+      return set(draft -> draft.cluster = draft.cluster.withReconfigStrict(isStrict));
+    }
+
+    public Builder forceNewCluster(boolean forces) {
+      return set(draft -> draft.cluster = draft.cluster.withForcesNewCluster(forces));
+    }
+
+    public Builder learnersMax(int learners) {
+      return set(draft -> draft.cluster = draft.cluster.withLearnersMax(learners));
+    }
+
+    public Builder preVote(boolean isPreVote) {
+      return set(draft -> draft.raft = draft.raft.withPreVote(isPreVote));
+    }
+
+    public Builder firstElectionFast(boolean isFast) {
+      return set(draft -> draft.raft = draft.raft.withFastFirstElection(isFast));
+    }
+
+    public Builder requestBytesMax(int bytes) {
+      return set(draft -> draft.limits = draft.limits.withRequestBytesMax(bytes));
+    }
+
+    public Builder txnOpsMax(int operations) {
+      return set(draft -> draft.limits = draft.limits.withTxnOpsMax(operations));
+    }
+
+    /** Sets the maximum size of the store; 0 for the default, negative for no limit. */
+    public Builder quotaBackendBytes(long bytes) {
+      long quota = bytes == 0 ? StorageConfig.DEFAULT.quotaBytes() : bytes;
+      return set(draft -> draft.storage = draft.storage.withQuotaBytes(quota));
+    }
+
+    public Builder clusterState(ClusterState state) {
+      boolean joins = Check.notNull("state", state) == ClusterState.EXISTING;
+      return set(draft -> draft.cluster = draft.cluster.withJoinsExisting(joins));
+    }
+
+    public Builder heartbeatInterval(Duration interval) {
+      heartbeatInterval = Check.notNull("interval", interval);
+      return this;
+    }
+
+    public Builder electionTimeout(Duration timeout) {
+      electionTimeout = Check.notNull("timeout", timeout);
+      return this;
+    }
+
+    public ServerConfig build() {
+      return new ServerConfig(draft.copy())
+          .withRaft(draft.raft.withTiming(heartbeatInterval, electionTimeout));
+    }
   }
 }

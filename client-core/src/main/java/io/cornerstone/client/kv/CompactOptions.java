@@ -9,7 +9,11 @@ public final class CompactOptions {
 
   private final boolean physical;
 
-  private CompactOptions(boolean physical) {
+  /**
+   * @deprecated Start from {@link #DEFAULT}.
+   */
+  @Deprecated
+  public CompactOptions(boolean physical) {
     this.physical = physical;
   }
 

@@ -9,7 +9,11 @@ public final class DeleteOptions {
 
   private final boolean prevKv;
 
-  private DeleteOptions(boolean prevKv) {
+  /**
+   * @deprecated Start from {@link #DEFAULT}.
+   */
+  @Deprecated
+  public DeleteOptions(boolean prevKv) {
     this.prevKv = prevKv;
   }
 

@@ -9,15 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class GetOptions {
   /** The newest revision, linearizable, all keys with values, in ascending order of keys. */
   public static final GetOptions DEFAULT =
-      new GetOptions(
-          0,
-          0,
-          new Sort(SortTarget.KEY, SortOrder.NONE),
-          Bounds.NONE,
-          Bounds.NONE,
-          false,
-          false,
-          false);
+      new GetOptions(0, 0, Sort.DEFAULT, Bounds.NONE, Bounds.NONE, false, false, false);
 
   private final long revision;
   private final long limit;
@@ -44,7 +36,20 @@ public final class GetOptions {
     DESCENDING
   }
 
-  private record Sort(SortTarget target, SortOrder order) {}
+  /**
+   * @deprecated Use {@link GetOptions#sortTarget} and {@link GetOptions#sortOrder}.
+   */
+  @Deprecated
+  public record Sort(SortTarget target, SortOrder order) {
+    /** Ascending by key. */
+    public static final Sort DEFAULT = new Sort(SortTarget.KEY, SortOrder.NONE);
+
+    /** Refuses null. */
+    public Sort {
+      requireNonNull(target, "target");
+      requireNonNull(order, "order");
+    }
+  }
 
   /** Inclusive bounds; 0 stands for no bound. */
   private record Bounds(long min, long max) {
@@ -87,7 +92,7 @@ public final class GetOptions {
    * read the whole range. The order of equal elements is undefined.
    */
   public GetOptions withSort(SortTarget target, SortOrder order) {
-    Sort sort = new Sort(requireNonNull(target, "target"), requireNonNull(order, "order"));
+    Sort sort = new Sort(target, order);
     return new GetOptions(
         revision, limit, sort, modRevision, createRevision, serializable, keysOnly, countOnly);
   }
@@ -145,6 +150,14 @@ public final class GetOptions {
   /** The direction of the order. */
   public SortOrder sortOrder() {
     return sort.order;
+  }
+
+  /**
+   * @deprecated Use {@link #sortTarget} and {@link #sortOrder}.
+   */
+  @Deprecated
+  public Sort sort() {
+    return sort;
   }
 
   /** The lowest modRevision to return; 0 for no bound. */

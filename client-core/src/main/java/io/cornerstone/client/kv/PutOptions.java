@@ -16,8 +16,12 @@ public final class PutOptions {
   private final boolean ignoreValue;
   private final boolean ignoreLease;
 
-  private PutOptions(LeaseId lease, boolean prevKv, boolean ignoreValue, boolean ignoreLease) {
-    this.lease = lease;
+  /**
+   * @deprecated Start from {@link #DEFAULT}.
+   */
+  @Deprecated
+  public PutOptions(LeaseId lease, boolean prevKv, boolean ignoreValue, boolean ignoreLease) {
+    this.lease = requireNonNull(lease, "lease");
     this.prevKv = prevKv;
     this.ignoreValue = ignoreValue;
     this.ignoreLease = ignoreLease;
@@ -28,7 +32,7 @@ public final class PutOptions {
    * LeaseId#NONE}, detaches the key from its lease.
    */
   public PutOptions withLease(LeaseId lease) {
-    return new PutOptions(requireNonNull(lease, "lease"), prevKv, ignoreValue, ignoreLease);
+    return new PutOptions(lease, prevKv, ignoreValue, ignoreLease);
   }
 
   /** Returns the previous version of the key in {@link PutResult#prevKv()}. */

@@ -13,7 +13,14 @@ public final class ScanOptions {
   private final boolean keysOnly;
   private final boolean serializable;
 
-  private ScanOptions(int pageSize, long revision, boolean keysOnly, boolean serializable) {
+  /**
+   * @deprecated Start from {@link #DEFAULT}.
+   */
+  @Deprecated
+  public ScanOptions(int pageSize, long revision, boolean keysOnly, boolean serializable) {
+    if (pageSize <= 0) {
+      throw new IllegalArgumentException("pageSize must be positive: " + pageSize);
+    }
     this.pageSize = pageSize;
     this.revision = revision;
     this.keysOnly = keysOnly;
@@ -27,9 +34,6 @@ public final class ScanOptions {
    * @throws IllegalArgumentException if the size is not positive
    */
   public ScanOptions withPageSize(int pageSize) {
-    if (pageSize <= 0) {
-      throw new IllegalArgumentException("pageSize must be positive: " + pageSize);
-    }
     return new ScanOptions(pageSize, revision, keysOnly, serializable);
   }
 

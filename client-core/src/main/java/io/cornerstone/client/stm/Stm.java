@@ -2,6 +2,7 @@ package io.cornerstone.client.stm;
 
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.client.Client;
 import io.cornerstone.client.Keyspace;
 import io.cornerstone.client.internal.callback.Delays;
 import java.util.concurrent.CompletableFuture;
@@ -45,6 +46,7 @@ import java.util.function.Function;
  *
  * <p>Immutable and thread-safe.
  */
+@SuppressWarnings("InlineMeSuggester")
 public final class Stm {
   private final Keyspace keyspace;
   private final StmOptions options;
@@ -60,6 +62,19 @@ public final class Stm {
   public static Stm of(Keyspace keyspace) {
     Executor executor = requireNonNull(keyspace, "keyspace").callbackExecutor();
     return new Stm(keyspace, StmOptions.DEFAULT, ConflictBackoff.random(Delays.random(executor)));
+  }
+
+  /** Same as {@link #of(Keyspace)}; for compiled programs that link to this signature. */
+  public static Stm of(Client client) {
+    return of((Keyspace) requireNonNull(client, "client"));
+  }
+
+  /**
+   * @deprecated Use {@link #of(Keyspace)}.
+   */
+  @Deprecated
+  public static Stm on(Keyspace keyspace) {
+    return of(keyspace);
   }
 
   /** Transactions with other options. */

@@ -7,6 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Options of optimistic transactions. Immutable; start from {@link #DEFAULT}. */
+@SuppressWarnings("InlineMeSuggester")
 public final class StmOptions {
   /** {@link Isolation#SERIALIZABLE_SNAPSHOT}, 64 attempts, pauses of up to 2 ms to 250 ms. */
   public static final StmOptions DEFAULT =
@@ -18,18 +19,29 @@ public final class StmOptions {
   private final Duration backoffFirst;
   private final Duration backoffMax;
 
-  private StmOptions(
-      Isolation isolation, int attemptsMax, Duration backoffFirst, Duration backoffMax) {
-    this.isolation = isolation;
+  /**
+   * @deprecated Start from {@link #DEFAULT}.
+   */
+  @Deprecated
+  public StmOptions(Isolation isolation, int attemptsMax, Duration first, Duration max) {
+    if (attemptsMax < 1) {
+      throw new IllegalArgumentException("attemptsMax must be positive: " + attemptsMax);
+    }
+    requireNonNull(first, "first");
+    requireNonNull(max, "max");
+    if (first.isNegative() || first.isZero() || max.compareTo(first) < 0) {
+      throw new IllegalArgumentException(
+          "first must be positive and not above max: " + first + ", " + max);
+    }
+    this.isolation = requireNonNull(isolation, "isolation");
     this.attemptsMax = attemptsMax;
-    this.backoffFirst = backoffFirst;
-    this.backoffMax = backoffMax;
+    this.backoffFirst = first;
+    this.backoffMax = max;
   }
 
   /** Sets the isolation. */
   public StmOptions withIsolation(Isolation isolation) {
-    return new StmOptions(
-        requireNonNull(isolation, "isolation"), attemptsMax, backoffFirst, backoffMax);
+    return new StmOptions(isolation, attemptsMax, backoffFirst, backoffMax);
   }
 
   /**
@@ -38,9 +50,6 @@ public final class StmOptions {
    * @throws IllegalArgumentException if the number is not positive
    */
   public StmOptions withAttemptsMax(int attemptsMax) {
-    if (attemptsMax < 1) {
-      throw new IllegalArgumentException("attemptsMax must be positive: " + attemptsMax);
-    }
     return new StmOptions(isolation, attemptsMax, backoffFirst, backoffMax);
   }
 
@@ -52,12 +61,6 @@ public final class StmOptions {
    * @throws IllegalArgumentException if {@code first} is not positive or above {@code max}
    */
   public StmOptions withBackoff(Duration first, Duration max) {
-    requireNonNull(first, "first");
-    requireNonNull(max, "max");
-    if (first.isNegative() || first.isZero() || max.compareTo(first) < 0) {
-      throw new IllegalArgumentException(
-          "first must be positive and not above max: " + first + ", " + max);
-    }
     return new StmOptions(isolation, attemptsMax, first, max);
   }
 
@@ -78,6 +81,30 @@ public final class StmOptions {
 
   /** The greatest bound of a pause. */
   public Duration backoffMax() {
+    return backoffMax;
+  }
+
+  /**
+   * @deprecated Use {@link #withBackoff}.
+   */
+  @Deprecated
+  public StmOptions withPauses(Duration first, Duration max) {
+    return withBackoff(first, max);
+  }
+
+  /**
+   * @deprecated Use {@link #backoffFirst}.
+   */
+  @Deprecated
+  public Duration pauseFirst() {
+    return backoffFirst;
+  }
+
+  /**
+   * @deprecated Use {@link #backoffMax}.
+   */
+  @Deprecated
+  public Duration pauseMax() {
     return backoffMax;
   }
 

@@ -3,6 +3,7 @@ package io.cornerstone.client.view;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Client;
 import io.cornerstone.client.Keyspace;
 import io.cornerstone.client.kv.Kv;
 import io.cornerstone.client.lease.Leases;
@@ -31,6 +32,7 @@ import java.util.concurrent.Executor;
  *
  * <p>Namespaces can be nested; their prefixes are concatenated. Thread-safe.
  */
+@SuppressWarnings("InlineMeSuggester")
 public final class Namespace implements Keyspace {
   private final Keyspace keyspace;
   private final Prefix prefix;
@@ -49,6 +51,19 @@ public final class Namespace implements Keyspace {
   public static Namespace of(Keyspace keyspace, Bytes prefix) {
     return new Namespace(
         requireNonNull(keyspace, "keyspace"), new Prefix(requireNonNull(prefix, "prefix")));
+  }
+
+  /** Same as {@link #of(Keyspace, String)}; for compiled programs that link to this signature. */
+  public static Namespace of(Client client, String prefix) {
+    return of((Keyspace) requireNonNull(client, "client"), prefix);
+  }
+
+  /**
+   * @deprecated Use {@link #of(Keyspace, Bytes)}.
+   */
+  @Deprecated
+  public static Namespace on(Keyspace keyspace, Bytes prefix) {
+    return of(keyspace, prefix);
   }
 
   /** The prefix. */

@@ -33,6 +33,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * revision, so later reads may or may not see it. Watches and leases are those of the underlying
  * key space. Thread-safe.
  */
+@SuppressWarnings("InlineMeSuggester")
 public final class RevisionGuard implements Keyspace {
   private static final int ATTEMPTS_DEFAULT = 8;
   private static final Duration PAUSE_DEFAULT = Duration.ofMillis(20);
@@ -89,6 +90,14 @@ public final class RevisionGuard implements Keyspace {
           "attemptsMax must be positive and pause not negative: " + attemptsMax + ", " + pause);
     }
     return new RevisionGuard(keyspace, learnsFromReads, attemptsMax, pause, seen);
+  }
+
+  /**
+   * @deprecated Use {@link #withRetries}.
+   */
+  @Deprecated
+  public RevisionGuard withPatience(int tries, Duration pause) {
+    return withRetries(tries, pause);
   }
 
   /** The highest revision that was seen; 0 if there is none. */

@@ -19,8 +19,15 @@ public final class ResyncOptions {
   private final Set<Bytes> knownKeys;
   private final int keysMax;
 
-  private ResyncOptions(Set<Bytes> knownKeys, int keysMax) {
-    this.knownKeys = knownKeys;
+  /**
+   * @deprecated Start from {@link #DEFAULT}.
+   */
+  @Deprecated
+  public ResyncOptions(Set<Bytes> knownKeys, int keysMax) {
+    if (keysMax < 1) {
+      throw new IllegalArgumentException("keysMax must be positive: " + keysMax);
+    }
+    this.knownKeys = Set.copyOf(requireNonNull(knownKeys, "knownKeys"));
     this.keysMax = keysMax;
   }
 
@@ -39,9 +46,6 @@ public final class ResyncOptions {
    * @throws IllegalArgumentException if the number is not positive
    */
   public ResyncOptions withKeysMax(int keysMax) {
-    if (keysMax < 1) {
-      throw new IllegalArgumentException("keysMax must be positive: " + keysMax);
-    }
     return new ResyncOptions(knownKeys, keysMax);
   }
 

@@ -256,6 +256,15 @@ public final class Session implements AutoCloseable {
   }
 
   /**
+   * @deprecated Use {@link #takeSuffix}. Unlike that, this method never returns a suffix that was
+   *     used before.
+   */
+  @Deprecated
+  public String uniqueSuffix() {
+    return leaseId().hex() + "-" + suffixes.getAndIncrement();
+  }
+
+  /**
    * Makes a suffix available again. Call it once per {@link #takeSuffix}, and only if no pending
    * request can still change the key.
    */
