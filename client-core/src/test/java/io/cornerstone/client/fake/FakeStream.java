@@ -83,11 +83,6 @@ public final class FakeStream<Q, P> implements MessageStream<Q> {
   }
 
   @Override
-  public boolean mayBeStale() {
-    return false;
-  }
-
-  @Override
   public Diagnosis.Stream diagnose() {
     return new Diagnosis.Stream(Optional.empty(), handler().users(), 0, 0, 0, Optional.empty());
   }

@@ -34,6 +34,11 @@ import org.jspecify.annotations.Nullable;
  * answer releases the next request, for the lease that expires first. So a client with very many
  * leases does not flood the server after a reconnect, and does not mistake its own queue for a
  * server that does not answer.
+ *
+ * <p><b>Refusals.</b> A server that refuses one renewal ends the whole stream and does not name the
+ * lease. Each lease with an unanswered request is then renewed by a call of its own, every t/6 (at
+ * most 2.5 s), and returns to the stream when such a call succeeds. These calls do not count for
+ * the window.
  */
 final class KeepAliveSchedule {
   /** The assumed TTL until the first answer of the server. */
@@ -44,6 +49,12 @@ final class KeepAliveSchedule {
   /** Receives the output. Must not call back into the schedule. */
   interface Output {
     void send(long lease);
+
+    /**
+     * Renews a lease by a call of its own, which ends in {@code onAnswerAlone} or {@code
+     * onFailureAlone}.
+     */
+    void sendAlone(long lease, long sentAt, long timeoutNanos);
 
     void state(long lease, LeaseState state);
 
@@ -99,6 +110,8 @@ final class KeepAliveSchedule {
     final Validity validity;
     long nextSend;
     boolean atRisk;
+    boolean isAlone; // Renewed outside the stream.
+    OptionalLong sentAloneAt = OptionalLong.empty(); // Present while that call runs.
     @Nullable Wake wake;
     @Nullable Wake held;
 
@@ -210,6 +223,52 @@ final class KeepAliveSchedule {
     tracks.values().forEach(track -> track.held = null);
   }
 
+  /**
+   * Takes the leases with unanswered requests off a stream that ended with a refusal.
+   *
+   * @return whether there was an unanswered request
+   */
+  boolean streamRefused(long now) {
+    List<Long> suspects = sent.keySet().stream().sorted().toList();
+    streamLost(now);
+    for (long lease : suspects) {
+      Track track = tracks.get(lease);
+      if (track != null) {
+        track.isAlone = true;
+        process(track, now);
+      }
+    }
+    return !suspects.isEmpty();
+  }
+
+  /** Handles the answer to a call for one lease, which returns to the stream. */
+  void onAnswerAlone(long now, long lease, long sentAt, long ttlNanos) {
+    Track track = endCall(lease, sentAt);
+    if (track != null) {
+      track.isAlone = false;
+      answered(track, now, sentAt, ttlNanos);
+    }
+  }
+
+  /** Handles the failure of a call for one lease, which is repeated. */
+  void onFailureAlone(long now, long lease, long sentAt) {
+    Track track = endCall(lease, sentAt);
+    if (track != null) {
+      track.nextSend = sentAt + answerNanos(track) / 2;
+      process(track, now);
+    }
+  }
+
+  /** The track that waited for this call; null if the lease was removed in the meantime. */
+  private @Nullable Track endCall(long lease, long sentAt) {
+    Track track = tracks.get(lease);
+    if (track == null || !track.sentAloneAt.equals(OptionalLong.of(sentAt))) {
+      return null;
+    }
+    track.sentAloneAt = OptionalLong.empty();
+    return track;
+  }
+
   /** Handles an answer. A TTL of 0 or less means that the lease does not exist. */
   void onAnswer(long now, long lease, long ttlNanos) {
     lastAnswer = now;
@@ -287,7 +346,9 @@ final class KeepAliveSchedule {
       output.state(track.lease, new LeaseState.AtRisk());
     }
     Long openSince = oldestSent(track.lease);
-    if (openSince == null && open && track.nextSend - now <= 0) {
+    if (track.isAlone) {
+      sendAloneIfDue(track, now);
+    } else if (openSince == null && open && track.nextSend - now <= 0) {
       sendOrHold(track, now);
     } else if (openSince != null && overdueAt(track, openSince) - now <= 0) {
       output.restart("keep-alives are not answered");
@@ -302,6 +363,13 @@ final class KeepAliveSchedule {
   /** Whether the machine may have been suspended after the last confirmed request was sent. */
   private boolean isInDoubt(Track track) {
     return wasSuspended && track.validity.sentAt() - suspendedBefore < 0;
+  }
+
+  private void sendAloneIfDue(Track track, long now) {
+    if (track.sentAloneAt.isEmpty() && track.nextSend - now <= 0) {
+      track.sentAloneAt = OptionalLong.of(now);
+      output.sendAlone(track.lease, now, answerNanos(track));
+    }
   }
 
   private void sendOrHold(Track track, long now) {
@@ -323,7 +391,7 @@ final class KeepAliveSchedule {
     if (openSince != null) {
       long overdueAt = overdueAt(track, openSince);
       at = earlier(at, overdueAt - now > 0 ? overdueAt : now + answerNanos(track));
-    } else if (open && track.held == null) {
+    } else if (track.isAlone ? track.sentAloneAt.isEmpty() : open && track.held == null) {
       at = earlier(at, track.nextSend);
     }
     if (track.validity.isKnown()) {

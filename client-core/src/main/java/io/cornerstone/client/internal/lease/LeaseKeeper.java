@@ -1,7 +1,9 @@
 package io.cornerstone.client.internal.lease;
 
 import io.cornerstone.client.Diagnosis;
+import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.internal.env.Loop;
+import io.cornerstone.client.internal.transport.CallSpec;
 import io.cornerstone.client.internal.transport.MessageStream;
 import io.cornerstone.client.internal.transport.StreamKeeper;
 import io.cornerstone.client.internal.transport.Transport;
@@ -11,11 +13,13 @@ import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.protocol.LeaseGrpc;
 import io.cornerstone.protocol.LeaseKeepAliveRequest;
 import io.cornerstone.protocol.LeaseKeepAliveResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -23,6 +27,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs the keep-alive schedule: connects it to the stream, the clock and the handles of the users.
@@ -31,6 +37,10 @@ import org.jspecify.annotations.Nullable;
  * no longer kept alive.
  */
 public final class LeaseKeeper {
+  private static final Logger LOG = LoggerFactory.getLogger(LeaseKeeper.class);
+  private static final CallSpec<LeaseKeepAliveRequest, LeaseKeepAliveResponse, Long> RENEW =
+      CallSpec.read(LeaseGrpc.getLeaseKeepAliveMethod(), LeaseKeepAliveResponse::getTTL);
+
   /** Maximum time between two comparisons of the clocks while there are leases. */
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -58,6 +68,7 @@ public final class LeaseKeeper {
     final Validity validity;
     final List<KeepAliveHandle> handles = new ArrayList<>(1);
     LeaseState state;
+    boolean isRefusalLogged;
 
     KeptLease(KeepAliveHandle first) {
       id = first.id();
@@ -246,6 +257,43 @@ public final class LeaseKeeper {
     timer = loop.schedule(Math.max(0, at - now), this::timerFired);
   }
 
+  private void answeredAlone(long lease, long sentAt, long ttlSeconds) {
+    schedule.onAnswerAlone(stepTime(), lease, sentAt, TimeUnit.SECONDS.toNanos(ttlSeconds));
+    KeptLease kept = leases.get(lease);
+    if (kept != null && kept.isRefusalLogged) {
+      kept.isRefusalLogged = false;
+      LOG.info("lease {} is renewed again", kept.id);
+    }
+  }
+
+  private void failedAlone(long lease, long sentAt, Throwable failure) {
+    schedule.onFailureAlone(stepTime(), lease, sentAt);
+    KeptLease kept = leases.get(lease);
+    boolean isRefusal = failure instanceof EtcdException e && !e.isTransient();
+    if (kept != null && isRefusal && !kept.isRefusalLogged) {
+      kept.isRefusalLogged = true;
+      LOG.warn(
+          "the renewal of lease {} is refused: {}; trying again", kept.id, failure.getMessage());
+    }
+  }
+
+  private void endedAlone(
+      long lease, long sentAt, @Nullable Long ttl, @Nullable Throwable failure) {
+    if (closed) {
+      return;
+    }
+    if (ttl != null) {
+      answeredAlone(lease, sentAt, ttl);
+    } else {
+      failedAlone(lease, sentAt, Objects.requireNonNull(failure));
+    }
+    afterStep();
+  }
+
+  private static LeaseKeepAliveRequest request(long lease) {
+    return LeaseKeepAliveRequest.newBuilder().setID(lease).build();
+  }
+
   /** Passes stream events to the schedule. */
   private final class StreamHandler implements StreamKeeper.Handler<LeaseKeepAliveResponse> {
     @Override
@@ -267,6 +315,11 @@ public final class LeaseKeeper {
     }
 
     @Override
+    public boolean onRefused() {
+      return schedule.streamRefused(stepTime());
+    }
+
+    @Override
     public int users() {
       return leases.size();
     }
@@ -276,7 +329,16 @@ public final class LeaseKeeper {
   private final class ScheduleOutput implements KeepAliveSchedule.Output {
     @Override
     public void send(long lease) {
-      stream.send(LeaseKeepAliveRequest.newBuilder().setID(lease).build());
+      stream.send(request(lease));
+    }
+
+    @Override
+    public void sendAlone(long lease, long sentAt, long timeoutNanos) {
+      var unused =
+          transport
+              .callOnLoop(RENEW, request(lease), Duration.ofNanos(timeoutNanos))
+              .whenComplete(
+                  (ttl, failure) -> loop.execute(() -> endedAlone(lease, sentAt, ttl, failure)));
     }
 
     @Override

@@ -15,9 +15,12 @@ import org.jspecify.annotations.Nullable;
  * One request with a finite stream of responses. The receiver runs on the callback executor, one
  * message at a time. It requests the next message when it is ready, so a slow receiver slows the
  * server down. The call fails if the server sends nothing for too long. It is not retried, except
- * once with a new token if the first one was rejected.
+ * with a new token if its token was rejected before the first message.
  */
 final class Download<Q, P, R> {
+  /** With the default pauses, the logins take about as long as the default call timeout. */
+  private static final int LOGINS_MAX = 10;
+
   private final Transport transport;
   private final EndpointPool pool;
   private final MethodDescriptor<Q, P> method;
@@ -30,7 +33,8 @@ final class Download<Q, P, R> {
 
   // The fields below are accessed by tasks only.
   private boolean ended;
-  private boolean loggedInAgain;
+  private boolean hasMessages;
+  private int logins;
 
   Download(
       Transport transport,
@@ -94,6 +98,7 @@ final class Download<Q, P, R> {
     if (ended) {
       return;
     }
+    hasMessages = true;
     try {
       receiver.onMessage(message, stream::requestNext);
     } catch (RuntimeException | Error e) {
@@ -115,10 +120,16 @@ final class Download<Q, P, R> {
         stream.silent
             ? Failure.of(true, StatusCode.DEADLINE_EXCEEDED, "the server sent nothing for too long")
             : Statuses.failure(stream.mark.isSent(), status);
-    if (!loggedInAgain && transport.tokens().mayHelp(failure.error())) {
-      loggedInAgain = true;
+    if (!hasMessages
+        && logins < LOGINS_MAX
+        && transport.tokens().isRejected(stream.token, failure.error())) {
       transport.tokens().discard(stream.token);
-      begin(stream.request);
+      long pause = logins == 0 ? 0 : transport.backoff().steadyPauseNanos(logins);
+      logins++;
+      transport
+          .env()
+          .loop()
+          .execute(() -> transport.pauses().begin(pause, () -> begin(stream.request)));
       return;
     }
     pool.failed(stream.endpoint, failure);

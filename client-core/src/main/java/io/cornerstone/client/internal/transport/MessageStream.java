@@ -21,9 +21,6 @@ public interface MessageStream<Q> {
   /** Replaces the current stream, because its endpoint does not work properly. */
   void restart(String reason);
 
-  /** Whether the token of the current stream may have expired since the stream was opened. */
-  boolean mayBeStale();
-
   /** The state of the stream. */
   Diagnosis.Stream diagnose();
 

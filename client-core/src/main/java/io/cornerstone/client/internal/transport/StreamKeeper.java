@@ -6,6 +6,7 @@ import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.client.internal.retry.Failure;
 import io.cornerstone.client.internal.retry.FailureKind;
+import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
@@ -26,6 +27,9 @@ import org.slf4j.LoggerFactory;
  * <p>Everything runs on the client loop, including the handler. Streams require a member with a
  * leader: a member that has lost its quorum ends the stream instead of keeping it without messages.
  *
+ * <p>A stream carries the token that it was opened with. When the server rejects that token, the
+ * stream is replaced by one with a new token, and the handler does not see the rejection.
+ *
  * <p>Messages are requested from gRPC only while the backlog on the loop is small. So a busy loop
  * slows the connection down instead of filling a queue.
  */
@@ -34,14 +38,13 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
   private static final Metadata.Key<String> HAS_LEADER =
       Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
 
+  private static final String NEW_TOKEN = "replaced because of a new token";
+
   /** After a stream that lasted this long, pauses begin with the shortest again. */
   private static final long GOOD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /**
-   * Minimum age of a stream whose token may be considered expired. It also limits how often streams
-   * are replaced because of their token.
-   */
-  private static final long STALE_NANOS = TimeUnit.SECONDS.toNanos(10);
+  /** When this many tokens in a row were rejected, the stream counts as lost and refused. */
+  private static final int REJECTIONS_LOGGED = 5;
 
   /** No further message is requested while the messages queued for the loop exceed this size. */
   private static final long WAITING_BYTES_MAX = 1 << 20;
@@ -65,6 +68,24 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
       onLost();
     }
 
+    /** The error with which a message refuses one request; empty for all other messages. */
+    default Optional<EtcdError> refusalIn(P message) {
+      return Optional.empty();
+    }
+
+    /**
+     * The server has ended the stream with a refusal. {@link #onLost} follows.
+     *
+     * @return whether the handler keeps the cause away from the next stream, which is then opened
+     *     without a pause
+     */
+    default boolean onRefused() {
+      return false;
+    }
+
+    /** The server has refused the user name or the password. The login is repeated. */
+    default void onLoginRefused(EtcdError error) {}
+
     /** The number of users that need the stream. */
     int users();
   }
@@ -77,6 +98,8 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
   private Loop.Timer reopenTimer = Loop.Timer.NONE;
   private boolean reopening;
   private int failures;
+  private int rejections; // Tokens that were rejected since the last message.
+  private boolean isRefusalLogged;
   private long opened;
   private long sent;
   private long received;
@@ -94,16 +117,6 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
     if (current == null && !reopening && !closed) {
       open();
     }
-  }
-
-  @Override
-  public boolean mayBeStale() {
-    Stream stream = current;
-    return transport.tokens().areUsed()
-        && stream != null
-        && (now() - stream.startedAt >= STALE_NANOS
-            || !Objects.equals(stream.token, transport.tokens().current())
-            || transport.tokens().mayHaveEnded());
   }
 
   @Override
@@ -130,9 +143,8 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
   void tokenRenewed() {
     Stream stream = current;
     if (stream != null && !Objects.equals(stream.token, transport.tokens().current())) {
-      String reason = "replaced because of a new token";
-      stream.cancel(reason);
-      over(stream, reason, handler::onReplaced);
+      stream.cancel(NEW_TOKEN);
+      over(stream, NEW_TOKEN, handler::onReplaced);
     }
   }
 
@@ -192,8 +204,8 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
       ensureOpen();
       return;
     }
-    String name = method.getBareMethodName();
-    LOG.warn("{} cannot log in: {}; trying again", name, refused.getMessage());
+    handler.onLost(); // The previous stream may have been replaced without notice.
+    refused.error().filter(Tokens::isWrongLogin).ifPresent(handler::onLoginRefused);
     reopenLater();
   }
 
@@ -203,6 +215,11 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
     }
     received++;
     stream.endpoint.succeeded();
+    rejections = 0;
+    if (isRefusalLogged) {
+      isRefusalLogged = false;
+      LOG.info("{} is accepted again by {}", method.getBareMethodName(), stream.endpoint);
+    }
     handler.onMessage(message);
   }
 
@@ -211,11 +228,34 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
       return;
     }
     transport.pool().failed(stream.endpoint, failure);
-    // Servers may keep tokens in memory only, so a failure of the member may also invalidate the
-    // token. Servers before 3.5 report an invalid token of a watch as a missing permission.
-    transport.tokens().discard(stream.token);
-    log(stream, failure);
+    if (transport.tokens().isRejected(stream.token, failure.error())) {
+      tokenRejected(stream, failure);
+      return;
+    }
+    if (failure.kind() != FailureKind.REFUSED) {
+      // Servers may keep tokens in memory only, so a failure of the member may also invalidate the
+      // token.
+      transport.tokens().discard(stream.token);
+      LOG.debug(
+          "{} was lost at {}: {}", method.getBareMethodName(), stream.endpoint, failure.text());
+    } else if (handler.onRefused()) {
+      failures = 0;
+    } else {
+      logRefusal(stream, failure);
+    }
     over(stream, failure.text(), handler::onLost);
+  }
+
+  private void tokenRejected(Stream stream, Failure failure) {
+    transport.tokens().discard(stream.token);
+    boolean persists = ++rejections >= REJECTIONS_LOGGED;
+    if (persists) {
+      logRefusal(stream, failure);
+    }
+    over(
+        stream,
+        NEW_TOKEN + ": " + failure.text(),
+        persists ? handler::onLost : handler::onReplaced);
   }
 
   private void over(Stream stream, String why, Runnable tellHandler) {
@@ -233,13 +273,12 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
     }
   }
 
-  /** Logs a refusal as a warning, because it repeats until an operator resolves its cause. */
-  private void log(Stream stream, Failure failure) {
-    String name = method.getBareMethodName();
-    if (failure.kind() == FailureKind.REFUSED) {
+  /** Logs only the first refusal, because it repeats until an operator resolves its cause. */
+  private void logRefusal(Stream stream, Failure failure) {
+    if (!isRefusalLogged) {
+      isRefusalLogged = true;
+      String name = method.getBareMethodName();
       LOG.warn("{} was refused by {}: {}; trying again", name, stream.endpoint, failure.text());
-    } else {
-      LOG.debug("{} was lost at {}: {}", name, stream.endpoint, failure.text());
     }
   }
 
@@ -278,11 +317,13 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
     private final ClientCall<Q, P> call;
     private final long startedAt = now();
     private final AtomicLong waitingBytes = new AtomicLong();
+    private final TokenGate gate;
     private Loop.Timer connectTimer = Loop.Timer.NONE;
 
     Stream(Endpoint endpoint) {
       this.endpoint = endpoint;
       this.call = endpoint.newCall(method, mark);
+      this.gate = new TokenGate(transport, endpoint, token, this::abort);
     }
 
     void start() {
@@ -313,13 +354,25 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
       call.cancel(reason, null);
     }
 
+    private void abort(Failure failure) {
+      cancel(failure.text());
+      lost(this, failure);
+    }
+
     @Override
     public void onMessage(P message) {
       long bytes = (long) message.getSerializedSize() + OVERHEAD_BYTES;
       boolean isFull = waitingBytes.addAndGet(bytes) > WAITING_BYTES_MAX;
-      transport.env().loop().execute(() -> handle(message, bytes, isFull));
+      Runnable delivery = () -> handle(message, bytes, isFull);
+      transport.env().loop().execute(() -> arrived(message, delivery));
       if (!isFull) {
         call.request(1);
+      }
+    }
+
+    private void arrived(P message, Runnable delivery) {
+      if (this == current) {
+        gate.pass(handler.refusalIn(message).orElse(null), delivery);
       }
     }
 

@@ -12,12 +12,10 @@ import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import io.grpc.Metadata;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -47,14 +45,7 @@ final class Tokens {
   /** Stands for a server with authentication disabled, which issues and needs no token. */
   private static final String NONE = "";
 
-  /** Errors that another token may resolve. The server has not executed these requests. */
-  private static final Set<EtcdError> STALE =
-      EnumSet.of(EtcdError.INVALID_AUTH_TOKEN, EtcdError.AUTH_OLD_REVISION, EtcdError.USER_EMPTY);
-
   private static final double RENEWED_AT = 0.6;
-
-  /** A JSON web token contains its end in whole seconds. */
-  private static final long END_SLACK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private static final long RENEWAL_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
 
@@ -65,6 +56,7 @@ final class Tokens {
   private volatile @Nullable String current;
   private Loop.Timer renewal = Loop.Timer.NONE;
   private boolean loggingIn;
+  private boolean isRefusalLogged;
   private boolean ends;
   private long endsAt;
 
@@ -73,9 +65,23 @@ final class Tokens {
     this.credentials = transport.config().credentials().orElse(null);
   }
 
-  /** Whether a request that failed with this error may succeed with another token. */
-  boolean mayHelp(@Nullable EtcdError error) {
-    return credentials != null && error != null && STALE.contains(error);
+  /**
+   * Whether the error is a rejection of the token that a request carried, so that the request may
+   * succeed with another one.
+   */
+  boolean isRejected(@Nullable String token, @Nullable EtcdError error) {
+    if (credentials == null) {
+      return false;
+    }
+    // A request without a token gets USER_EMPTY once access control is switched on.
+    return error == EtcdError.INVALID_AUTH_TOKEN
+        || error == EtcdError.AUTH_OLD_REVISION
+        || (error == EtcdError.USER_EMPTY && (token == null || token.equals(NONE)));
+  }
+
+  /** Whether a login failed because of the user name or the password. */
+  static boolean isWrongLogin(EtcdError error) {
+    return error == EtcdError.AUTH_FAILED || error == EtcdError.NO_PASSWORD_USER;
   }
 
   boolean areUsed() {
@@ -159,9 +165,9 @@ final class Tokens {
         renewed.forEach(Runnable::run);
       }
     } else if (current != null) {
-      LOG.warn("cannot renew the token: {}; trying again", refused.getMessage());
       renewLater(current);
     }
+    log(refused);
     List<Consumer<@Nullable EtcdException>> all = List.copyOf(waiting);
     waiting.clear();
     for (Consumer<@Nullable EtcdException> one : all) {
@@ -169,9 +175,22 @@ final class Tokens {
     }
   }
 
-  /** Whether the current token has reached its known end. Runs on the client loop. */
-  boolean mayHaveEnded() {
-    return ends && transport.env().clock().nanos() - endsAt >= -END_SLACK_NANOS;
+  /** Logs when logins begin and cease to be refused. Endpoints log that they do not answer. */
+  private void log(@Nullable EtcdException failure) {
+    String user = Objects.requireNonNull(credentials).user();
+    if (failure == null) {
+      if (isRefusalLogged) {
+        LOG.info("the login of {} is accepted again", user);
+      }
+      isRefusalLogged = false;
+    } else if (!isRefusalLogged && isRefusal(failure) && !transport.isClosed()) {
+      isRefusalLogged = true;
+      LOG.warn("the login of {} is refused: {}", user, failure.getMessage());
+    }
+  }
+
+  private static boolean isRefusal(EtcdException failure) {
+    return !failure.isTransient() || failure.error().filter(Tokens::isWrongLogin).isPresent();
   }
 
   private void note(@Nullable String token) {

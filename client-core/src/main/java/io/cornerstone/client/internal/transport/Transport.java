@@ -72,9 +72,19 @@ public final class Transport {
     return new UnaryCall<>(this, pool, spec, request, revision).start(timeout);
   }
 
-  /** The login call, which has no token. */
+  /**
+   * Makes a call for the client itself. It completes on the client loop, so user code that blocks
+   * the callback executor does not delay it.
+   */
+  public <Q, P, R> ClientFuture<R> callOnLoop(CallSpec<Q, P, R> spec, Q request, Duration timeout) {
+    return new UnaryCall<>(this, pool, spec, request, 0).onLoop().start(timeout);
+  }
+
+  /** The login call, which has no token. It completes on the client loop. */
   <Q, P, R> ClientFuture<R> callWithoutToken(CallSpec<Q, P, R> spec, Q request) {
-    return new UnaryCall<>(this, pool, spec, request, 0).startWithoutToken(config.callTimeout());
+    return new UnaryCall<>(this, pool, spec, request, 0)
+        .onLoop()
+        .startWithoutToken(config.callTimeout());
   }
 
   /** Calls the member at this endpoint only. */

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,8 +29,8 @@ final class UnaryCall<Q, P, R> {
   /** No attempt starts with less time left than this. */
   private static final long LAST_ATTEMPT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  /** A new token may be rejected once by a member that lags behind. */
-  private static final int LOGINS_MAX = 2;
+  /** Further logins of one call follow a pause. */
+  private static final int LOGINS_AT_ONCE = 2;
 
   private final Transport transport;
   private final EndpointPool pool;
@@ -46,6 +47,7 @@ final class UnaryCall<Q, P, R> {
   private @Nullable Failure unknown;
   private int logins;
   private boolean withoutToken;
+  private boolean isOnLoop;
 
   UnaryCall(
       Transport transport, EndpointPool pool, CallSpec<Q, P, R> spec, Q request, long revision) {
@@ -54,7 +56,7 @@ final class UnaryCall<Q, P, R> {
     this.spec = spec;
     this.request = request;
     this.revision = revision;
-    this.future = new ClientFuture<>(transport.callbacks());
+    this.future = new ClientFuture<>(this::complete);
   }
 
   ClientFuture<R> start(Duration timeout) {
@@ -65,13 +67,27 @@ final class UnaryCall<Q, P, R> {
     return future;
   }
 
+  /** Lets the future complete on the client loop. Called before the start. */
+  UnaryCall<Q, P, R> onLoop() {
+    isOnLoop = true;
+    return this;
+  }
+
+  private void complete(Runnable completion) {
+    (isOnLoop ? transport.env().loop() : transport.callbacks()).execute(completion);
+  }
+
   private void observe() {
     CallObserver observer = transport.observers().callStarted(spec.method().getFullMethodName());
     if (observer == CallObserver.NONE) {
       return;
     }
+    BiConsumer<R, @Nullable Throwable> ended =
+        (result, failure) -> observer.ended(outcome(failure));
     CompletableFuture<R> unused =
-        future.whenComplete((result, failure) -> observer.ended(outcome(failure)));
+        isOnLoop
+            ? future.whenCompleteAsync(ended, transport.callbacks())
+            : future.whenComplete(ended);
   }
 
   private CallOutcome outcome(@Nullable Throwable failure) {
@@ -149,10 +165,9 @@ final class UnaryCall<Q, P, R> {
       return; // The user has cancelled the call.
     }
     Failure failure = Statuses.failure(attempt.mark.isSent(), status);
-    if (!withoutToken && logins < LOGINS_MAX && transport.tokens().mayHelp(failure.error())) {
-      logins++;
+    if (!withoutToken && transport.tokens().isRejected(attempt.token, failure.error())) {
       transport.tokens().discard(attempt.token);
-      transport.env().loop().execute(this::attempt);
+      transport.env().loop().execute(() -> retryWithNewToken(failure, attempt.endpoint));
       return;
     }
     pool.failed(attempt.endpoint, failure);
@@ -168,6 +183,23 @@ final class UnaryCall<Q, P, R> {
       return;
     }
     transport.env().loop().execute(() -> retry(failure, attempt.endpoint));
+  }
+
+  /**
+   * Repeats the call until its deadline: each change of a role invalidates all JSON web tokens, so
+   * new tokens may be rejected too. Runs on the client loop.
+   */
+  private void retryWithNewToken(Failure failure, Endpoint endpoint) {
+    if (++logins <= LOGINS_AT_ONCE) {
+      attempt();
+      return;
+    }
+    long pause = transport.backoff().pauseNanos(logins - LOGINS_AT_ONCE);
+    if (deadline - now() - pause < ATTEMPT_MIN_NANOS) {
+      fail(failure, endpoint);
+    } else {
+      transport.pauses().begin(pause, () -> prepared(null));
+    }
   }
 
   /** Completes a repeated write that is refused because an earlier attempt was applied. */

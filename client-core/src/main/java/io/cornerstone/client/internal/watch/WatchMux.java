@@ -12,9 +12,7 @@ import io.cornerstone.protocol.WatchResponse;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,13 +36,6 @@ import org.jspecify.annotations.Nullable;
 final class WatchMux {
   private static final long REJECTED_ID = -1;
 
-  private static final Set<EtcdError> STALE_IDENTITY =
-      EnumSet.of(
-          EtcdError.INVALID_AUTH_TOKEN,
-          EtcdError.AUTH_OLD_REVISION,
-          EtcdError.USER_EMPTY,
-          EtcdError.PERMISSION_DENIED);
-
   /** Receives the output. Must not call back into the multiplexer. */
   interface Output {
     void send(WatchRequest request);
@@ -65,9 +56,6 @@ final class WatchMux {
 
     /** Requests another stream. */
     void restart(String reason);
-
-    /** Whether the token or user of the current stream may be invalid by now. */
-    boolean mayBeStale();
   }
 
   private final Output output;
@@ -155,6 +143,15 @@ final class WatchMux {
 
   void closeAll() {
     watchers.values().forEach(entry -> end(entry, new WatchEnd.Closed()));
+  }
+
+  /** Ends the watchers that no server has accepted yet. Called while there is no stream. */
+  void endWaiting(WatchEnd end) {
+    for (Entry entry : watchers.values()) {
+      if (!entry.announced) {
+        end(entry, end);
+      }
+    }
   }
 
   /** Cancels a watcher at the server until its slow listener has caught up. */
@@ -330,8 +327,6 @@ final class WatchMux {
     forgetWireId(entry);
     if (response.getCompactRevision() > 0 || reason.equals(EtcdError.COMPACTED.message())) {
       end(entry, new WatchEnd.Compacted(entry.next, response.getCompactRevision()));
-    } else if (isOfStaleIdentity(reason)) {
-      output.restart("the server does not accept the token of the stream any more");
     } else if (!reason.isEmpty()) {
       end(entry, new WatchEnd.Refused(reason, CancelReasons.error(reason)));
     } else {
@@ -339,15 +334,6 @@ final class WatchMux {
       // stream.
       output.restart("a watcher was cancelled without a reason");
     }
-  }
-
-  /**
-   * Whether a watcher was cancelled because of an outdated token. Servers before 3.5 report a
-   * missing permission in this case.
-   */
-  private boolean isOfStaleIdentity(String reason) {
-    EtcdError error = CancelReasons.error(reason).orElse(null);
-    return error != null && STALE_IDENTITY.contains(error) && output.mayBeStale();
   }
 
   private void end(Entry entry, WatchEnd end) {

@@ -11,6 +11,7 @@ import io.cornerstone.client.observe.ClientObserver;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
+import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.Event;
 import io.cornerstone.protocol.ResponseHeader;
 import io.cornerstone.protocol.WatchGrpc;
@@ -169,6 +170,18 @@ final class WatchStream {
     }
 
     @Override
+    public Optional<EtcdError> refusalIn(WatchResponse message) {
+      return message.getCanceled()
+          ? CancelReasons.error(message.getCancelReason())
+          : Optional.empty();
+    }
+
+    @Override
+    public void onLoginRefused(EtcdError error) {
+      mux.endWaiting(new WatchEnd.Refused(error.message(), Optional.of(error)));
+    }
+
+    @Override
     public int users() {
       return handles.size();
     }
@@ -244,11 +257,6 @@ final class WatchStream {
     @Override
     public void restart(String reason) {
       restartReason = reason; // The multiplexer must not be called from its output.
-    }
-
-    @Override
-    public boolean mayBeStale() {
-      return stream.mayBeStale();
     }
 
     /** The handle of a watcher, after updating its next revision. */

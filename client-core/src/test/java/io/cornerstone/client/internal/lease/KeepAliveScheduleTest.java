@@ -249,6 +249,56 @@ class KeepAliveScheduleTest {
     assertThat(take()).containsExactly("1 AtRisk[]", "send 1");
   }
 
+  @Test
+  void renewsUnansweredLeasesAloneAfterARefusalUntilTheySucceed() {
+    schedule.streamOpened(now);
+    for (long lease = 1; lease <= 3; lease++) {
+      add(lease, granted());
+    }
+    passUntil(3 * SECOND);
+    schedule.onAnswer(now, 1, TTL);
+    take();
+    assertThat(schedule.streamRefused(now)).isTrue();
+    schedule.streamOpened(now);
+    assertThat(take()).containsExactly("alone 2", "alone 3");
+    schedule.onFailureAlone(now, 2, now);
+    schedule.onAnswerAlone(now, 3, now, TTL);
+    passUntil(9 * SECOND / 2);
+    assertThat(take()).containsExactly("alone 2");
+    schedule.onAnswerAlone(now, 2, now, TTL);
+    passUntil(15 * SECOND / 2);
+    assertThat(take()).containsExactly("send 1", "send 3", "send 2");
+  }
+
+  @Test
+  void losesALeaseWhoseRenewalsAreRefusedWhenItsLifetimeEnds() {
+    schedule.streamOpened(now);
+    add(1, granted());
+    passUntil(3 * SECOND);
+    schedule.streamRefused(now);
+    schedule.streamOpened(now);
+    take();
+    for (int halves = 9; halves <= 18; halves += 3) {
+      schedule.onFailureAlone(now, 1, now);
+      passUntil(halves * SECOND / 2);
+    }
+    assertThat(take())
+        .containsExactly(
+            "alone 1", "1 AtRisk[]", "alone 1", "alone 1", "1 Lost[cause=NOT_CONFIRMED_IN_TIME]");
+  }
+
+  @Test
+  void ignoresTheCallOfALeaseThatWasRemovedAndAddedAgain() {
+    schedule.streamOpened(now);
+    add(1, Validity.unknown());
+    schedule.streamRefused(now);
+    schedule.remove(1);
+    Validity second = add(1, Validity.unknown());
+    schedule.onAnswerAlone(now, 1, now, TTL);
+    assertThat(second.isKnown()).isFalse();
+    assertThat(schedule.streamRefused(now)).isFalse();
+  }
+
   private Validity granted() {
     return Validity.from(now, TTL);
   }
@@ -282,6 +332,11 @@ class KeepAliveScheduleTest {
     @Override
     public void send(long lease) {
       log.add("send " + lease);
+    }
+
+    @Override
+    public void sendAlone(long lease, long sentAt, long timeoutNanos) {
+      log.add("alone " + lease);
     }
 
     @Override

@@ -10,8 +10,6 @@ import java.util.List;
 
 /** Records the output of a multiplexer as text. */
 final class MuxLog implements WatchMux.Output {
-  /** The answer to {@link #mayBeStale()}. */
-  boolean mayBeStale;
 
   /** Changes of connections, which are not part of the lines. */
   final List<String> connections = new ArrayList<>();
@@ -67,10 +65,5 @@ final class MuxLog implements WatchMux.Output {
   @Override
   public void restart(String reason) {
     lines.add("restart");
-  }
-
-  @Override
-  public boolean mayBeStale() {
-    return mayBeStale;
   }
 }

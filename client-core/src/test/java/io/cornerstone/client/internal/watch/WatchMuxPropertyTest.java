@@ -212,10 +212,5 @@ class WatchMuxPropertyTest {
     public void restart(String reason) {
       restartWanted = true;
     }
-
-    @Override
-    public boolean mayBeStale() {
-      return false;
-    }
   }
 }

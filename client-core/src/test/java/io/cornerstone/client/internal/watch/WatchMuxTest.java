@@ -6,10 +6,12 @@ import com.google.protobuf.ByteString;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.internal.wire.WatchOptions;
+import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.protocol.Event;
 import io.cornerstone.protocol.KeyValue;
 import io.cornerstone.protocol.ResponseHeader;
 import io.cornerstone.protocol.WatchResponse;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class WatchMuxTest {
@@ -189,26 +191,15 @@ class WatchMuxTest {
   }
 
   @Test
-  void retriesADeniedWatcherIfTheTokenMayBeOutdated() {
-    mux.streamOpened();
-    add(1, "a", 7);
-    log.take();
-    log.mayBeStale = true;
-    WatchResponse denied =
-        WatchResponse.newBuilder()
-            .setWatchId(-1)
-            .setCreated(true)
-            .setCanceled(true)
-            .setCancelReason("etcdserver: permission denied")
-            .build();
-    mux.onResponse(denied);
-    assertThat(log.take()).containsExactly("restart");
+  void aRefusedLoginEndsOnlyTheWatchersThatWereNeverAccepted() {
+    open("a", 5);
     mux.streamLost();
-    log.mayBeStale = false;
+    add(2, "b", 7);
+    log.take();
+    mux.endWaiting(new WatchEnd.Refused("wrong password", Optional.empty()));
+    assertThat(log.take()).singleElement().asString().startsWith("w2 Refused");
     mux.streamOpened();
-    assertThat(log.take()).containsExactly("create 2 a from 7");
-    mux.onResponse(denied);
-    assertThat(log.take()).hasSize(1).allMatch(line -> line.startsWith("w1 Refused"));
+    assertThat(log.take()).containsExactly("create 2 a from 5");
   }
 
   @Test

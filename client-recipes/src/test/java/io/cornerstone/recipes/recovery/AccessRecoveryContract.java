@@ -1,0 +1,201 @@
+package io.cornerstone.recipes.recovery;
+
+import static io.cornerstone.testkit.cluster.TestCluster.PATIENCE;
+import static io.cornerstone.testkit.cluster.TestClusterConfig.ROOT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.cornerstone.client.Client;
+import io.cornerstone.client.ClientConfig;
+import io.cornerstone.client.Credentials;
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.auth.Permission;
+import io.cornerstone.client.kv.PutOptions;
+import io.cornerstone.client.lease.KeepAlive;
+import io.cornerstone.client.lease.LeaseId;
+import io.cornerstone.client.lease.LeaseState;
+import io.cornerstone.client.watch.WatchEnd;
+import io.cornerstone.client.watch.Watcher;
+import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.LossCause;
+import io.cornerstone.recipes.lock.Mutex;
+import io.cornerstone.recipes.session.Session;
+import io.cornerstone.testkit.cluster.TestCluster;
+import io.cornerstone.testkit.cluster.TestClusterConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Outdated tokens end nothing, and a refusal affects only what was refused. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(120)
+abstract class AccessRecoveryContract {
+  private static final TestClusterConfig ACCESS =
+      TestClusterConfig.DEFAULT
+          .withAccessControl()
+          .withClient(config -> config.withCallTimeout(PATIENCE));
+  private static final Permission APP = Permission.readWrite(KeyRange.prefix("app/"));
+  private static final Duration TTL = Duration.ofMinutes(5);
+
+  /** Issues JSON web tokens, which each change of a role or user invalidates. */
+  @SuppressWarnings("NullAway.Init")
+  private TestCluster cluster;
+
+  @SuppressWarnings("NullAway.Init")
+  private Client root;
+
+  /** Adds the backend, with tokens that are signed by HS256. */
+  abstract TestClusterConfig withJwt(TestClusterConfig config, Path key);
+
+  /** Adds the backend, with simple tokens that expire after a second without use. */
+  abstract TestClusterConfig withShortTokens(TestClusterConfig config);
+
+  @BeforeAll
+  void start(@TempDir Path directory) throws IOException {
+    Path key = Files.writeString(directory.resolve("key"), "0123456789abcdef".repeat(4));
+    cluster = TestCluster.start(withJwt(ACCESS, key));
+    root = cluster.newClient();
+  }
+
+  @AfterAll
+  void stop() {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  @Test
+  void anIdleClientGetsItsFirstWatcherAndKeepsItsLock() {
+    try (TestCluster own = TestCluster.start(withShortTokens(ACCESS))) {
+      Client other = own.newClient();
+      Client idle = own.newClient();
+      Hold hold = new Mutex(Session.open(idle, TTL).join(), "lock").acquire().join();
+      // Each use of a token extends it, so a lease measures the time.
+      LeaseId clock = other.leases().grant(Duration.ofSeconds(2)).join().id();
+      own.await("expiry", () -> !other.leases().list().join().leases().contains(clock));
+
+      CompletableFuture<LossCause> lost = hold.lost();
+      assertThat(idle.watch().key("k").listen(event -> {}).created()).succeedsWithin(PATIENCE);
+      assertThat(hold.isHeld()).isTrue();
+      other.kv().delete(hold.key()).join();
+      assertThat(lost).succeedsWithin(PATIENCE).isEqualTo(LossCause.KEY_DELETED);
+    }
+  }
+
+  @Test
+  void watchersAndLeasesOutliveASeriesOfNewRoles() {
+    try (Client anna = cluster.newClient("anna", APP)) {
+      List<Long> revisions = new CopyOnWriteArrayList<>();
+      Watcher first = anna.watch().key("app/k").listen(e -> revisions.add(e.modRevision()));
+      first.created().join();
+      List<Long> written = new CopyOnWriteArrayList<>();
+      for (int i = 0; i < 3; i++) {
+        LeaseId id = anna.leases().grant(TTL).join().id();
+        anna.kv().put("app/leased", "", PutOptions.DEFAULT.withLease(id)).join();
+        root.auth().roleAdd("role" + i).join();
+        Watcher further = anna.watch().key("app/other").listen(event -> {});
+        KeepAlive lease = anna.leases().keepAlive(id, state -> {});
+        root.auth().roleAdd("later" + i).join();
+        written.add(root.kv().put("app/k", "v").join().revision());
+        assertThat(further.created()).succeedsWithin(PATIENCE);
+        awaitActive(lease);
+      }
+      cluster.await("all events", () -> revisions.size() >= written.size());
+      assertThat(revisions).isEqualTo(written);
+      assertThat(anna.diagnose().join().endpoints().get(0).lastFailure()).isEmpty();
+    }
+  }
+
+  @Test
+  void streamsFromBeforeAccessControlLogInWhenItIsSwitchedOn() {
+    root.auth().disable().join();
+    try (Client early = connect(ROOT)) {
+      try {
+        early.watch().key("a").listen(event -> {}).created().join();
+        awaitActive(keepNewLease(early));
+      } finally {
+        root.auth().enable().join();
+      }
+      assertThat(early.watch().key("b").listen(event -> {}).created()).succeedsWithin(PATIENCE);
+      awaitActive(keepNewLease(early));
+    }
+  }
+
+  @Test
+  void deniedWatchersEndAndLeaveTheStreamAlone() {
+    try (Client bert = cluster.newClient("bert", APP)) {
+      bert.watch().key("app/k").listen(event -> {}).created().join();
+      long opened = bert.diagnose().join().watches().opened();
+      List<Watcher> denied =
+          IntStream.range(0, 20).mapToObj(i -> bert.watch().key("x" + i).listen(e -> {})).toList();
+      denied.forEach(watcher -> assertRefused(watcher, EtcdError.PERMISSION_DENIED));
+      assertThat(bert.diagnose().join().watches().opened()).isEqualTo(opened);
+
+      root.auth().roleAdd("outdates-tokens").join();
+      assertRefused(bert.watch().key("y").listen(event -> {}), EtcdError.PERMISSION_DENIED);
+      assertThat(bert.diagnose().join().watchers().running()).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void aWrongPasswordEndsANewWatcher() {
+    try (Client wrong = connect(new Credentials("root", "wrong"))) {
+      assertRefused(wrong.watch().key("k").listen(event -> {}), EtcdError.AUTH_FAILED);
+    }
+  }
+
+  @Test
+  void leasesThatMayNotBeRenewedDoNotHarmTheOthers() {
+    try (Client carl = cluster.newClient("carl", APP)) {
+      List<LeaseId> ids = LongStream.rangeClosed(1, 10).mapToObj(LeaseId::new).toList();
+      ids.forEach(id -> root.leases().grant(id, TTL).join());
+      List<LeaseId> foreign = List.of(ids.get(0), ids.get(4));
+      foreign.forEach(
+          id -> root.kv().put("secret/" + id, "", PutOptions.DEFAULT.withLease(id)).join());
+      assumeTrue(
+          carl.leases().keepAliveOnce(ids.get(0)).handle((ok, e) -> e != null).join(),
+          "this server lets each user renew all leases");
+
+      List<KeepAlive> kept = ids.stream().map(id -> carl.leases().keepAlive(id, s -> {})).toList();
+      kept.stream().filter(lease -> !foreign.contains(lease.id())).forEach(this::awaitActive);
+      assertThat(kept.get(0).state()).isEqualTo(new LeaseState.AtRisk());
+
+      root.auth().roleGrant("carl", Permission.readWrite(KeyRange.prefix("secret/"))).join();
+      kept.forEach(this::awaitActive);
+    }
+  }
+
+  private Client connect(Credentials user) {
+    ClientConfig config = ACCESS.clientConfig(cluster.endpoints());
+    return Client.connect(config.withCredentials(user));
+  }
+
+  /** A lease that becomes active with its first renewal. */
+  private KeepAlive keepNewLease(Client client) {
+    return client.leases().keepAlive(root.leases().grant(TTL).join().id(), state -> {});
+  }
+
+  private void awaitActive(KeepAlive lease) {
+    cluster.await("renewal of " + lease.id(), () -> lease.state() instanceof LeaseState.Active);
+  }
+
+  private static void assertRefused(Watcher watcher, EtcdError error) {
+    assertThat(watcher.ended())
+        .succeedsWithin(PATIENCE)
+        .isInstanceOfSatisfying(
+            WatchEnd.Refused.class, end -> assertThat(end.error()).contains(error));
+  }
+}
