@@ -413,6 +413,7 @@
                     <ignoreMissingOldVersion>true</ignoreMissingOldVersion>
                     <excludes>
                       <exclude>io.cornerstone.client.internal</exclude>
+                      <exclude>io.cornerstone.internal</exclude>
                       <exclude>io.cornerstone.protocol</exclude>
                       <exclude>io.cornerstone.server.apply</exclude>
                       <exclude>io.cornerstone.server.backup</exclude>

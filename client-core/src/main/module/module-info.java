@@ -33,6 +33,8 @@ module io.cornerstone.client {
   exports io.cornerstone.client.txn;
   exports io.cornerstone.client.view;
   exports io.cornerstone.client.watch;
+  exports io.cornerstone.internal.input to
+      io.cornerstone.server;
   exports io.cornerstone.protocol;
   exports io.cornerstone.protocol.batch to
       io.cornerstone.server;

@@ -1,6 +1,6 @@
 package io.cornerstone.cli.server;
 
-import io.cornerstone.cli.ctl.text.GoDuration;
+import io.cornerstone.internal.input.GoDuration;
 import io.cornerstone.server.AccessConfig;
 import io.cornerstone.server.JwtConfig;
 import java.nio.file.InvalidPathException;

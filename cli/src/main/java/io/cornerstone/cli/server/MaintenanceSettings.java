@@ -1,6 +1,6 @@
 package io.cornerstone.cli.server;
 
-import io.cornerstone.cli.ctl.text.GoDuration;
+import io.cornerstone.internal.input.GoDuration;
 import io.cornerstone.server.MaintenanceConfig;
 import java.time.Duration;
 import java.util.Map;

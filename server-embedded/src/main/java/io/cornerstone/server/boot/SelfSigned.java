@@ -1,9 +1,9 @@
 package io.cornerstone.server.boot;
 
+import io.cornerstone.internal.input.HostNames;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.x509.CertificateAuthority;
 import io.cornerstone.server.x509.CertificateTerms;
-import io.cornerstone.server.x509.HostNames;
 import io.cornerstone.server.x509.Pem;
 import java.io.IOException;
 import java.nio.file.FileSystems;

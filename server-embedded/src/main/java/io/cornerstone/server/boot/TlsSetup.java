@@ -1,5 +1,6 @@
 package io.cornerstone.server.boot;
 
+import io.cornerstone.internal.input.Source;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;
@@ -9,7 +10,6 @@ import io.cornerstone.server.env.Clock;
 import io.cornerstone.server.env.Scheduler;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.peer.EventLoops;
-import io.cornerstone.server.tls.Source;
 import io.cornerstone.server.tls.TlsAcceptor;
 import io.cornerstone.server.tls.TlsDialer;
 import io.cornerstone.server.tls.TlsSettings;

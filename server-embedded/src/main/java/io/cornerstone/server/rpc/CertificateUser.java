@@ -1,6 +1,6 @@
 package io.cornerstone.server.rpc;
 
-import io.cornerstone.server.x509.HostNames;
+import io.cornerstone.internal.input.HostNames;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLPeerUnverifiedException;

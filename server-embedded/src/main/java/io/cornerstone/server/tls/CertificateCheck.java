@@ -1,6 +1,6 @@
 package io.cornerstone.server.tls;
 
-import io.cornerstone.server.x509.HostNames;
+import io.cornerstone.internal.input.HostNames;
 import java.math.BigInteger;
 import java.net.Socket;
 import java.security.cert.CertificateException;

@@ -1,7 +1,7 @@
 package io.cornerstone.server.tls;
 
 import com.google.common.base.CharMatcher;
-import io.cornerstone.server.x509.HostNames;
+import io.cornerstone.internal.input.HostNames;
 import io.grpc.netty.shaded.io.netty.handler.ssl.NotSslRecordException;
 import io.grpc.netty.shaded.io.netty.handler.ssl.OpenSsl;
 import io.grpc.netty.shaded.io.netty.handler.ssl.OpenSslCertificateException;

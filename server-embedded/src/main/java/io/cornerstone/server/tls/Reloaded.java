@@ -1,6 +1,7 @@
 package io.cornerstone.server.tls;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.cornerstone.internal.input.Source;
 import io.cornerstone.server.env.ServerLog;
 import java.io.IOException;
 import java.nio.file.Files;

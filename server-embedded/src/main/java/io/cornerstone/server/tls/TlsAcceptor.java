@@ -1,8 +1,8 @@
 package io.cornerstone.server.tls;
 
+import io.cornerstone.internal.input.HostNames;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.env.Warnings;
-import io.cornerstone.server.x509.HostNames;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;

@@ -1,5 +1,6 @@
 package io.cornerstone.server.x509;
 
+import io.cornerstone.internal.input.Der;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -2,7 +2,7 @@ package io.cornerstone.server.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.server.x509.HostNames;
+import io.cornerstone.internal.input.HostNames;
 import io.cornerstone.server.x509.Pem;
 import java.io.IOException;
 import java.nio.file.Files;

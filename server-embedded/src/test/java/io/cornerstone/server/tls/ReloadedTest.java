@@ -2,6 +2,7 @@ package io.cornerstone.server.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.internal.input.Source;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.cornerstone.internal.input.Source;
 import io.cornerstone.server.Waits;
 import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.server.env.ThreadScheduler;

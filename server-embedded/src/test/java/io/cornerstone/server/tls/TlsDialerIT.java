@@ -3,6 +3,7 @@ package io.cornerstone.server.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.internal.input.Source;
 import io.cornerstone.protocol.KVGrpc;
 import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.server.Waits;

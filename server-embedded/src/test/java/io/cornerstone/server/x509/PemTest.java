@@ -3,6 +3,7 @@ package io.cornerstone.server.x509;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.internal.input.Der;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,4 +1,4 @@
-package io.cornerstone.cli.ctl.text;
+package io.cornerstone.internal.input;
 
 import java.math.BigDecimal;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.cornerstone.server.tls;
+package io.cornerstone.internal.input;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.cornerstone.server.x509;
+package io.cornerstone.internal.input;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -10,10 +10,10 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 
 /** Encodes values in DER (ITU-T X.690), the binary format of certificates and keys. */
-final class Der {
-  static final int OCTETS = 0x04;
-  static final int OID = 0x06;
-  static final int SEQUENCE = 0x30;
+public final class Der {
+  public static final int OCTETS = 0x04;
+  public static final int OID = 0x06;
+  public static final int SEQUENCE = 0x30;
 
   /** Dates from 2050 on have another type (RFC 5280, 4.1.2.5). */
   private static final Instant LONG_YEARS = Instant.parse("2050-01-01T00:00:00Z");
@@ -28,7 +28,7 @@ final class Der {
   }
 
   /** Encodes a value that consists of these parts, which are concatenated. */
-  static byte[] value(int tag, byte[]... parts) {
+  public static byte[] value(int tag, byte[]... parts) {
     final ByteArrayOutputStream content = new ByteArrayOutputStream();
     for (byte[] part : parts) {
       content.writeBytes(part);
@@ -52,62 +52,62 @@ final class Der {
     }
   }
 
-  static byte[] sequence(byte[]... parts) {
+  public static byte[] sequence(byte[]... parts) {
     return value(SEQUENCE, parts);
   }
 
-  static byte[] set(byte[] part) {
+  public static byte[] set(byte[] part) {
     return value(0x31, part);
   }
 
   /** Encodes an explicitly tagged value. */
-  static byte[] tagged(int number, byte[] part) {
+  public static byte[] tagged(int number, byte[] part) {
     return value(0xa0 | number, part);
   }
 
-  static byte[] integer(BigInteger number) {
+  public static byte[] integer(BigInteger number) {
     return value(0x02, number.toByteArray());
   }
 
-  static byte[] integer(long number) {
+  public static byte[] integer(long number) {
     return integer(BigInteger.valueOf(number));
   }
 
-  static byte[] isTrue() {
+  public static byte[] isTrue() {
     return value(0x01, new byte[] {(byte) 0xff});
   }
 
-  static byte[] nothing() {
+  public static byte[] nothing() {
     return value(0x05);
   }
 
-  static byte[] octets(byte[] bytes) {
+  public static byte[] octets(byte[] bytes) {
     return value(OCTETS, bytes);
   }
 
   /** Encodes a bit string of whole bytes. */
-  static byte[] bits(byte[] bytes) {
+  public static byte[] bits(byte[] bytes) {
     return value(0x03, new byte[1], bytes);
   }
 
   /** Encodes a bit string of at most eight named bits, of which the first one is the highest. */
-  static byte[] namedBits(int bits) {
+  public static byte[] namedBits(int bits) {
     final int unused = Integer.numberOfTrailingZeros(bits);
     return value(0x03, new byte[] {(byte) unused, (byte) bits});
   }
 
-  static byte[] text(String text) {
+  public static byte[] text(String text) {
     return value(0x0c, text.getBytes(UTF_8));
   }
 
-  static byte[] time(Instant time) {
+  public static byte[] time(Instant time) {
     return time.isBefore(LONG_YEARS)
         ? value(0x17, SHORT_TIME.format(time).getBytes(UTF_8))
         : value(0x18, LONG_TIME.format(time).getBytes(UTF_8));
   }
 
   /** Encodes an object identifier, such as {@code 2.5.4.3}. */
-  static byte[] oid(String dotted) {
+  public static byte[] oid(String dotted) {
     final String[] numbers = dotted.split("\\.", -1);
     final ByteArrayOutputStream content = new ByteArrayOutputStream();
     content.write(40 * Integer.parseInt(numbers[0]) + Integer.parseInt(numbers[1]));
@@ -124,14 +124,14 @@ final class Der {
   }
 
   /** A decoded value; {@code whole} is its encoding. */
-  record Element(int tag, byte[] content, byte[] whole) {}
+  public record Element(int tag, byte[] content, byte[] whole) {}
 
   /**
    * Reads the next value.
    *
    * @throws IllegalArgumentException if it is malformed
    */
-  static Element read(ByteBuffer in) {
+  public static Element read(ByteBuffer in) {
     final int start = in.position();
     if (in.remaining() < 2) {
       throw new IllegalArgumentException("truncated value");

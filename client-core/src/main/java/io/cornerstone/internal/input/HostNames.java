@@ -1,4 +1,4 @@
-package io.cornerstone.server.x509;
+package io.cornerstone.internal.input;
 
 import com.google.common.net.InetAddresses;
 import java.security.cert.CertificateParsingException;
