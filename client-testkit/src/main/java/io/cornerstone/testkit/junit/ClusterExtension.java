@@ -137,12 +137,15 @@ public final class ClusterExtension
         .flatMap(
             element ->
                 AnnotationSupport.findAnnotation(element, WithCluster.class)
-                    .map(annotation -> ClusterSetup.of(annotation).forTests(element)));
+                    .map(annotation -> ClusterSetup.of(annotation).forTests(element, context)));
   }
 
   /** The tests of a registered extension are those of the class. */
   private static ClusterSetup settled(ExtensionContext context, ClusterSetup registered) {
-    return context.getTestClass().map(registered::forTests).orElse(registered);
+    return context
+        .getTestClass()
+        .map(tests -> registered.forTests(tests, context))
+        .orElse(registered);
   }
 
   /** Skips a class or test that the backend cannot run. */
@@ -196,7 +199,8 @@ public final class ClusterExtension
 
   @Override
   public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-    return PROVIDED.contains(parameter.getParameter().getType());
+    return PROVIDED.contains(parameter.getParameter().getType())
+        && !OtherResolvers.claim(parameter.getParameter(), context);
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** The cluster that a test asks for. */
 record ClusterSetup(Isolation isolation, TestClusterConfig config, Set<Capability> needs) {
@@ -18,8 +19,8 @@ record ClusterSetup(Isolation isolation, TestClusterConfig config, Set<Capabilit
   }
 
   /** Returns the same setup, but tests that declare the cluster itself have one of their own. */
-  ClusterSetup forTests(AnnotatedElement tests) {
-    return isolation == Isolation.NAMESPACE && OwnCluster.isDeclaredBy(tests)
+  ClusterSetup forTests(AnnotatedElement tests, ExtensionContext context) {
+    return isolation == Isolation.NAMESPACE && OwnCluster.isDeclaredBy(tests, context)
         ? new ClusterSetup(Isolation.CLUSTER, config, needs)
         : this;
   }

@@ -38,10 +38,10 @@ final class TestHistory {
   /** Returns the client that a test gets: a recorded one if the test has a history. */
   static Client clientOf(ExtensionContext context, Client client) {
     boolean isDeclared =
-        context
-            .getTestMethod()
-            .filter(test -> Arrays.asList(test.getParameterTypes()).contains(ClientHistory.class))
-            .isPresent();
+        context.getTestMethod().stream()
+            .flatMap(test -> Arrays.stream(test.getParameters()))
+            .filter(parameter -> parameter.getType() == ClientHistory.class)
+            .anyMatch(parameter -> !OtherResolvers.claim(parameter, context));
     return isDeclared || existing(context).isPresent()
         ? of(context).record("client", client)
         : client;

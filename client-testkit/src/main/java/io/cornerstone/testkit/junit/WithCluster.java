@@ -56,6 +56,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *       end, and the history is checked: a stale read or a lost event then fails the test.
  * </ul>
  *
+ * <p>A parameter that another extension resolves because of an annotation, such as {@code @Mock} or
+ * {@code @Autowired}, is left to that extension.
+ *
  * <p>The parameters of a {@code @BeforeAll} method belong to the class: its tests then share one
  * client, and with it the keys. A test that the backend cannot run is skipped with the reason. If a
  * test fails, the state of the members is attached to the failure as a suppressed exception.
