@@ -127,13 +127,20 @@ final class SnapshotFile {
       open.force(true);
       open.close();
       Files.move(part, target, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
-      try (FileChannel directory = FileChannel.open(target.getParent())) {
-        directory.force(true);
-      }
+      syncDirectory();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     return new SnapshotResult(target, size, HexFormat.of().formatHex(sum), version);
+  }
+
+  /** Makes the new name durable. Windows cannot open a directory, and journals the rename. */
+  private void syncDirectory() throws IOException {
+    if (target.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      try (FileChannel directory = FileChannel.open(target.getParent())) {
+        directory.force(true);
+      }
+    }
   }
 
   /** Deletes the temporary file. */
