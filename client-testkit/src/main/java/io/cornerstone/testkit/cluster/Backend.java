@@ -57,7 +57,10 @@ public sealed interface Backend {
 
     @Override
     public Set<Capability> capabilities() {
-      Set<Capability> all = EnumSet.of(Capability.START, Capability.DATA_DIR, Capability.PAUSE);
+      Set<Capability> all = EnumSet.of(Capability.START, Capability.DATA_DIR);
+      if (HostSystem.CURRENT.hasSignals()) {
+        all.add(Capability.PAUSE);
+      }
       if (SocketOwners.areKnown()) {
         all.add(Capability.LINKS);
       }

@@ -36,6 +36,7 @@ public final class ServerProcess implements AutoCloseable {
   private static final long KILL_SECONDS = 10;
   private static final int FAILURE_LINES = 40;
 
+  private final HostSystem system;
   private final ServerBinary binary;
   private final MemberAddress address;
   private final ServerFiles files;
@@ -45,6 +46,16 @@ public final class ServerProcess implements AutoCloseable {
 
   ServerProcess(
       ServerBinary binary, MemberAddress address, String initialCluster, List<String> flags) {
+    this(HostSystem.CURRENT, binary, address, initialCluster, flags);
+  }
+
+  ServerProcess(
+      HostSystem system,
+      ServerBinary binary,
+      MemberAddress address,
+      String initialCluster,
+      List<String> flags) {
+    this.system = system;
     this.binary = binary;
     this.address = address;
     this.files = ServerFiles.create(address.name());
@@ -77,9 +88,9 @@ public final class ServerProcess implements AutoCloseable {
 
   /** Returns whether a start failed because another process has taken the port in the meantime. */
   static boolean isPortInUse(IllegalStateException failure) {
-    return String.valueOf(failure.getMessage())
-        .toLowerCase(Locale.ROOT)
-        .contains("address already in use");
+    String message = String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT);
+    return message.contains("address already in use")
+        || message.contains("only one usage of each socket address"); // etcd on Windows.
   }
 
   public String name() {
@@ -223,12 +234,26 @@ public final class ServerProcess implements AutoCloseable {
     }
   }
 
-  /** Sends SIGTERM and waits for the exit. @return the exit code */
+  /**
+   * Sends SIGTERM and waits for the exit. Windows has no such signal: there it is like {@link
+   * #kill}.
+   *
+   * @return the exit code
+   */
   public int stop() {
+    if (!system.hasSignals()) {
+      kill();
+      return running().exitValue();
+    }
     return signalAndAwaitExit("TERM");
   }
 
-  /** Sends SIGINT, like ctrl-C, and waits for the exit. @return the exit code */
+  /**
+   * Sends SIGINT, like ctrl-C, and waits for the exit.
+   *
+   * @return the exit code
+   * @throws UnsupportedOperationException on Windows
+   */
   public int interrupt() {
     return signalAndAwaitExit("INT");
   }
@@ -243,7 +268,11 @@ public final class ServerProcess implements AutoCloseable {
     return current.exitValue();
   }
 
-  /** Suspends the process (SIGSTOP): it stops responding, but its connections stay open. */
+  /**
+   * Suspends the process (SIGSTOP): it stops responding, but its connections stay open.
+   *
+   * @throws UnsupportedOperationException on Windows
+   */
   public void pause() {
     signal("STOP");
     // The other threads run on until the main thread has handled the signal.
@@ -263,7 +292,9 @@ public final class ServerProcess implements AutoCloseable {
 
   /** Resumes the process after {@link #pause} (SIGCONT). */
   public void resume() {
-    signal("CONT");
+    if (system.hasSignals()) { // Otherwise it cannot be suspended.
+      signal("CONT");
+    }
   }
 
   /** Kills the process and deletes its directory. Idempotent. */
@@ -280,8 +311,7 @@ public final class ServerProcess implements AutoCloseable {
 
   private void signal(String signal) {
     try {
-      Process kill =
-          new ProcessBuilder("kill", "-" + signal, Long.toString(pid())).inheritIO().start();
+      Process kill = new ProcessBuilder(system.signalCommand(signal, pid())).inheritIO().start();
       if (!awaitEnd(kill) || kill.exitValue() != 0) {
         throw failure("could not be sent SIG" + signal);
       }

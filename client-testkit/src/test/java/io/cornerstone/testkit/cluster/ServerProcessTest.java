@@ -1,6 +1,7 @@
 package io.cornerstone.testkit.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -39,5 +40,33 @@ class ServerProcessTest {
       member.recover();
       assertThat(server.stop()).as("exit code after SIGTERM").isEqualTo(143);
     }
+  }
+
+  @Test
+  void withoutSignalsAMemberIsStoppedByForceAndCannotBeSuspended() {
+    try (ServerProcess server =
+        new ServerProcess(
+            HostSystem.WINDOWS, SLEEPING, MemberAddress.free("m1"), "m1=http://a:1", List.of())) {
+      ProcessMember member = new ProcessMember(server);
+      member.restart();
+
+      assertThatThrownBy(member::pause)
+          .isInstanceOf(UnsupportedOperationException.class)
+          .hasMessage("Windows cannot send SIGSTOP to a process");
+      member.resume();
+      member.stop();
+
+      assertThat(member.isRunning()).isFalse();
+      assertThat(server.awaitExit()).as("exit code after SIGKILL").isEqualTo(137);
+    }
+  }
+
+  @Test
+  void recognizesATakenPortInTheWordsOfWindows() {
+    String output =
+        "listen tcp 127.0.0.1:20001: bind: Only one usage of each socket address"
+            + " (protocol/network address/port) is normally permitted.";
+
+    assertThat(ServerProcess.isPortInUse(new IllegalStateException(output))).isTrue();
   }
 }
