@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.kv.CompactOptions;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionExpiredException;
@@ -218,6 +219,43 @@ abstract class HoldContract {
       assertThat(get(released)).isEqualTo(ReleaseOutcome.RELEASED);
       assertThat(get(next).isHeld()).isTrue();
     }
+  }
+
+  /** Old versions of etcd omit the deletions of the compacted revision. */
+  @Test
+  void aWaiterLearnsOfAReleaseAtTheCompactedRevision() throws Exception {
+    Hold holder = get(Recipe.MUTEX.acquire(first, "name"));
+    try (FaultProxy proxy = FaultProxy.before(endpoints().get(0));
+        Client away = connect(List.of(proxy.endpoint()));
+        Session session = get(Session.open(away, LONG))) {
+      CompletableFuture<? extends Hold> next = Recipe.MUTEX.acquire(session, "name");
+      await(
+          () -> {
+            var watchers = away.diagnose().join().watchers();
+            return watchers.running() == 1 && watchers.waiting() == 0;
+          });
+      proxy.refuse();
+      proxy.cut();
+      get(holder.release());
+      compactAll();
+      proxy.heal();
+
+      assertThat(get(next).fencingToken()).isGreaterThan(holder.fencingToken());
+    }
+  }
+
+  @Test
+  void aHolderLearnsOfADeletionAtTheCompactedRevision() throws Exception {
+    Hold holder = get(Recipe.MUTEX.acquire(first, "name"));
+    get(client.kv().delete(KeyRange.prefix("name/")));
+    compactAll();
+
+    assertThat(get(holder.lost())).isEqualTo(LossCause.KEY_DELETED);
+  }
+
+  private void compactAll() throws Exception {
+    long revision = get(client.kv().get("any")).revision();
+    get(client.kv().compact(revision, CompactOptions.DEFAULT.withPhysical()));
   }
 
   @ParameterizedTest

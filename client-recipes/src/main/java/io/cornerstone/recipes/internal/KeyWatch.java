@@ -2,20 +2,25 @@ package io.cornerstone.recipes.internal;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.CompactedException;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Registration;
+import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.watch.Watch;
 import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
+import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.protocol.StatusCode;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Waits for the first change of one or several keys, and then closes itself. */
 final class KeyWatch implements Registration {
   private final Client client;
   private final Listener listener;
   private final Slot watcher = new Slot();
+  private final AtomicBoolean isOver = new AtomicBoolean(); // The listener gets no further call.
 
   /** Receives at most one call, on the callback executor. */
   interface Listener {
@@ -40,41 +45,68 @@ final class KeyWatch implements Registration {
    * Starts with the events of this revision. Call it once. Has no effect if this watch is closed.
    */
   void start(Bytes key, long from) {
-    start(client.watch().key(key), from);
+    start(client.watch().key(key), key, from);
   }
 
   /** As {@link #start(Bytes, long)}, but waits for the deletion of any key with a prefix. */
   void startForDeletions(Bytes prefix, long from) {
-    start(client.watch().prefix(prefix).withoutPuts(), from);
+    start(client.watch().prefix(prefix).withoutPuts(), prefix, from);
   }
 
-  private void start(Watch watch, long from) {
-    watcher.put(watch.from(from).listen(new Events())::close);
+  private void start(Watch watch, Bytes firstKey, long from) {
+    Watcher started = watch.from(from).listen(new Events());
+    watcher.put(started::close);
+    var unused =
+        started
+            .created()
+            .thenAccept(
+                revision -> {
+                  if (revision >= from) {
+                    checkHistory(firstKey, from);
+                  }
+                });
+  }
+
+  /**
+   * Reports a possible change if a watcher that starts in the past starts at the compacted
+   * revision: etcd before 3.4.36 and 3.5.18 accepts it, but omits the deletions of that revision.
+   */
+  private void checkHistory(Bytes key, long from) {
+    GetOptions before = GetOptions.DEFAULT.withRevision(from - 1).withCountOnly();
+    var unused =
+        Retry.untilAnswered(client, () -> client.kv().get(key, before), failure -> isOver.get())
+            .whenComplete(
+                (read, failure) -> {
+                  if (failure instanceof CompactedException) {
+                    changed(false);
+                  }
+                });
+  }
+
+  private void changed(boolean isDeleted) {
+    if (isOver.compareAndSet(false, true)) {
+      watcher.close();
+      listener.onChange(isDeleted);
+    }
   }
 
   @Override
   public void close() {
+    isOver.set(true);
     watcher.close();
   }
 
   private final class Events implements WatchListener {
-    private boolean isOver; // Calls come one after the other.
-
     @Override
     public void onEvents(WatchBatch batch) {
-      if (!isOver) {
-        isOver = true;
-        close();
-        listener.onChange(batch.events().stream().anyMatch(WatchEvent.Delete.class::isInstance));
-      }
+      changed(batch.events().stream().anyMatch(WatchEvent.Delete.class::isInstance));
     }
 
     @Override
     public void onClosed(WatchEnd end) {
-      if (isOver || end instanceof WatchEnd.Closed) {
+      if (end instanceof WatchEnd.Closed || isOver.getAndSet(true)) {
         return;
       }
-      isOver = true;
       if (end instanceof WatchEnd.Refused refused) {
         listener.onRefused(
             new EtcdException(

@@ -25,6 +25,10 @@ import org.jspecify.annotations.Nullable;
  * stream, each watcher is created again at its {@code next}, and events below it are dropped.
  * Events of one revision are never separated, so a revision is delivered completely or not at all.
  *
+ * <p><b>Old servers</b> accept a watcher at exactly the compacted revision, but omit the deletions
+ * of that revision ({@link CompactionRule}). There a watcher resumes one revision earlier, so that
+ * it ends as compacted instead. No watcher resumes until the rule of the server is known.
+ *
  * <p><b>Ids.</b> The client chooses a new watch id for each create request and never uses it again.
  * So a late response to an abandoned request cannot be mistaken for another one. The response to a
  * rejected create request has no id. Servers answer create requests in order, so it belongs to the
@@ -67,6 +71,8 @@ final class WatchMux {
 
   private long lastWireId;
   private boolean open;
+  private CompactionRule rule;
+  private boolean isRuleNeeded; // A watcher waits for it.
 
   /** One watcher. */
   private static final class Entry {
@@ -83,6 +89,7 @@ final class WatchMux {
     boolean announced;
     boolean disconnected; // As last reported to the output.
     boolean paused;
+    boolean interrupted; // It has lost a stream, or was paused.
     long wireId;
 
     /** Received parts of a split message. */
@@ -97,7 +104,24 @@ final class WatchMux {
   }
 
   WatchMux(Output output) {
+    this(output, CompactionRule.KEEPS_DELETIONS);
+  }
+
+  WatchMux(Output output, CompactionRule rule) {
     this.output = output;
+    this.rule = rule;
+  }
+
+  /** Whether a watcher cannot resume on the current stream until {@link #ruleKnown} is called. */
+  boolean needsRule() {
+    return isRuleNeeded;
+  }
+
+  /** Resumes the watchers that have waited for the rule of the server. */
+  void ruleKnown(CompactionRule known) {
+    rule = known;
+    isRuleNeeded = false;
+    watchers.values().stream().filter(entry -> entry.wireId == 0).forEach(this::create);
   }
 
   boolean isEmpty() {
@@ -159,6 +183,7 @@ final class WatchMux {
     Entry entry = watchers.get(id);
     if (entry != null && !entry.paused) {
       entry.paused = true;
+      entry.interrupted = true;
       leaveStream(entry);
     }
   }
@@ -183,9 +208,11 @@ final class WatchMux {
    */
   void streamReplaced() {
     open = false;
+    isRuleNeeded = false;
     byWireId.clear();
     unanswered.clear();
     for (Entry entry : watchers.values()) {
+      entry.interrupted = true;
       entry.wireId = 0;
       entry.fragments = null;
     }
@@ -225,10 +252,16 @@ final class WatchMux {
     if (!open || entry.paused) {
       return;
     }
+    boolean resumes = entry.interrupted && entry.next > 1;
+    if (resumes && rule == CompactionRule.UNKNOWN) {
+      isRuleNeeded = true;
+      return;
+    }
+    long start = resumes && rule == CompactionRule.LOSES_DELETIONS ? entry.next - 1 : entry.next;
     entry.wireId = ++lastWireId;
     byWireId.put(entry.wireId, entry);
     unanswered.add(entry.wireId);
-    output.send(WatchWire.create(entry.wireId, entry.range, entry.options, entry.next));
+    output.send(WatchWire.create(entry.wireId, entry.range, entry.options, start));
   }
 
   private void leaveStream(Entry entry) {

@@ -37,7 +37,8 @@ final class WatchStream {
 
   // The fields below are accessed on the client loop only.
   private final LongMap<WatcherHandle> handles = new LongMap<>();
-  private final WatchMux mux = new WatchMux(new MuxOutput());
+  private final WatchMux mux;
+  private final VersionQuestion version;
   private final MessageStream<WatchRequest> stream;
   private Loop.Timer answerTimer = Loop.Timer.NONE;
   private boolean answerTimed;
@@ -47,7 +48,10 @@ final class WatchStream {
   private boolean closed;
 
   WatchStream(Transport transport) {
-    this(transport, handler -> transport.stream(WatchGrpc.getWatchMethod(), handler));
+    this(
+        transport,
+        handler -> transport.stream(WatchGrpc.getWatchMethod(), handler),
+        CompactionRule.UNKNOWN);
   }
 
   /**
@@ -58,8 +62,17 @@ final class WatchStream {
   WatchStream(
       Transport transport,
       Function<StreamKeeper.Handler<WatchResponse>, MessageStream<WatchRequest>> streams) {
+    this(transport, streams, CompactionRule.KEEPS_DELETIONS);
+  }
+
+  private WatchStream(
+      Transport transport,
+      Function<StreamKeeper.Handler<WatchResponse>, MessageStream<WatchRequest>> streams,
+      CompactionRule rule) {
     this.transport = transport;
     this.loop = transport.env().loop();
+    this.mux = new WatchMux(new MuxOutput(), rule);
+    this.version = new VersionQuestion(transport, this::versionAnswered);
     this.stream = streams.apply(new StreamHandler());
   }
 
@@ -95,6 +108,7 @@ final class WatchStream {
   void close() {
     closed = true;
     answerTimer.cancel();
+    version.cancel();
     mux.closeAll();
     stream.close();
   }
@@ -123,6 +137,22 @@ final class WatchStream {
     }
   }
 
+  /** Asks for the server's version when the first watcher resumes. The answer is kept. */
+  private void askVersionIfNeeded() {
+    if (mux.needsRule()) {
+      stream.diagnose().endpoint().ifPresent(version::ask);
+    }
+  }
+
+  private void versionAnswered(CompactionRule rule) {
+    if (rule == CompactionRule.UNKNOWN) {
+      stream.restart("the server does not answer");
+    } else {
+      mux.ruleKnown(rule);
+      timeAnswer();
+    }
+  }
+
   private void answerOverdue() {
     answerTimed = false;
     if (mux.awaitsAnswer()) {
@@ -143,6 +173,7 @@ final class WatchStream {
     @Override
     public void onOpened() {
       mux.streamOpened();
+      askVersionIfNeeded();
       timeAnswer();
     }
 
@@ -159,12 +190,14 @@ final class WatchStream {
 
     @Override
     public void onLost() {
+      version.cancel();
       mux.streamLost();
       answered();
     }
 
     @Override
     public void onReplaced() {
+      version.cancel();
       mux.streamReplaced();
       answered();
     }
@@ -207,6 +240,7 @@ final class WatchStream {
               mux.pause(handle.id());
             } else if (handle.hasRoom()) {
               mux.resume(handle.id());
+              askVersionIfNeeded();
               timeAnswer();
             }
           });
