@@ -120,7 +120,7 @@ public final class GetOptions {
         revision, limit, sort, modRevision, createRevision, true, keysOnly, countOnly);
   }
 
-  /** Returns keys without values. */
+  /** Returns keys without values. etcd 3.7 omits their leases too. */
   public GetOptions withKeysOnly() {
     return new GetOptions(
         revision, limit, sort, modRevision, createRevision, serializable, true, countOnly);

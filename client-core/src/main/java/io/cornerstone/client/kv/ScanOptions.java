@@ -42,7 +42,7 @@ public final class ScanOptions {
     return new ScanOptions(pageSize, revision, keysOnly, serializable);
   }
 
-  /** Returns keys without values. */
+  /** Returns keys without values. etcd 3.7 omits their leases too. */
   public ScanOptions withKeysOnly() {
     return new ScanOptions(pageSize, revision, true, serializable);
   }

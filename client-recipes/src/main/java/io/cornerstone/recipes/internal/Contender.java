@@ -4,7 +4,6 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Registration;
-import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
@@ -187,7 +186,8 @@ public final class Contender<T> {
       result.completeExceptionally(
           new HoldLostException("deleted before it was held: " + place.key()));
     } else if (entered.succeeded()) {
-      decide(entered.revision(), rivals, entered.get(0), entered.revision(), true);
+      rivals.add(entered.get(0), entered.revision());
+      decide(entered.revision(), rivals, true);
     } else { // The key exists, from a request whose answer was lost.
       look(Place.createRevision(entered));
     }
@@ -212,14 +212,13 @@ public final class Contender<T> {
   /** Reads the older rivals anew. */
   private void look(long revision) {
     Rivals rivals = new Rivals(rule);
-    look(revision, rivals, rivals.newestBefore(revision));
+    look(revision, rivals, readOwnKey().then(rivals.newestBefore(revision)));
   }
 
   /**
    * @param revision the create revision of the own key
    */
-  private void look(long revision, Rivals rivals, Op read) {
-    Txn reads = client.txn().then(Op.get(place.key()), read);
+  private void look(long revision, Rivals rivals, Txn reads) {
     var unused =
         Retry.untilAnswered(client, reads::commit, this::isPointless)
             .whenComplete(
@@ -228,17 +227,21 @@ public final class Contender<T> {
                     return;
                   }
                   if (seen.get(0).kvs().stream().anyMatch(kv -> kv.createRevision() == revision)) {
-                    decide(revision, rivals, seen.get(1), seen.revision(), false);
+                    rivals.add(seen);
+                    decide(revision, rivals, false);
                   } else {
                     enter(); // The key was deleted, by hand or with the session: queue up again.
                   }
                 });
   }
 
-  private void decide(
-      long revision, Rivals rivals, GetResult page, long seenAt, boolean isFirstLook) {
-    if (!rivals.add(page, seenAt)) {
-      look(revision, rivals, rivals.next(page));
+  private Txn readOwnKey() {
+    return client.txn().then(Op.get(place.key())).otherwise(Op.get(place.key()));
+  }
+
+  private void decide(long revision, Rivals rivals, boolean isFirstLook) {
+    if (!rivals.isDecided()) {
+      look(revision, rivals, rivals.next(readOwnKey()));
     } else if (!rivals.areFewEnough()) {
       blocked(rivals, revision);
     } else {

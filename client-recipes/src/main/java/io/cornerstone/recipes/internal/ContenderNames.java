@@ -2,6 +2,8 @@ package io.cornerstone.recipes.internal;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.lease.LeaseId;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -12,9 +14,13 @@ import java.util.regex.Pattern;
  * is written in hexadecimal. All other keys are ignored, such as data and the contenders for a name
  * {@code a/b}. The name alone is not sufficient: the data key {@code users/42} has the form of a
  * lease id.
+ *
+ * <p>A keys-only read may omit the lease, as etcd 3.7 does. So {@link #isContender} needs a key
+ * that was read in full.
  */
 public final class ContenderNames {
   private static final Pattern NUMBER = Pattern.compile("-[0-9]+");
+  private static final Pattern NAME = Pattern.compile("/(-?[0-9a-f]{1,16})(?:-[0-9]+)?\\z");
 
   private ContenderNames() {}
 
@@ -26,6 +32,18 @@ public final class ContenderNames {
     String name = kv.key().substring(prefix.size()).utf8();
     return isNameOf(kv.lease().hex(), name)
         || isNameOf(Long.toString(kv.lease().value(), 16), name); // As Go writes a negative id.
+  }
+
+  /** The lease that a key must be attached to in order to be a contender; none if it cannot be. */
+  static LeaseId leaseInName(Bytes key) {
+    Matcher name = NAME.matcher(key.utf8());
+    if (!name.find()) {
+      return LeaseId.NONE;
+    }
+    String hex = name.group(1);
+    boolean isNegative = hex.startsWith("-");
+    long magnitude = Long.parseUnsignedLong(hex.substring(isNegative ? 1 : 0), 16);
+    return new LeaseId(isNegative ? -magnitude : magnitude);
   }
 
   private static boolean isNameOf(String lease, String name) {

@@ -18,6 +18,7 @@ class ContenderNamesTest {
     "a/1f-12, 31, true",
     "a/-1f, -31, true", // etcd's own lock with a negative lease id
     "a/ffffffffffffffe1-0, -31, true",
+    "a/-8000000000000000, -9223372036854775808, true",
     "a/1f, 0, false", // data with a number as its name
     "a/1f, 32, false",
     "a/x, 31, false",
@@ -32,5 +33,8 @@ class ContenderNamesTest {
   void aContenderIsAttachedToTheLeaseInItsName(String key, long lease, boolean isContender) {
     KeyValue kv = new KeyValue(Bytes.of(key), Bytes.EMPTY, 7, 7, 1, new LeaseId(lease));
     assertThat(ContenderNames.isContender(PREFIX, kv)).isEqualTo(isContender);
+    if (isContender) {
+      assertThat(ContenderNames.leaseInName(kv.key())).isEqualTo(kv.lease());
+    }
   }
 }

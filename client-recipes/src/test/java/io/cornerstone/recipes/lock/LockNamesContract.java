@@ -72,6 +72,30 @@ abstract class LockNamesContract {
     assertThat(second.get(20, SECONDS).isHeld()).isTrue();
   }
 
+  @Test
+  void aSemaphoreCountsItsHoldersAmongOtherKeys() throws Exception {
+    Semaphore semaphore = new Semaphore(session, "permits", 2);
+    Hold first = semaphore.acquire().get(20, SECONDS);
+    putData("permits", MORE_THAN_A_PAGE);
+    assertThat(semaphore.tryAcquire().get(20, SECONDS)).isPresent();
+
+    assertThat(semaphore.tryAcquire().get(20, SECONDS)).isEmpty();
+    CompletableFuture<Hold> third = semaphore.acquire();
+    first.release().get(20, SECONDS);
+
+    assertThat(third.get(20, SECONDS).isHeld()).isTrue();
+  }
+
+  @Test
+  void aWriterFindsAReader() throws Exception {
+    ReadWriteLock lock = new ReadWriteLock(session, "shared");
+    Hold reader = lock.acquireRead().get(20, SECONDS);
+
+    assertThat(lock.tryAcquireWrite().get(20, SECONDS)).isEmpty();
+    reader.release().get(20, SECONDS);
+    assertThat(lock.tryAcquireWrite().get(20, SECONDS)).isPresent();
+  }
+
   /** Names that are numbers look like leases. */
   private void putData(String lock, int count) {
     for (int i = 0; i < count; i++) {

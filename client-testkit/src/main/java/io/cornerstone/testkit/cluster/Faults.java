@@ -323,8 +323,8 @@ public final class Faults implements Timeline.Source {
    * @throws IllegalStateException if there is no such lock or leadership
    */
   public void expire(long fencingToken) {
-    GetOptions created =
-        GetOptions.DEFAULT.withCreateRevision(fencingToken, fencingToken).withKeysOnly();
+    // Not keys only: etcd 3.7 would omit the lease.
+    GetOptions created = GetOptions.DEFAULT.withCreateRevision(fencingToken, fencingToken);
     LeaseId lease =
         cluster
             .admin()

@@ -1,0 +1,119 @@
+package io.cornerstone.recipes.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.kv.GetResult;
+import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.kv.PutOptions;
+import io.cornerstone.client.lease.LeaseId;
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.client.txn.OpResult;
+import io.cornerstone.client.txn.Txn;
+import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.testkit.junit.WithCluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The decision of a contender whose first page has no leases, as on etcd 3.7. */
+@WithCluster
+class RivalsIT {
+  private record Rule(Bytes ownPrefix, int places) implements QueueRule {}
+
+  private Client client;
+  private LeaseId lease;
+  private int requests;
+  private long valueBytes;
+
+  @BeforeEach
+  void grant(Client client) {
+    this.client = client;
+    lease = client.leases().grant(Duration.ofMinutes(5)).join().id();
+  }
+
+  @Test
+  void aContenderIsReadInFullAndBlocks() {
+    contend(0);
+    Bytes newest = contend(1);
+
+    Rivals rivals = decide(firstPage(1));
+
+    assertThat(rivals.areFewEnough()).isFalse();
+    assertThat(rivals.newestRival().key()).isEqualTo(newest);
+    assertThat(requests).isEqualTo(1);
+  }
+
+  @Test
+  void aKeyThatWasDeletedOrCreatedAgainIsNoRival() {
+    Bytes gone = contend(0);
+    Bytes again = contend(1);
+    Rivals rivals = firstPage(1);
+    client.kv().delete(gone).join();
+    client.kv().delete(again).join();
+    contend(1);
+
+    assertThat(decide(rivals).areFewEnough()).isTrue();
+  }
+
+  @Test
+  void keysInDoubtAreNotReadIfThereIsRoomForThem() {
+    contend(0);
+    contend(1);
+
+    assertThat(decide(firstPage(3)).areFewEnough()).isTrue();
+    assertThat(requests).isZero();
+    assertThat(decide(firstPage(2)).isNextInLine()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {100, 1000})
+  void dataWithNamesOfLeasesDoesNotBlockAndIsNotTransferred(int keys) {
+    for (int from = 0; from < keys; from += 100) {
+      List<Op> puts =
+          IntStream.range(from, from + 100).mapToObj(i -> Op.put("a/" + i, "data")).toList();
+      client.txn().then(puts).commit().join();
+    }
+
+    assertThat(decide(firstPage(1)).areFewEnough()).isTrue();
+    assertThat(requests).isLessThanOrEqualTo(5 + keys / 64);
+    assertThat(valueBytes).isZero();
+  }
+
+  private Bytes contend(int number) {
+    Bytes key = Bytes.of("a/" + lease.hex() + "-" + number);
+    client.kv().put(key, Bytes.EMPTY, PutOptions.DEFAULT.withLease(lease)).join();
+    return key;
+  }
+
+  private Rivals firstPage(int places) {
+    Rivals rivals = new Rivals(new Rule(Bytes.of("a/"), places));
+    GetResult page = client.txn().then(rivals.newest()).commit().join().get(0);
+    List<KeyValue> keys = page.kvs().stream().map(RivalsIT::withoutLease).toList();
+    rivals.add(new GetResult(page.header(), keys, page.more(), page.count()), page.revision());
+    return rivals;
+  }
+
+  private static KeyValue withoutLease(KeyValue kv) {
+    return new KeyValue(
+        kv.key(), kv.value(), kv.createRevision(), kv.modRevision(), kv.version(), LeaseId.NONE);
+  }
+
+  private Rivals decide(Rivals rivals) {
+    while (!rivals.isDecided()) {
+      Txn ownKey = client.txn().then(Op.get("own")).otherwise(Op.get("own"));
+      TxnResult seen = rivals.next(ownKey).commit().join();
+      requests++;
+      for (OpResult result : seen.results()) {
+        ((OpResult.Get) result).result().kvs().forEach(kv -> valueBytes += kv.value().size());
+      }
+      rivals.add(seen);
+    }
+    return rivals;
+  }
+}
