@@ -29,6 +29,8 @@ module io.cornerstone.client {
   exports io.cornerstone.client.lock;
   exports io.cornerstone.client.maintenance;
   exports io.cornerstone.client.observe;
+  exports io.cornerstone.client.observe.micrometer;
+  exports io.cornerstone.client.observe.opentelemetry;
   exports io.cornerstone.client.stm;
   exports io.cornerstone.client.txn;
   exports io.cornerstone.client.view;
@@ -37,6 +39,8 @@ module io.cornerstone.client {
       io.cornerstone.server;
   exports io.cornerstone.protocol;
   exports io.cornerstone.protocol.batch to
+      io.cornerstone.server;
+  exports io.cornerstone.protocol.library to
       io.cornerstone.server;
 
   // For simulated clients, and for time that passes only for the leases of clients.

@@ -60,6 +60,8 @@ public interface Client extends Keyspace, AutoCloseable {
    *
    * @throws IllegalArgumentException if the TLS files cannot be used, or an endpoint is a Unix
    *     socket on a platform without support for them
+   * @throws IllegalStateException if the application's gRPC or protobuf jars cannot work; the
+   *     message names their versions and the fix
    */
   static Client connect(ClientConfig config) {
     return GrpcClient.start(requireNonNull(config, "config"));

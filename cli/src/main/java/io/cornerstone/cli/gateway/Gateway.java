@@ -6,8 +6,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelInitializer;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
-import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.nio.NioEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.socket.SocketChannel;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
@@ -71,15 +70,15 @@ public final class Gateway implements AutoCloseable {
    * @throws IOException if the listen address cannot be bound, or if an endpoint cannot be resolved
    *     or is the gateway itself
    */
+  @SuppressWarnings("deprecation") // The successor of the group is missing before gRPC 1.83.
   public static Gateway start(GatewayConfig config) throws IOException {
     for (GatewayEndpoint endpoint : config.endpoints()) {
       Addresses.resolve(endpoint, config.listenAddress());
     }
     final EventLoopGroup loops =
-        new MultiThreadIoEventLoopGroup(
+        new NioEventLoopGroup(
             Math.min(THREADS_MAX, Runtime.getRuntime().availableProcessors()),
-            new DefaultThreadFactory("gateway", true),
-            NioIoHandler.newFactory());
+            new DefaultThreadFactory("gateway", true));
     final Gateway gateway = new Gateway(config, loops);
     gateway.listen();
     config.endpoints().forEach(endpoint -> gateway.scheduleCheck(endpoint, loops.next()));

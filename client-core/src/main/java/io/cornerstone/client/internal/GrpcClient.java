@@ -36,10 +36,12 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.watch.Watch;
 import io.cornerstone.protocol.StatusCode;
+import io.cornerstone.protocol.library.LibraryCheck;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
@@ -86,6 +88,10 @@ public final class GrpcClient implements Client {
 
   /** Starts a client with the system's clock and threads. */
   public static GrpcClient start(ClientConfig config) {
+    Optional<String> problem = LibraryCheck.problem().or(LibraryCheck::channelProblem);
+    if (problem.isPresent()) {
+      throw new IllegalStateException(problem.get());
+    }
     GrpcClient client =
         start(
             config,

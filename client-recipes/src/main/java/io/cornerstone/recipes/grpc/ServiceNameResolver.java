@@ -6,7 +6,6 @@ import io.cornerstone.recipes.internal.Slot;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
 import io.grpc.Status;
-import io.grpc.StatusOr;
 import io.grpc.SynchronizationContext;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -86,12 +85,14 @@ final class ServiceNameResolver extends NameResolver {
           if (addresses.isEmpty()) {
             listener.onError(Status.UNAVAILABLE.withDescription("no instance of " + name));
           } else {
-            listener.onResult(
-                ResolutionResult.newBuilder()
-                    .setAddressesOrError(StatusOr.fromValue(addresses))
-                    .build());
+            listener.onResult(result(addresses));
           }
         });
+  }
+
+  @SuppressWarnings("deprecation") // The successor is missing in gRPC 1.63.
+  private static ResolutionResult result(List<EquivalentAddressGroup> addresses) {
+    return ResolutionResult.newBuilder().setAddresses(addresses).build();
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.cornerstone.server.boot;
 
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.protocol.library.LibraryCheck;
 import io.cornerstone.server.MaintenanceConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;
@@ -32,6 +33,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -110,10 +112,14 @@ public final class ServerRun {
   /**
    * Starts a server and returns once it listens.
    *
-   * @throws ServerStartException if the configuration is inconsistent, a port cannot be bound, or
-   *     the data cannot be opened
+   * @throws ServerStartException if the libraries or the configuration are inconsistent, a port
+   *     cannot be bound, or the data cannot be opened
    */
   public static ServerRun start(ServerConfig config, ServerSeams seams) {
+    final Optional<String> problem = LibraryCheck.problem();
+    if (problem.isPresent()) {
+      throw new ServerStartException(problem.get());
+    }
     ClusterCheck.check(config);
     final ServerRun run = new ServerRun(config, seams);
     run.begin();

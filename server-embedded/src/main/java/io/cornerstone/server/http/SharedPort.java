@@ -1,6 +1,7 @@
 package io.cornerstone.server.http;
 
 import io.cornerstone.protocol.batch.BatchingHandler;
+import io.cornerstone.protocol.library.FrameLog;
 import io.cornerstone.server.tls.TlsAcceptor;
 import io.grpc.ServerCredentials;
 import io.grpc.internal.ObjectPool;
@@ -122,6 +123,7 @@ public final class SharedPort {
 
     @Override
     public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
+      FrameLog.turnOff(grpc);
       return start.apply(grpc);
     }
 

@@ -1,5 +1,6 @@
 package io.cornerstone.server.peer;
 
+import io.cornerstone.protocol.library.DialingCredentials;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ServerCredentials;
@@ -9,15 +10,15 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
-import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
 import io.grpc.netty.shaded.io.netty.channel.SingleThreadEventLoop;
 import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollDomainSocketChannel;
-import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.epoll.EpollEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollServerDomainSocketChannel;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
-import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.nio.NioEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioDomainSocketChannel;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerDomainSocketChannel;
@@ -58,16 +59,17 @@ public final class EventLoops implements AutoCloseable {
     this.tls = tls;
   }
 
+  @SuppressWarnings("deprecation") // The successor of these groups is missing before gRPC 1.83.
   public static EventLoops start(String memberName) {
-    FrameLogs.turnOff();
     final int threads =
         Math.max(1, Math.min(THREADS_MAX, Runtime.getRuntime().availableProcessors()));
     final DefaultThreadFactory factory = new DefaultThreadFactory("socket-" + memberName, true);
     final boolean isNative = Epoll.isAvailable();
     return new EventLoops(
         isNative,
-        new MultiThreadIoEventLoopGroup(
-            threads, factory, isNative ? EpollIoHandler.newFactory() : NioIoHandler.newFactory()),
+        isNative
+            ? new EpollEventLoopGroup(threads, factory)
+            : new NioEventLoopGroup(threads, factory),
         TlsChannelCredentials.create());
   }
 
@@ -107,7 +109,7 @@ public final class EventLoops implements AutoCloseable {
                 gate.hold(
                     isNative
                         ? new EpollServerDomainSocketChannel()
-                        : new NioServerDomainSocketChannel()));
+                        : (ServerChannel) NioUnixSockets.listener()));
   }
 
   private NettyServerBuilder onTheseThreads(NettyServerBuilder builder) {
@@ -139,23 +141,23 @@ public final class EventLoops implements AutoCloseable {
     return NettyChannelBuilder.forAddress(
             url.getHost(),
             url.getPort(),
-            "https".equals(url.getScheme()) ? tls : InsecureChannelCredentials.create())
+            DialingCredentials.unlogged(
+                "https".equals(url.getScheme()) ? tls : InsecureChannelCredentials.create()))
         .channelType(isNative ? EpollSocketChannel.class : NioSocketChannel.class);
   }
 
   private NettyChannelBuilder channel(Path socket) {
-    return NettyChannelBuilder.forAddress(address(socket), InsecureChannelCredentials.create())
+    return NettyChannelBuilder.forAddress(
+            address(socket), DialingCredentials.unlogged(InsecureChannelCredentials.create()))
         .channelType(
-            isNative ? EpollDomainSocketChannel.class : NioDomainSocketChannel.class,
+            isNative ? EpollDomainSocketChannel.class : NioUnixSockets.channelType(),
             isNative ? DomainSocketAddress.class : UnixDomainSocketAddress.class)
         .withOption(ChannelOption.SO_KEEPALIVE, null) // Unix sockets do not support it.
         .overrideAuthority("localhost");
   }
 
   private SocketAddress address(Path socket) {
-    return isNative
-        ? new DomainSocketAddress(socket.toString())
-        : UnixDomainSocketAddress.of(socket);
+    return isNative ? new DomainSocketAddress(socket.toString()) : NioUnixSockets.address(socket);
   }
 
   /**
@@ -209,6 +211,28 @@ public final class EventLoops implements AutoCloseable {
     group.shutdownGracefully(0, 0, TimeUnit.MILLISECONDS);
     if (!group.terminationFuture().awaitUninterruptibly(CLOSE_TIMEOUT.toMillis())) {
       throw new IllegalStateException("event loops did not terminate in time");
+    }
+  }
+
+  /** Unix sockets without epoll. A class of its own, since an older gRPC lacks these channels. */
+  private static final class NioUnixSockets {
+    static SocketAddress address(Path socket) {
+      try {
+        Class<?> unused = channelType();
+      } catch (NoClassDefFoundError e) {
+        throw new IllegalArgumentException(
+            "Unix sockets need Linux or a newer gRPC: import io.grpc:grpc-bom:1.70.0 or newer", e);
+      }
+      return UnixDomainSocketAddress.of(socket);
+    }
+
+    static Class<? extends Channel> channelType() {
+      return NioDomainSocketChannel.class;
+    }
+
+    /** Returns an object, since a conversion would load the class when this one is verified. */
+    static Object listener() {
+      return new NioServerDomainSocketChannel();
     }
   }
 }

@@ -3,16 +3,16 @@ package io.cornerstone.client.internal.transport;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.internal.address.Address;
 import io.cornerstone.client.internal.tls.Tls;
+import io.cornerstone.protocol.library.DialingCredentials;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
-import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollDomainSocketChannel;
-import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.epoll.EpollEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.unix.DomainSocketAddress;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -34,13 +34,13 @@ final class Channels {
    *
    * @throws IllegalArgumentException if the platform does not support Unix sockets
    */
+  @SuppressWarnings("deprecation") // The successor is missing before gRPC 1.83.
   static EventLoopGroup unixThread() {
     if (!Epoll.isAvailable()) {
       throw new IllegalArgumentException(
           "Unix sockets are supported on Linux only", Epoll.unavailabilityCause());
     }
-    return new MultiThreadIoEventLoopGroup(
-        1, new DefaultThreadFactory("cornerstone-unix", true), EpollIoHandler.newFactory());
+    return new EpollEventLoopGroup(1, new DefaultThreadFactory("cornerstone-unix", true));
   }
 
   /**
@@ -74,7 +74,7 @@ final class Channels {
         address.isTls() ? Tls.credentials(config.tls()) : InsecureChannelCredentials.create();
     NettyChannelBuilder builder =
         NettyChannelBuilder.forAddress(
-            address.host(), address.port(), BatchingNegotiator.addTo(credentials));
+            address.host(), address.port(), DialingCredentials.batching(credentials));
     if (!address.serverName().equals(address.host())) {
       builder.overrideAuthority(address.serverName() + ":" + address.port());
     }
@@ -84,8 +84,9 @@ final class Channels {
   private static NettyChannelBuilder unixSocket(Address.UnixSocket address) {
     return NettyChannelBuilder.forAddress(
             new DomainSocketAddress(address.path().toFile()),
-            BatchingNegotiator.addTo(InsecureChannelCredentials.create()))
+            DialingCredentials.batching(InsecureChannelCredentials.create()))
         .channelType(EpollDomainSocketChannel.class, DomainSocketAddress.class)
+        .withOption(ChannelOption.SO_KEEPALIVE, null) // It would log a warning for each connection.
         .overrideAuthority("localhost");
   }
 }

@@ -1,0 +1,153 @@
+package io.cornerstone.protocol.library;
+
+import io.grpc.LoadBalancerRegistry;
+import io.grpc.NameResolverRegistry;
+import java.net.URL;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds gRPC and protobuf jars that cannot work, before they fail with a linkage error on some
+ * thread. It looks up a few class files without loading them. A version that it cannot determine,
+ * as in a merged jar, counts as good.
+ */
+public final class LibraryCheck {
+  /** The oldest release with the API that client and server use; later ones are tested. */
+  private static final int GRPC_MINOR_MIN = 60;
+
+  private static final int GRPC_MINOR_SUPPORTED = 63;
+
+  private final Function<String, Optional<String>> classUrls;
+
+  /**
+   * @param classUrls returns the URL of the class with a given name, if there is one
+   */
+  LibraryCheck(Function<String, Optional<String>> classUrls) {
+    this.classUrls = classUrls;
+  }
+
+  /**
+   * Returns one line with the versions found and the fix, if client and server cannot run on the
+   * libraries of this class loader. The first call logs a warning about other mixed jars.
+   */
+  public static Optional<String> problem() {
+    return Installed.PROBLEM;
+  }
+
+  /**
+   * Returns one line with the fix if gRPC cannot create channels, because a merged jar has lost its
+   * service files. Call only if there is no {@link #problem}, since this loads classes of gRPC.
+   */
+  public static Optional<String> channelProblem() {
+    if (NameResolverRegistry.getDefaultRegistry().getProviderForScheme("dns") != null
+        && LoadBalancerRegistry.getDefaultRegistry().getProvider("pick_first") != null) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "Cornerstone needs the files in META-INF/services of grpc-core, but those of another jar"
+            + " have replaced them: merge these files, in maven-shade with the"
+            + " ServicesResourceTransformer");
+  }
+
+  Optional<String> findProblem() {
+    return protobufProblem().or(this::grpcProblem);
+  }
+
+  /** Looks for the classes that the generated messages need, which also works in a merged jar. */
+  private Optional<String> protobufProblem() {
+    if (!has("com.google.protobuf.Message")
+        || (has("com.google.protobuf.GeneratedMessageV3")
+            && has("com.google.protobuf.MapFieldReflectionAccessor"))) {
+      return Optional.empty();
+    }
+    String found =
+        version("protobuf-java", "com.google.protobuf.Message")
+            .map(JarVersion::toString)
+            .orElse("another version");
+    return Optional.of(
+        "Cornerstone needs protobuf-java 3.25.x, or 4.28 or newer, but found "
+            + found
+            + ": import com.google.protobuf:protobuf-bom with such a version, and remove other"
+            + " protobuf versions from the build");
+  }
+
+  /** These three jars use each other's internal classes, which change with every release. */
+  private Optional<String> grpcProblem() {
+    List<JarVersion> jars =
+        Stream.of(
+                version("grpc-api", "io.grpc.Channel"),
+                core(),
+                version("grpc-netty-shaded", "io.grpc.netty.shaded.io.grpc.netty.Utils"))
+            .flatMap(Optional::stream)
+            .toList();
+    if (jars.stream()
+        .allMatch(jar -> jar.isSameRelease(jars.get(0)) && !jar.isBefore(1, GRPC_MINOR_MIN))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "Cornerstone needs gRPC jars of one version, 1."
+            + GRPC_MINOR_SUPPORTED
+            + " or newer, but found "
+            + jars.stream().map(JarVersion::toString).collect(Collectors.joining(", "))
+            + ": import io.grpc:grpc-bom with such a version, and remove other gRPC versions from"
+            + " the build");
+  }
+
+  /**
+   * Returns a warning if the transport of another library, such as jetcd, lags behind grpc-core.
+   * Client and server do not use it, but their dependencies may be the cause. A lag of one release
+   * is not reported, since jetcd 0.8.7 works with it.
+   */
+  Optional<String> findWarning() {
+    JarVersion other = version("grpc-netty", "io.grpc.netty.NettyChannelBuilder").orElse(null);
+    JarVersion core = core().orElse(null);
+    if (other == null || core == null || !other.isBefore(core.major(), core.minor() - 1)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "found "
+            + other
+            + " beside "
+            + core
+            + ", so libraries that use grpc-netty, such as jetcd, may fail: import io.grpc:grpc-bom:"
+            + (other.isBefore(1, GRPC_MINOR_SUPPORTED)
+                ? "1." + GRPC_MINOR_SUPPORTED + ".0"
+                : other.text()));
+  }
+
+  private Optional<JarVersion> core() {
+    return version("grpc-core", "io.grpc.internal.GrpcUtil");
+  }
+
+  private Optional<JarVersion> version(String artifact, String className) {
+    return classUrls.apply(className).flatMap(url -> JarVersion.parse(artifact, url));
+  }
+
+  private boolean has(String className) {
+    return classUrls.apply(className).isPresent();
+  }
+
+  /** The result for the class loader of this class, determined on first use. */
+  private static final class Installed {
+    static final Optional<String> PROBLEM = check();
+
+    private static Optional<String> check() {
+      LibraryCheck check = new LibraryCheck(Installed::classUrl);
+      Optional<String> problem = check.findProblem();
+      if (problem.isEmpty()) {
+        check.findWarning().ifPresent(LoggerFactory.getLogger(LibraryCheck.class)::warn);
+      }
+      return problem;
+    }
+
+    private static Optional<String> classUrl(String className) {
+      return Optional.ofNullable(LibraryCheck.class.getClassLoader())
+          .map(loader -> loader.getResource(className.replace('.', '/') + ".class"))
+          .map(URL::toString);
+    }
+  }
+}
