@@ -2,7 +2,6 @@ package io.cornerstone.server.metrics;
 
 import io.grpc.Metadata;
 import io.grpc.ServerStreamTracer;
-import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 
 /** Counts the bytes that clients send and receive over gRPC. All calls share one tracer. */
 final class ByteMeter extends ServerStreamTracer.Factory {
@@ -12,12 +11,10 @@ final class ByteMeter extends ServerStreamTracer.Factory {
     tracer =
         new Tracer(
             make.counter(
-                    "etcd_network_client_grpc_received_bytes_total",
-                    "Bytes received from clients over gRPC.")
-                .labelValues(),
+                "etcd_network_client_grpc_received_bytes_total",
+                "Bytes received from clients over gRPC."),
             make.counter(
-                    "etcd_network_client_grpc_sent_bytes_total", "Bytes sent to clients over gRPC.")
-                .labelValues());
+                "etcd_network_client_grpc_sent_bytes_total", "Bytes sent to clients over gRPC."));
   }
 
   @Override
@@ -26,10 +23,10 @@ final class ByteMeter extends ServerStreamTracer.Factory {
   }
 
   private static final class Tracer extends ServerStreamTracer {
-    private final CounterDataPoint received;
-    private final CounterDataPoint sent;
+    private final Counter received;
+    private final Counter sent;
 
-    Tracer(CounterDataPoint received, CounterDataPoint sent) {
+    Tracer(Counter received, Counter sent) {
       this.received = received;
       this.sent = sent;
     }

@@ -12,10 +12,6 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
-import io.prometheus.metrics.core.datapoints.CounterDataPoint;
-import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
-import io.prometheus.metrics.core.metrics.Counter;
-import io.prometheus.metrics.core.metrics.Histogram;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -33,20 +29,20 @@ final class CallMeter implements ServerInterceptor {
     0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10
   };
 
-  private final Counter started;
-  private final Counter handled;
-  private final Counter received;
-  private final Counter sent;
-  private final @Nullable Histogram handling; // null unless extensive metrics are enabled.
+  private final Family<Counter> started;
+  private final Family<Counter> handled;
+  private final Family<Counter> received;
+  private final Family<Counter> sent;
+  private final @Nullable Family<Histogram> handling; // null unless extensive metrics are enabled.
   private final VersionCounter requests;
   private final Clock clock;
   private final ConcurrentMap<String, Method> methods = new ConcurrentHashMap<>();
 
   CallMeter(Instruments make, Clock clock, boolean isExtensive) {
     this.clock = clock;
-    started = make.counter("grpc_server_started_total", "Calls started on the server.", LABELS);
+    started = make.counters("grpc_server_started_total", "Calls started on the server.", LABELS);
     handled =
-        make.counter(
+        make.counters(
             "grpc_server_handled_total",
             "Calls completed on the server, successful or not.",
             "grpc_type",
@@ -54,13 +50,13 @@ final class CallMeter implements ServerInterceptor {
             "grpc_method",
             "grpc_code");
     received =
-        make.counter(
+        make.counters(
             "grpc_server_msg_received_total", "Stream messages received on the server.", LABELS);
     sent =
-        make.counter("grpc_server_msg_sent_total", "Stream messages sent by the server.", LABELS);
+        make.counters("grpc_server_msg_sent_total", "Stream messages sent by the server.", LABELS);
     handling =
         isExtensive
-            ? make.histogram(
+            ? make.histograms(
                 "grpc_server_handling_seconds",
                 "Duration of calls in seconds.",
                 HANDLING_BOUNDS,
@@ -127,11 +123,11 @@ final class CallMeter implements ServerInterceptor {
   /** The counters of one method, looked up once. */
   private static final class Method {
     private final boolean isUnary;
-    private final CounterDataPoint started;
-    private final CounterDataPoint received;
-    private final CounterDataPoint sent;
-    private final Map<Status.Code, CounterDataPoint> handled = new EnumMap<>(Status.Code.class);
-    private final @Nullable DistributionDataPoint handling;
+    private final Counter started;
+    private final Counter received;
+    private final Counter sent;
+    private final Map<Status.Code, Counter> handled = new EnumMap<>(Status.Code.class);
+    private final @Nullable Histogram handling;
 
     Method(CallMeter meter, MethodDescriptor<?, ?> descriptor) {
       String type = type(descriptor.getType());
@@ -144,12 +140,12 @@ final class CallMeter implements ServerInterceptor {
       for (Status.Code code : Status.Code.values()) {
         handled.put(code, meter.handled.labelValues(type, service, name, name(code)));
       }
-      Histogram times = meter.handling;
+      Family<Histogram> times = meter.handling;
       handling = times == null ? null : times.labelValues(type, service, name);
     }
 
     void ended(Status.Code code) {
-      CounterDataPoint counter = handled.get(code);
+      Counter counter = handled.get(code);
       if (counter != null) {
         counter.inc();
       }
@@ -184,7 +180,7 @@ final class CallMeter implements ServerInterceptor {
     private void ended(Status.Code code) {
       if (isUnderWay.compareAndSet(true, false)) {
         method.ended(code);
-        DistributionDataPoint times = method.handling;
+        Histogram times = method.handling;
         if (times != null) {
           times.observe(Instruments.toSeconds(clock.monotonicNanos() - startNanos));
         }

@@ -1,9 +1,5 @@
 package io.cornerstone.server.metrics;
 
-import io.prometheus.metrics.core.metrics.Counter;
-import io.prometheus.metrics.core.metrics.Gauge;
-import io.prometheus.metrics.core.metrics.Histogram;
-
 /**
  * Measures compactions. This server compacts the index and the store in the same steps, so both of
  * etcd's pause metrics have the same values.

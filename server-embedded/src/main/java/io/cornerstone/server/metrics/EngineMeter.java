@@ -1,10 +1,6 @@
 package io.cornerstone.server.metrics;
 
 import io.cornerstone.server.env.StoreMeter;
-import io.prometheus.metrics.core.datapoints.CounterDataPoint;
-import io.prometheus.metrics.core.metrics.Counter;
-import io.prometheus.metrics.core.metrics.Gauge;
-import io.prometheus.metrics.core.metrics.Histogram;
 
 /** Measures the operations of a member's store. */
 final class EngineMeter implements StoreMeter {
@@ -17,7 +13,7 @@ final class EngineMeter implements StoreMeter {
   private final Histogram hash;
   private final Histogram hashOfRevision;
   private final OperationCounters operations;
-  private final Histogram range;
+  private final Family<Histogram> range;
   private final CompactionMeter compaction;
   private final SnapshotMeter snapshots;
 
@@ -47,11 +43,10 @@ final class EngineMeter implements StoreMeter {
         make.seconds(
             "etcd_mvcc_hash_rev_duration_seconds", "Time to hash a given revision.", 0.01, 15);
     range =
-        make.seconds(
+        make.histograms(
             "etcd_server_range_duration_seconds",
             "Latency of range requests.",
-            0.0001,
-            20,
+            Instruments.doublingBounds(0.0001, 20),
             "success");
     operations = new OperationCounters(make);
     compaction = new CompactionMeter(make);
@@ -124,10 +119,10 @@ final class EngineMeter implements StoreMeter {
 
   /** Counts operations on keys, under their current names and the names before etcd 3.5. */
   private static final class OperationCounters {
-    private final CounterDataPoint[] ranges;
-    private final CounterDataPoint[] puts;
-    private final CounterDataPoint[] deletes;
-    private final CounterDataPoint[] txns;
+    private final Counter[] ranges;
+    private final Counter[] puts;
+    private final Counter[] deletes;
+    private final Counter[] txns;
     private final Gauge putBytes;
 
     OperationCounters(Instruments make) {
@@ -149,19 +144,19 @@ final class EngineMeter implements StoreMeter {
         increment(txns, 1);
       }
       if (bytes > 0) {
-        putBytes.inc(bytes);
+        putBytes.add(bytes);
       }
     }
 
-    private static CounterDataPoint[] counters(Instruments make, String name, String help) {
+    private static Counter[] counters(Instruments make, String name, String help) {
       Counter now = make.counter("etcd_mvcc_" + name, help);
       Counter before = make.counter("etcd_debugging_mvcc_" + name, help);
-      return new CounterDataPoint[] {now.labelValues(), before.labelValues()};
+      return new Counter[] {now, before};
     }
 
-    private static void increment(CounterDataPoint[] counters, int count) {
+    private static void increment(Counter[] counters, int count) {
       if (count > 0) {
-        for (CounterDataPoint counter : counters) {
+        for (Counter counter : counters) {
           counter.inc(count);
         }
       }

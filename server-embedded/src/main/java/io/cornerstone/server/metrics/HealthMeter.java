@@ -1,26 +1,23 @@
 package io.cornerstone.server.metrics;
 
-import io.prometheus.metrics.core.metrics.Counter;
-import io.prometheus.metrics.core.metrics.Gauge;
-
 /** Counts health checks by result. Thread-safe. */
 public final class HealthMeter {
   private final Counter successes;
   private final Counter failures;
-  private final Gauge last;
-  private final Counter runs;
+  private final Family<Gauge> last;
+  private final Family<Counter> runs;
 
   HealthMeter(Instruments make) {
     successes = make.counter("etcd_server_health_success", "Successful /health requests.");
     failures = make.counter("etcd_server_health_failures", "Failed /health requests.");
     last =
-        make.gauge(
+        make.gauges(
             "etcd_server_healthcheck",
             "Last result of a health check; 1 is success.",
             "type",
             "name");
     runs =
-        make.counter(
+        make.counters(
             "etcd_server_healthchecks_total", "Health checks executed.", "type", "name", "status");
   }
 

@@ -1,8 +1,5 @@
 package io.cornerstone.server.metrics;
 
-import io.prometheus.metrics.core.metrics.Counter;
-import io.prometheus.metrics.core.metrics.Histogram;
-
 /** Counts grants, renewals and ends of leases. */
 final class LeaseMeter {
   private final Counter granted;

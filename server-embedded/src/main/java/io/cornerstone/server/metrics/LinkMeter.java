@@ -2,10 +2,6 @@ package io.cornerstone.server.metrics;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.server.env.PeerMeter;
-import io.prometheus.metrics.core.datapoints.CounterDataPoint;
-import io.prometheus.metrics.core.metrics.Counter;
-import io.prometheus.metrics.core.metrics.Gauge;
-import io.prometheus.metrics.core.metrics.Histogram;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,14 +11,14 @@ import java.util.concurrent.ConcurrentMap;
  * Measures the traffic between a member and its peers. Labels contain member ids in hexadecimal.
  */
 final class LinkMeter implements PeerMeter {
-  private final Gauge known;
-  private final Gauge active;
-  private final Counter disconnected;
-  private final Counter sent;
-  private final Counter sendFailures;
-  private final Counter received;
-  private final Counter receiveFailures;
-  private final Histogram roundTrip;
+  private final Family<Gauge> known;
+  private final Family<Gauge> active;
+  private final Family<Counter> disconnected;
+  private final Family<Counter> sent;
+  private final Family<Counter> sendFailures;
+  private final Family<Counter> received;
+  private final Family<Counter> receiveFailures;
+  private final Family<Histogram> roundTrip;
   private final Transfers sending;
   private final Transfers receiving;
   private final ConcurrentMap<Long, Traffic> traffic = new ConcurrentHashMap<>();
@@ -32,37 +28,36 @@ final class LinkMeter implements PeerMeter {
   private final Set<Long> peers = new HashSet<>();
 
   /** The per-message counters of one peer, looked up once. */
-  private record Traffic(CounterDataPoint sent, CounterDataPoint received) {}
+  private record Traffic(Counter sent, Counter received) {}
 
   LinkMeter(Instruments make) {
-    known = make.gauge("etcd_network_known_peers", "1 for each known peer.", "Local", "Remote");
+    known = make.gauges("etcd_network_known_peers", "1 for each known peer.", "Local", "Remote");
     active =
-        make.gauge(
+        make.gauges(
             "etcd_network_active_peers",
             "1 if the connection to the peer is active, otherwise 0.",
             "Local",
             "Remote");
     disconnected =
-        make.counter(
+        make.counters(
             "etcd_network_disconnected_peers_total",
             "Connections to a peer that were lost.",
             "Local",
             "Remote");
-    sent = make.counter("etcd_network_peer_sent_bytes_total", "Bytes sent to a peer.", "To");
+    sent = make.counters("etcd_network_peer_sent_bytes_total", "Bytes sent to a peer.", "To");
     sendFailures =
-        make.counter("etcd_network_peer_sent_failures_total", "Failed sends to a peer.", "To");
+        make.counters("etcd_network_peer_sent_failures_total", "Failed sends to a peer.", "To");
     received =
-        make.counter(
+        make.counters(
             "etcd_network_peer_received_bytes_total", "Bytes received from a peer.", "From");
     receiveFailures =
-        make.counter(
+        make.counters(
             "etcd_network_peer_received_failures_total", "Failed receives from a peer.", "From");
     roundTrip =
-        make.seconds(
+        make.histograms(
             "etcd_network_peer_round_trip_time_seconds",
             "Round-trip time to a peer.",
-            0.0001,
-            16,
+            Instruments.doublingBounds(0.0001, 16),
             "To");
     sending = new Transfers(make, "etcd_network_snapshot_send", "To");
     receiving = new Transfers(make, "etcd_network_snapshot_receive", "From");
@@ -79,10 +74,10 @@ final class LinkMeter implements PeerMeter {
     if (isKnown) {
       peers.add(peer);
       known.labelValues(self, remote).set(1);
-      active.initLabelValues(self, remote);
-      disconnected.initLabelValues(self, remote);
-      sendFailures.initLabelValues(remote);
-      receiveFailures.initLabelValues(remote);
+      active.labelValues(self, remote);
+      disconnected.labelValues(self, remote);
+      sendFailures.labelValues(remote);
+      receiveFailures.labelValues(remote);
     } else {
       peers.remove(peer);
       known.remove(self, remote);
@@ -159,30 +154,29 @@ final class LinkMeter implements PeerMeter {
 
   /** The metrics of snapshots in one direction. */
   private static final class Transfers {
-    private final Gauge underWay;
-    private final Counter successes;
-    private final Counter failures;
-    private final Histogram time;
+    private final Family<Gauge> underWay;
+    private final Family<Counter> successes;
+    private final Family<Counter> failures;
+    private final Family<Histogram> time;
 
     Transfers(Instruments make, String prefix, String peer) {
-      underWay = make.gauge(prefix + "_inflights_total", "Snapshot transfers in progress.", peer);
-      successes = make.counter(prefix + "_success", "Successful snapshot transfers.", peer);
-      failures = make.counter(prefix + "_failures", "Failed snapshot transfers.", peer);
+      underWay = make.gauges(prefix + "_inflights_total", "Snapshot transfers in progress.", peer);
+      successes = make.counters(prefix + "_success", "Successful snapshot transfers.", peer);
+      failures = make.counters(prefix + "_failures", "Failed snapshot transfers.", peer);
       time =
-          make.seconds(
+          make.histograms(
               prefix + "_total_duration_seconds",
               "Duration of successful snapshot transfers.",
-              0.1,
-              10,
+              Instruments.doublingBounds(0.1, 10),
               peer);
     }
 
     void begin(String peer) {
-      underWay.labelValues(peer).inc();
+      underWay.labelValues(peer).add(1);
     }
 
     void end(String peer, boolean isSuccessful, long nanos) {
-      underWay.labelValues(peer).dec();
+      underWay.labelValues(peer).add(-1);
       if (isSuccessful) {
         successes.labelValues(peer).inc();
         time.labelValues(peer).observe(Instruments.toSeconds(nanos));

@@ -1,8 +1,5 @@
 package io.cornerstone.server.metrics;
 
-import io.prometheus.metrics.core.metrics.Gauge;
-import io.prometheus.metrics.core.metrics.Histogram;
-
 /** Measures the write-ahead log. */
 final class LogMeter {
   private final Histogram sync;
@@ -17,7 +14,7 @@ final class LogMeter {
   }
 
   void bytes(long written) {
-    bytes.inc(written);
+    bytes.add(written);
   }
 
   void written(long nanos) {

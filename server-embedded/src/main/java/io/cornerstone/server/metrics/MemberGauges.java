@@ -122,13 +122,13 @@ final class MemberGauges {
   }
 
   private void registerIdentity(Instruments make) {
-    make.gauge("etcd_server_id", "Id of the member, as a label.", "server_id")
+    make.gauges("etcd_server_id", "Id of the member, as a label.", "server_id")
         .labelValues(Long.toHexString(member.raftStatus().memberId()))
         .set(1);
-    make.gauge("etcd_server_version", "Version of the server, as a label.", "server_version")
+    make.gauges("etcd_server_version", "Version of the server, as a label.", "server_version")
         .labelValues(ServerVersion.SERVER)
         .set(1);
-    make.gauge("etcd_cluster_version", "Version of the cluster, as a label.", "cluster_version")
+    make.gauges("etcd_cluster_version", "Version of the cluster, as a label.", "cluster_version")
         .labelValues(ServerVersion.CLUSTER)
         .set(1);
   }

@@ -2,8 +2,6 @@ package io.cornerstone.server.metrics;
 
 import io.cornerstone.server.env.Meter;
 import io.cornerstone.server.env.StoreMeter;
-import io.prometheus.metrics.core.metrics.Counter;
-import io.prometheus.metrics.core.metrics.Histogram;
 
 /** Measures consensus, apply and leases of a member. */
 final class MemberMeter implements Meter {
@@ -15,7 +13,7 @@ final class MemberMeter implements Meter {
   private final LogMeter wal;
   private final LeaseMeter leases;
   private final EngineMeter store;
-  private final Histogram apply;
+  private final Family<Histogram> apply;
   private final Counter slowApplies;
   private final Counter proposalsFailed;
   private final Counter leaderChanges;
@@ -23,18 +21,17 @@ final class MemberMeter implements Meter {
   private final Counter slowReadIndexes;
   private final Counter failedReadIndexes;
   private final Counter promotions;
-  private final Counter failedPromotions;
+  private final Family<Counter> failedPromotions;
 
   MemberMeter(Instruments make) {
     wal = new LogMeter(make);
     leases = new LeaseMeter(make);
     store = new EngineMeter(make);
     apply =
-        make.seconds(
+        make.histograms(
             "etcd_server_apply_duration_seconds",
             "Latency of applying a command.",
-            0.0001,
-            20,
+            Instruments.doublingBounds(0.0001, 20),
             "version",
             "op",
             "success");
@@ -60,7 +57,7 @@ final class MemberMeter implements Meter {
             "etcd_server_learner_promote_successes",
             "Learners promoted while this member was the leader.");
     failedPromotions =
-        make.counter(
+        make.counters(
             "etcd_server_learner_promote_failures",
             "Failed learner promotions by reason.",
             "Reason");

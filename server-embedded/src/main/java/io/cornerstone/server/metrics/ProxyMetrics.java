@@ -2,7 +2,6 @@ package io.cornerstone.server.metrics;
 
 import io.cornerstone.server.env.Clock;
 import io.grpc.ServerInterceptor;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.function.DoubleSupplier;
 
 /**
@@ -10,8 +9,7 @@ import java.util.function.DoubleSupplier;
  * Thread-safe.
  */
 public final class ProxyMetrics {
-  private final PrometheusRegistry registry = new PrometheusRegistry();
-  private final Instruments instruments = new Instruments(registry);
+  private final Instruments instruments = new Instruments();
   private final CallMeter calls;
 
   public ProxyMetrics(Clock clock) {
@@ -37,6 +35,6 @@ public final class ProxyMetrics {
 
   /** Returns the current values in the Prometheus text format. */
   public String text() {
-    return TextFormat.of(registry.scrape(), instruments::isCounter);
+    return instruments.text();
   }
 }

@@ -7,7 +7,6 @@ import io.cornerstone.server.member.MemberApi;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServerStreamTracer;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -17,8 +16,7 @@ public final class ServerMetrics {
   /** Content type of {@link #text}. */
   public static final String CONTENT_TYPE = TextFormat.CONTENT_TYPE;
 
-  private final PrometheusRegistry registry = new PrometheusRegistry();
-  private final Instruments instruments = new Instruments(registry);
+  private final Instruments instruments = new Instruments();
   private final MemberMeter meter = new MemberMeter(instruments);
   private final LinkMeter peers = new LinkMeter(instruments);
   private final ByteMeter bytes = new ByteMeter(instruments);
@@ -78,7 +76,7 @@ public final class ServerMetrics {
   /** Returns the current values of all metrics in the Prometheus text format. */
   public String text() {
     completeRegistrations();
-    return TextFormat.of(registry.scrape(), instruments::isCounter);
+    return instruments.text();
   }
 
   /** Synchronized, so that a concurrent scrape does not miss a registration in progress. */

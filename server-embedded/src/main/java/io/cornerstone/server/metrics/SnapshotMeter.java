@@ -1,8 +1,5 @@
 package io.cornerstone.server.metrics;
 
-import io.prometheus.metrics.core.metrics.Gauge;
-import io.prometheus.metrics.core.metrics.Histogram;
-
 /** Measures store checkpoints and snapshots received from other members. */
 final class SnapshotMeter {
   private final Histogram checkpointSync;

@@ -1,25 +1,17 @@
 package io.cornerstone.server.metrics;
 
-import io.prometheus.metrics.model.snapshots.ClassicHistogramBucket;
-import io.prometheus.metrics.model.snapshots.CounterSnapshot;
-import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
-import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
-import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
-import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
-import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
-import io.prometheus.metrics.model.snapshots.Label;
-import io.prometheus.metrics.model.snapshots.Labels;
-import io.prometheus.metrics.model.snapshots.MetricSnapshot;
-import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.math.BigDecimal;
-import java.util.function.Predicate;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Writes metrics in the Prometheus text format, version 0.0.4, exactly as Go programs do.
  *
- * <p>The library's own writer appends {@code _total} to all counter names, which some of etcd's
- * counters do not have. It also formats numbers differently from Go, so that the {@code le} labels
- * of histogram buckets would not match etcd's.
+ * <p>Numbers have Go's format, so that the {@code le} labels of histogram buckets match etcd's.
  */
 final class TextFormat {
   static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
@@ -29,71 +21,56 @@ final class TextFormat {
 
   private final StringBuilder out = new StringBuilder(64 << 10);
 
-  private final Predicate<String> isCounter;
+  private TextFormat() {}
 
-  private TextFormat(Predicate<String> isCounter) {
-    this.isCounter = isCounter;
-  }
-
-  /**
-   * @param isCounter returns whether a metric that is registered as a gauge is a counter
-   */
-  static String of(MetricSnapshots snapshots, Predicate<String> isCounter) {
-    TextFormat text = new TextFormat(isCounter);
-    for (MetricSnapshot snapshot : snapshots) {
-      text.add(snapshot);
-    }
+  /** Metrics without a series are left out. Labels are sorted by name, and series by values. */
+  static String of(Collection<Metric> metrics) {
+    TextFormat text = new TextFormat();
+    metrics.forEach(text::add);
     return text.out.toString();
   }
 
-  private void add(MetricSnapshot snapshot) {
-    if (snapshot.getDataPoints().isEmpty()) {
+  private void add(Metric metric) {
+    Map<SortedMap<String, String>, Series> sorted = new TreeMap<>(TextFormat::compareValues);
+    metric.series().get().forEach((values, series) -> sorted.put(labels(metric, values), series));
+    if (sorted.isEmpty()) {
       return;
     }
-    String name = snapshot.getMetadata().getOriginalName();
-    if (snapshot instanceof CounterSnapshot counter) {
-      head(name, "counter", snapshot);
-      for (CounterDataPointSnapshot point : counter.getDataPoints()) {
-        line(name, point.getLabels(), point.getValue());
-      }
-    } else if (snapshot instanceof GaugeSnapshot gauge) {
-      head(name, isCounter.test(name) ? "counter" : "gauge", snapshot);
-      for (GaugeDataPointSnapshot point : gauge.getDataPoints()) {
-        line(name, point.getLabels(), point.getValue());
-      }
-    } else if (snapshot instanceof HistogramSnapshot histogram) {
-      head(name, "histogram", snapshot);
-      histogram.getDataPoints().forEach(point -> histogram(name, point));
-    } else {
-      throw new IllegalArgumentException("unsupported metric type: " + name);
-    }
+    String name = metric.name();
+    out.append("# HELP ").append(name).append(' ').append(metric.help()).append('\n');
+    out.append("# TYPE ").append(name).append(' ').append(metric.type()).append('\n');
+    sorted.forEach(
+        (labels, series) ->
+            series.report(
+                (suffix, value) -> line(name + suffix, labels, value),
+                (bound, count) -> line(name + "_bucket", withBound(labels, bound), count)));
   }
 
-  private void head(String name, String type, MetricSnapshot snapshot) {
-    String help = snapshot.getMetadata().getHelp();
-    if (help != null) {
-      out.append("# HELP ").append(name).append(' ').append(help).append('\n');
+  private static SortedMap<String, String> labels(Metric metric, List<String> values) {
+    SortedMap<String, String> labels = new TreeMap<>();
+    for (int i = 0; i < values.size(); i++) {
+      labels.put(metric.labels().get(i), values.get(i));
     }
-    out.append("# TYPE ").append(name).append(' ').append(type).append('\n');
+    return labels;
   }
 
-  private void histogram(String name, HistogramDataPointSnapshot point) {
-    long count = 0;
-    for (ClassicHistogramBucket bucket : point.getClassicBuckets()) {
-      count += bucket.getCount();
-      String bound = number(bucket.getUpperBound());
-      line(name + "_bucket", point.getLabels().add("le", bound), count);
-    }
-    line(name + "_sum", point.getLabels(), point.getSum());
-    line(name + "_count", point.getLabels(), count);
+  private static int compareValues(Map<String, String> one, Map<String, String> other) {
+    return Arrays.compare(
+        one.values().toArray(String[]::new), other.values().toArray(String[]::new));
   }
 
-  private void line(String name, Labels labels, double value) {
+  private static Map<String, String> withBound(SortedMap<String, String> labels, String bound) {
+    Map<String, String> all = new TreeMap<>(labels);
+    all.put("le", bound);
+    return all;
+  }
+
+  private void line(String name, Map<String, String> labels, double value) {
     out.append(name);
     if (!labels.isEmpty()) {
       char before = '{';
-      for (Label label : labels) {
-        out.append(before).append(label.getName()).append("=\"");
+      for (Map.Entry<String, String> label : labels.entrySet()) {
+        out.append(before).append(label.getKey()).append("=\"");
         escaped(label.getValue());
         out.append('"');
         before = ',';

@@ -1,8 +1,6 @@
 package io.cornerstone.server.metrics;
 
 import io.grpc.Metadata;
-import io.prometheus.metrics.core.datapoints.CounterDataPoint;
-import io.prometheus.metrics.core.metrics.Counter;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.regex.Pattern;
@@ -19,16 +17,16 @@ final class VersionCounter {
   private static final int VERSIONS_MAX = 32;
   private static final String UNKNOWN = "unknown";
 
-  private final Counter requests;
-  private final CounterDataPoint unknownUnary;
-  private final CounterDataPoint unknownStream;
+  private final Family<Counter> requests;
+  private final Counter unknownUnary;
+  private final Counter unknownStream;
   private final ConcurrentMap<String, Known> versions = new ConcurrentHashMap<>();
 
-  private record Known(CounterDataPoint unary, CounterDataPoint stream) {}
+  private record Known(Counter unary, Counter stream) {}
 
   VersionCounter(Instruments make) {
     requests =
-        make.counter(
+        make.counters(
             "etcd_server_client_requests_total",
             "Client requests by type and client API version.",
             "type",
