@@ -1,6 +1,5 @@
 /** The server as a library. */
 module io.cornerstone.server {
-  requires bcrypt;
   requires com.google.common;
   requires com.google.gson;
   requires com.google.protobuf;
@@ -11,9 +10,6 @@ module io.cornerstone.server {
   requires io.grpc.netty.shaded;
   requires io.grpc.protobuf;
   requires io.grpc.stub;
-  requires io.prometheus.metrics.core;
-  requires io.prometheus.metrics.model;
-  requires io.prometheus.writer.text;
   requires java.management;
   requires java.naming;
   requires jdk.management;

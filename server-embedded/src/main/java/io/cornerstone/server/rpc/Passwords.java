@@ -1,7 +1,5 @@
 package io.cornerstone.server.rpc;
 
-import at.favre.lib.crypto.bcrypt.BCrypt;
-import at.favre.lib.crypto.bcrypt.LongPasswordStrategies;
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.RefusedException;
@@ -50,15 +48,10 @@ final class Passwords {
    * @throws TooLongException if it has more than 72 bytes
    */
   CompletableFuture<ByteString> hash(String password) {
-    byte[] bytes = password.getBytes(StandardCharsets.UTF_8);
-    if (bytes.length > BYTES_MAX) {
+    if (password.getBytes(StandardCharsets.UTF_8).length > BYTES_MAX) {
       throw new TooLongException();
     }
-    return run(() -> ByteString.copyFrom(hash(bytes)));
-  }
-
-  private byte[] hash(byte[] password) {
-    return BCrypt.with(LongPasswordStrategies.none()).hash(cost, password);
+    return run(() -> ByteString.copyFromUtf8(Bcrypt.hash(password, cost)));
   }
 
   /**
@@ -66,16 +59,13 @@ final class Passwords {
    * time, so that the time does not tell which users exist.
    */
   CompletableFuture<Boolean> matches(String password, ByteString hash) {
-    byte[] bytes = password.getBytes(StandardCharsets.UTF_8);
     return run(
         () -> {
           if (hash.isEmpty()) {
-            hash(bytes);
+            Bcrypt.hash(password, cost);
             return false;
           }
-          return BCrypt.verifyer(BCrypt.Version.VERSION_2A, LongPasswordStrategies.none())
-              .verify(bytes, hash.toByteArray())
-              .verified;
+          return Bcrypt.matches(password, hash.toStringUtf8());
         });
   }
 
