@@ -70,6 +70,18 @@ class MigrateV2IT {
         .contains("missing.pem");
   }
 
+  @Test
+  void aMistypedPathChangesNothing() {
+    http.ok("PUT /k value=old");
+    v3.kv().put("/k", "new").join();
+    v3.kv().put("/mistyped/k", "kept").join();
+
+    assertThat(run(1, "--overwrite", "/k", "/mistyped")).contains("no v2 data at /mistyped");
+
+    assertThat(get("/k").value().utf8()).isEqualTo("new");
+    assertThat(get("/mistyped/k").value().utf8()).isEqualTo("kept");
+  }
+
   private static void fill(V2Http source) {
     V2Http.inParallel(300, i -> source.ok("PUT /many/" + i + " value=" + i));
     source.ok("PUT /_hidden/k value=hidden");

@@ -73,6 +73,7 @@ public final class Migration {
 
   /** Writes the keys that are missing, and if the rules allow it those that differ. */
   public void copy() {
+    rules.paths().forEach(this::top); // A mistyped path ends the command before the first write.
     written = 0;
     long keys = new Walk("copying", this::copy).run();
     report.accept("copied: " + keys + " keys read, " + written + " written");
@@ -84,6 +85,15 @@ public final class Migration {
     long keys = new Walk("checking", this::check).run();
     report.accept("checked: " + keys + " keys, " + differences + " differ");
     return differences;
+  }
+
+  private Node top(String path) {
+    return source
+        .find(path)
+        .orElseThrow(
+            () ->
+                new Failure(
+                    Failure.ERROR, "there is no v2 data at " + (path.isEmpty() ? "/" : path)));
   }
 
   private void copy(List<ExpectedKey> batch) {
@@ -181,16 +191,8 @@ public final class Migration {
 
     long run() {
       for (String path : rules.paths()) {
-        Node top =
-            source
-                .find(path)
-                .orElseThrow(
-                    () ->
-                        new Failure(
-                            Failure.ERROR,
-                            "there is no v2 data at " + (path.isEmpty() ? "/" : path)));
         visit(
-            top,
+            top(path),
             NodePaths.ancestors(path).stream()
                 .flatMap(above -> source.find(above).stream())
                 .mapToLong(Node::expiresMillis)

@@ -67,7 +67,7 @@ final class Connection implements Closeable {
 
   private record Response(Outcome outcome, ByteBuffer body) {}
 
-  /** Receives what {@link #read} finds, one call for each path. */
+  /** Receives what {@link #read} and {@link #children} find. */
   interface Reader {
     void found(Node node);
 
@@ -149,13 +149,16 @@ final class Connection implements Closeable {
     }
   }
 
-  /** Returns the paths of all children of these nodes. */
-  List<String> children(List<String> paths) throws IOException {
+  /** Returns the paths of all children of these nodes, and reports those that cannot be listed. */
+  List<String> children(List<String> paths, Reader reader) throws IOException {
     List<Response> responses = ask(Request.GET_CHILDREN, paths);
     List<String> children = new ArrayList<>();
     for (int i = 0; i < paths.size(); i++) {
+      if (responses.get(i).outcome() == Outcome.NO_AUTH) {
+        reader.unreadable(paths.get(i)); // Its ACL has changed since its data was read.
+      }
       if (responses.get(i).outcome() != Outcome.DONE) {
-        continue; // The node was deleted, or its data is not readable either.
+        continue;
       }
       String parent = paths.get(i).equals("/") ? "/" : paths.get(i) + "/";
       ByteBuffer body = responses.get(i).body();

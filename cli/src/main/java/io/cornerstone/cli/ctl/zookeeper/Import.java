@@ -10,9 +10,10 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -47,7 +48,8 @@ public final class Import {
    * What to copy.
    *
    * @param ephemeral whether to copy ephemeral nodes, as keys that stay
-   * @param deletes whether to delete keys under the prefix that no copied node stands for
+   * @param deletes whether to delete keys under the prefix that no copied node stands for; never
+   *     those at or below a node that was not read
    */
   public record Rules(Empty empty, boolean ephemeral, boolean deletes) {
     boolean include(Node node) {
@@ -150,7 +152,8 @@ public final class Import {
     private final Function<Finding, String> titles;
     private final Differences differences;
     private final Map<Finding, Long> counts = new EnumMap<>(Finding.class);
-    private final Map<Bytes, Bytes> hashes = new HashMap<>(); // Of keys without a node so far.
+    // Of the keys without a node so far.
+    private final NavigableMap<Bytes, Bytes> hashes = new TreeMap<>();
     private long nodes;
     private long reported;
 
@@ -163,7 +166,7 @@ public final class Import {
     void run() {
       readKeys();
       source.visit(this);
-      hashes.keySet().stream().sorted().forEach(key -> add(Finding.WITHOUT_NODE, key, Bytes.EMPTY));
+      hashes.keySet().forEach(key -> add(Finding.WITHOUT_NODE, key, Bytes.EMPTY));
     }
 
     private void readKeys() {
@@ -210,8 +213,20 @@ public final class Import {
     @Override
     public void unreadable(String path) {
       nodes++;
-      hashes.remove(key(path));
+      skipped(path);
       add(Finding.UNREADABLE, key(path), Bytes.EMPTY);
+    }
+
+    /** The keys of a subtree that was not read may all have nodes. */
+    @Override
+    public void skipped(String path) {
+      if (path.equals(source.root())) {
+        hashes.clear();
+        return;
+      }
+      hashes.remove(key(path));
+      KeyRange below = KeyRange.prefix(key(path).concat(Bytes.of("/")));
+      hashes.subMap(below.key(), below.rangeEnd()).clear();
     }
 
     private void add(Finding finding, Bytes key, Bytes data) {

@@ -1,5 +1,6 @@
 package io.cornerstone.cli.ctl.zookeeper;
 
+import io.cornerstone.cli.ctl.run.Failure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -35,8 +36,11 @@ public final class Source implements AutoCloseable {
   interface Visitor {
     void found(Node node);
 
-    /** The credentials do not allow to read the node. */
+    /** The credentials do not allow to read the node, so nothing is known of those below it. */
     void unreadable(String path);
+
+    /** The node and those below it are not read, since they are ZooKeeper's own. */
+    void skipped(String path);
 
     /** Called from time to time. */
     void progress();
@@ -98,6 +102,7 @@ public final class Source implements AutoCloseable {
    * Reads all nodes, each after its parent. Omits nodes that are deleted in the meantime.
    *
    * @throws UncheckedIOException if no server can be reached
+   * @throws Failure if the topmost node does not exist
    */
   void visit(Visitor visitor) {
     Deque<String> pending = new ArrayDeque<>(List.of(root));
@@ -107,8 +112,13 @@ public final class Source implements AutoCloseable {
         batch.add(pending.pop());
       }
       Batch read = read(batch);
+      if (batch.contains(root) && read.nodes.isEmpty() && read.unreadable.isEmpty()) {
+        throw new Failure(Failure.ERROR, "ZooKeeper has no node " + root);
+      }
       for (String child : read.children) {
-        if (!child.equals(SYSTEM)) {
+        if (child.equals(SYSTEM)) {
+          visitor.skipped(child);
+        } else {
           pending.push(child);
         }
       }
@@ -123,7 +133,7 @@ public final class Source implements AutoCloseable {
         server -> {
           Batch batch = new Batch(); // A repeated call begins again.
           server.read(paths, batch);
-          batch.children = server.children(batch.parents());
+          batch.children = server.children(batch.parents(), batch);
           return batch;
         });
   }
@@ -184,6 +194,7 @@ public final class Source implements AutoCloseable {
 
     @Override
     public void unreadable(String path) {
+      nodes.removeIf(node -> node.path().equals(path));
       unreadable.add(path);
     }
 

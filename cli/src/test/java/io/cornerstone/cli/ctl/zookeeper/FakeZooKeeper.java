@@ -30,6 +30,7 @@ final class FakeZooKeeper implements AutoCloseable {
 
   private final Map<String, Entry> nodes = new TreeMap<>();
   private final Set<String> restricted = ConcurrentHashMap.newKeySet();
+  private final Set<String> unlistable = ConcurrentHashMap.newKeySet();
   private final Set<String> deleted = ConcurrentHashMap.newKeySet();
   private final AtomicInteger requestsUntilBreak = new AtomicInteger(Integer.MAX_VALUE);
   private final ServerSocket port;
@@ -71,6 +72,11 @@ final class FakeZooKeeper implements AutoCloseable {
     restricted.add(path);
   }
 
+  /** Refuses to list the children of a node, as if its ACL had changed after its data was read. */
+  void restrictListing(String path) {
+    unlistable.add(path);
+  }
+
   /** Breaks the connection once, instead of the response after these. */
   void breakAfter(int responses) {
     requestsUntilBreak.set(responses);
@@ -106,7 +112,7 @@ final class FakeZooKeeper implements AutoCloseable {
         }
         String path = text(in);
         in.readBoolean();
-        int error = error(path, isAuthenticated);
+        int error = type == 8 && unlistable.contains(path) ? NO_AUTH : error(path, isAuthenticated);
         respond(out, id, error, error == 0 ? body(type, path) : new byte[0]);
       }
     }

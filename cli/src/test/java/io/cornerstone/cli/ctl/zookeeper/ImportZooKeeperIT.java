@@ -26,6 +26,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code ctl import-zookeeper} from a simulated ZooKeeper to a real member. */
 class ImportZooKeeperIT {
@@ -128,6 +130,54 @@ class ImportZooKeeperIT {
     assertThat(out.toString(UTF_8))
         .startsWith("copied 4 nodes, 1 updated, 1 unchanged, 2 left out, 1 without a node");
     assertThat(keys()).isEqualTo(Map.of("/app", "root", "/app/db/url", "other"));
+  }
+
+  @Test
+  void aMissingRootIsAnErrorAndDeletesNothing() {
+    run("/app", "--prefix=shop");
+    Map<String, String> before = keys();
+
+    assertThat(run("/ap", "--prefix=shop", "--delete")).isEqualTo(1);
+    assertThat(run("/ap", "--prefix=shop", "--check")).isEqualTo(1);
+
+    assertThat(err.toString(UTF_8).lines()).containsOnly("Error: ZooKeeper has no node /ap");
+    assertThat(keys()).hasSize(3).isEqualTo(before);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/app", "/app/db"})
+  void aWrongPasswordDeletesNothingBelowWhatItCannotRead(String restricted) {
+    run("/app", "--prefix=shop");
+    Map<String, String> before = keys();
+    zooKeeper.restrict(restricted);
+
+    assertThat(run("/app", "--prefix=shop", "--delete", "--zookeeper-auth=digest:user:wrong"))
+        .isEqualTo(1);
+
+    assertThat(keys()).hasSize(3).isEqualTo(before);
+    assertThat(out.toString(UTF_8)).doesNotContain("without a node");
+  }
+
+  @Test
+  void childrenThatCannotBeListedKeepTheirKeysButNeighborsDoNot() {
+    run("/app");
+    client.kv().put("/app/db-old", "").join();
+    client.kv().put("/app/db0", "").join();
+    zooKeeper.restrictListing("/app/db");
+
+    assertThat(run("/app", "--delete")).isEqualTo(1);
+
+    assertThat(keys()).containsOnlyKeys("/app", "/app/db/url", "/app/flag");
+    assertThat(out.toString(UTF_8).lines()).contains("not readable: /app/db");
+  }
+
+  @Test
+  void keysForTheNodesOfZooKeeperItselfAreNotDeleted() {
+    run("/zookeeper");
+
+    assertThat(run("", "--delete")).isZero();
+
+    assertThat(keys()).containsEntry("/zookeeper/quota", "system");
   }
 
   @Test
