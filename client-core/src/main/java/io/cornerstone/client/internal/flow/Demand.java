@@ -21,7 +21,8 @@ public final class Demand {
     if (n <= 0) {
       misuse.compareAndSet(
           null,
-          new IllegalArgumentException("the number of requested items must be positive: " + n));
+          new IllegalArgumentException(
+              "the number of requested items must be positive (Reactive Streams, rule 3.9): " + n));
     } else {
       left.accumulateAndGet(n, (a, b) -> a + b < 0 ? Long.MAX_VALUE : a + b);
     }

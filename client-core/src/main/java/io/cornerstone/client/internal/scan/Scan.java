@@ -1,5 +1,7 @@
 package io.cornerstone.client.internal.scan;
 
+import static java.util.Objects.requireNonNull;
+
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.KeyRange;
@@ -29,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * one is in memory. All pages are read at the revision of the first, so together they are one state
  * of the store.
  *
- * <p>Only the drain calls the subscriber: on the callback executor, one thread at a time.
+ * <p>Only the drain calls the subscriber: on the callback executor, one thread at a time. Nothing
+ * is read before {@code onSubscribe} has returned, so no signal overlaps it.
  */
 public final class Scan implements Flow.Subscription {
   private final Pages pages;
@@ -44,6 +47,11 @@ public final class Scan implements Flow.Subscription {
   private final AtomicReference<@Nullable Throwable> failed = new AtomicReference<>();
   private volatile @Nullable Executor executor;
   private volatile boolean cancelled;
+
+  // Each is set before the other is read, so a request that races with the end of onSubscribe
+  // advances the scan on at least one of the two threads.
+  private volatile boolean subscribed;
+  private volatile boolean requested;
 
   // Accessed by the drain only, after the first request.
   private Iterator<KeyValue> page = Collections.emptyIterator();
@@ -71,12 +79,31 @@ public final class Scan implements Flow.Subscription {
   /** Publishes the keys in a range. Each subscriber has its own pages. */
   public static Flow.Publisher<KeyValue> publisher(
       Supplier<? extends Pages> pages, KeyRange range, ScanOptions options) {
-    return subscriber -> subscriber.onSubscribe(new Scan(pages.get(), range, options, subscriber));
+    return subscriber ->
+        new Scan(pages.get(), range, options, requireNonNull(subscriber, "subscriber")).subscribe();
+  }
+
+  private void subscribe() {
+    subscriber.onSubscribe(this);
+    subscribed = true;
+    if (requested) {
+      advance();
+    }
   }
 
   @Override
   public void request(long n) {
     demand.add(n);
+    requested = true;
+    if (subscribed) {
+      advance();
+    }
+  }
+
+  private void advance() {
+    if (cancelled) {
+      return;
+    }
     if (started.compareAndSet(false, true)) {
       fetch();
       return;
@@ -130,6 +157,7 @@ public final class Scan implements Flow.Subscription {
     Throwable failure = demand.misuse() != null ? demand.misuse() : failed.get();
     if (failure != null) {
       ended = true;
+      pages.cancel();
       subscriber.onError(failure);
       return;
     }

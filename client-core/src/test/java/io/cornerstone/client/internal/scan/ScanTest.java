@@ -1,0 +1,103 @@
+package io.cornerstone.client.internal.scan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.fake.FakeKv;
+import io.cornerstone.client.kv.GetOptions;
+import io.cornerstone.client.kv.GetResult;
+import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.kv.ScanOptions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Pages arrive at once, so each signal comes as early as it can. */
+class ScanTest {
+  private final FakeKv kv = new FakeKv(Runnable::run);
+  private final List<String> signals = new ArrayList<>();
+  private boolean isReleased;
+
+  @BeforeEach
+  void fill() {
+    kv.write("a", "1");
+    kv.write("b", "2");
+  }
+
+  @Test
+  void signalsNothingWhileOnSubscribeRuns() {
+    subscribe(subscription -> subscription.request(5));
+
+    assertThat(signals).containsExactly("subscribed", "a", "b", "complete");
+  }
+
+  @Test
+  void readsNothingWithoutDemand() {
+    subscribe(subscription -> {});
+
+    assertThat(kv.gets).isEmpty();
+  }
+
+  @Test
+  void readsNothingAfterACancellationInOnSubscribe() {
+    subscribe(
+        subscription -> {
+          subscription.request(1);
+          subscription.cancel();
+        });
+
+    assertThat(kv.gets).isEmpty();
+    assertThat(signals).containsExactly("subscribed");
+  }
+
+  @Test
+  void anInvalidRequestFailsTheScanAndReleasesItsStream() {
+    subscribe(subscription -> subscription.request(0));
+
+    assertThat(signals).containsExactly("subscribed", "IllegalArgumentException");
+    assertThat(isReleased).isTrue();
+  }
+
+  private void subscribe(Consumer<Flow.Subscription> onSubscribe) {
+    Pages pages =
+        new Pages() {
+          @Override
+          public CompletableFuture<GetResult> page(KeyRange rest, GetOptions options) {
+            return kv.get(rest, options);
+          }
+
+          @Override
+          public void cancel() {
+            isReleased = true;
+          }
+        };
+    Scan.publisher(() -> pages, KeyRange.all(), ScanOptions.DEFAULT.withPageSize(1))
+        .subscribe(
+            new Flow.Subscriber<>() {
+              @Override
+              public void onSubscribe(Flow.Subscription subscription) {
+                onSubscribe.accept(subscription);
+                signals.add("subscribed");
+              }
+
+              @Override
+              public void onNext(KeyValue item) {
+                signals.add(item.key().utf8());
+              }
+
+              @Override
+              public void onError(Throwable failure) {
+                signals.add(failure.getClass().getSimpleName());
+              }
+
+              @Override
+              public void onComplete() {
+                signals.add("complete");
+              }
+            });
+  }
+}
