@@ -24,6 +24,7 @@ import io.opentelemetry.api.trace.Tracer;
 import java.io.File;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -144,6 +145,29 @@ class ObserverIT {
     }
   }
 
+  @Test
+  void aClosedClientLeavesTheGaugesThatItShares() {
+    SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    try (Client second = connect()) {
+      try (Client first = connect()) {
+        for (Client client : List.of(first, second)) {
+          client.observe(new MicrometerObserver(registry));
+          await(client.watch().listen(event -> {}).created());
+          KeepAlive unused = client.leases().keepAlive(new LeaseId(5));
+        }
+        awaitGauges(registry, 2);
+      }
+      awaitGauges(registry, 1);
+    }
+    awaitGauges(registry, 0);
+  }
+
+  private static void awaitGauges(SimpleMeterRegistry registry, int value) {
+    for (String name : List.of("etcd.client.watchers", "etcd.client.leases")) {
+      Eventually.holds(() -> registry.get(name).gauge().value() == value);
+    }
+  }
+
   private static double count(SimpleMeterRegistry registry, String name, String method) {
     return registry.find(name).tag("method", method).counters().stream()
         .mapToDouble(Counter::count)
@@ -173,9 +197,10 @@ class ObserverIT {
             "setSpanKind CLIENT",
             "setAttribute rpc.system grpc",
             "setAttribute rpc.service etcdserverpb.KV",
-            "setAttribute rpc.method Put",
+            "setAttribute rpc.method " + PUT,
             "startSpan",
-            "setAttribute server.address " + server.endpoint(),
+            "setAttribute etcd.endpoint " + server.endpoint(),
+            "setAttribute server.address " + URI.create(server.endpoint()).getHost(),
             "setAttribute etcd.attempts 1",
             "setAttribute etcd.outcome ok",
             "end");

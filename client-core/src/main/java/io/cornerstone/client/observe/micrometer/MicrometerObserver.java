@@ -32,7 +32,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <tr><td>{@code etcd.client.leases.lost}<td>counter by {@code cause}
  * </table>
  *
- * <p>Use one observer per client. Gauges count from when the observer was added.
+ * <p>Use one observer per client. Gauges count from when the observer was added. Observers with the
+ * same registry and tags share their meters: a gauge is then the sum over their clients.
  */
 public final class MicrometerObserver implements ClientObserver {
   private final MeterRegistry registry;
@@ -44,15 +45,8 @@ public final class MicrometerObserver implements ClientObserver {
   public MicrometerObserver(MeterRegistry registry, Tag... tags) {
     this.registry = requireNonNull(registry, "registry");
     this.tags = Tags.of(requireNonNull(tags, "tags"));
-    this.watchers = gauge(registry, "etcd.client.watchers", this.tags);
-    this.leases = gauge(registry, "etcd.client.leases", this.tags);
-  }
-
-  /** The registry has only a weak reference to the number; the observer keeps it. */
-  private static AtomicInteger gauge(MeterRegistry registry, String name, Tags tags) {
-    AtomicInteger count = new AtomicInteger();
-    registry.gauge(name, tags, count);
-    return count;
+    this.watchers = SummedGauges.newPart(registry, "etcd.client.watchers", this.tags);
+    this.leases = SummedGauges.newPart(registry, "etcd.client.leases", this.tags);
   }
 
   @Override
@@ -82,7 +76,7 @@ public final class MicrometerObserver implements ClientObserver {
 
   @Override
   public void watcherEnded(WatchEnd end) {
-    watchers.decrementAndGet();
+    decrement(watchers);
     count("etcd.client.watchers.ended", "reason", end.getClass().getSimpleName());
   }
 
@@ -98,10 +92,15 @@ public final class MicrometerObserver implements ClientObserver {
 
   @Override
   public void leaseEnded(LeaseId lease, LeaseState last) {
-    leases.decrementAndGet();
+    decrement(leases);
     if (last instanceof LeaseState.Lost lost) {
       count("etcd.client.leases.lost", "cause", lost.cause().name());
     }
+  }
+
+  /** What has ended may have started before the observer was added. */
+  private static void decrement(AtomicInteger count) {
+    count.updateAndGet(value -> Math.max(0, value - 1));
   }
 
   private void count(String name, String key, String value) {

@@ -2,6 +2,7 @@ package io.cornerstone.client.observe.opentelemetry;
 
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.observe.CallObserver;
 import io.cornerstone.client.observe.ClientObserver;
 import io.opentelemetry.api.OpenTelemetry;
@@ -9,6 +10,10 @@ import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.api.trace.Tracer;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Creates a span for each call. Its parent is the current span of the caller.
@@ -18,12 +23,19 @@ import io.opentelemetry.api.trace.Tracer;
  * }</pre>
  *
  * <p>The name of the span is the method ({@code etcdserverpb.KV/Put}), its kind is {@code CLIENT}.
- * Attributes: {@code rpc.system}, {@code rpc.service}, {@code rpc.method}, {@code server.address}
- * (the endpoint of the last attempt), {@code etcd.attempts} and {@code etcd.outcome}. Spans contain
- * no keys, values or tokens. A failed call has the exception as an event and the status {@code
- * ERROR}.
+ * Attributes of the semantic conventions for gRPC: {@code rpc.system.name}, {@code rpc.method} (the
+ * name of the span), {@code rpc.response.status_code}, {@code error.type}, and {@code
+ * server.address} and {@code server.port} of the last attempt. Of their earlier versions: {@code
+ * rpc.system} and {@code rpc.service}. Our own: {@code etcd.endpoint}, {@code etcd.attempts} and
+ * {@code etcd.outcome}. Spans contain no keys, values or tokens. A failed call has the exception as
+ * an event and the status {@code ERROR}.
  */
 public final class OpenTelemetryObserver implements ClientObserver {
+  private static final String STATUS_CODE = "rpc.response.status_code";
+
+  /** Host and port; the host without the brackets of an IPv6 address. */
+  private static final Pattern TCP = Pattern.compile("https?://\\[?(.+?)]?:(\\d{1,5})");
+
   private final Tracer tracer;
 
   /** Creates an observer that uses the tracer {@code io.cornerstone.client}. */
@@ -40,20 +52,45 @@ public final class OpenTelemetryObserver implements ClientObserver {
             .setSpanKind(SpanKind.CLIENT)
             .setAttribute("rpc.system", "grpc")
             .setAttribute("rpc.service", slash < 0 ? method : method.substring(0, slash))
-            .setAttribute("rpc.method", method.substring(slash + 1))
+            .setAttribute("rpc.system.name", "grpc")
+            .setAttribute("rpc.method", method)
             .startSpan();
     return outcome -> {
-      outcome.endpoint().ifPresent(endpoint -> span.setAttribute("server.address", endpoint));
+      outcome.endpoint().ifPresent(endpoint -> setServer(span, endpoint));
       span.setAttribute("etcd.attempts", outcome.attempts());
       span.setAttribute("etcd.outcome", outcome.label());
       outcome
           .failure()
-          .ifPresent(
-              failure -> {
-                span.recordException(failure);
-                span.setStatus(StatusCode.ERROR, outcome.label());
-              });
+          .ifPresentOrElse(
+              failure -> setFailure(span, failure, outcome.label()),
+              () -> span.setAttribute(STATUS_CODE, "OK"));
       span.end();
     };
+  }
+
+  private static void setServer(Span span, String endpoint) {
+    span.setAttribute("etcd.endpoint", endpoint);
+    Matcher tcp = TCP.matcher(endpoint);
+    if (tcp.matches()) {
+      span.setAttribute("server.address", tcp.group(1));
+      span.setAttribute("server.port", Long.parseLong(tcp.group(2)));
+    } else {
+      span.setAttribute("server.address", endpoint.replaceFirst("^unix://", ""));
+    }
+  }
+
+  private static void setFailure(Span span, Throwable failure, String label) {
+    Optional<String> code = code(failure);
+    span.setAttribute(STATUS_CODE, code.orElse("UNKNOWN"));
+    span.setAttribute("error.type", code.orElse(failure.getClass().getName()));
+    span.recordException(failure);
+    span.setStatus(StatusCode.ERROR, label);
+  }
+
+  private static Optional<String> code(Throwable failure) {
+    if (failure instanceof EtcdException refused) {
+      return Optional.of(refused.code().name());
+    }
+    return failure instanceof CancellationException ? Optional.of("CANCELLED") : Optional.empty();
   }
 }
