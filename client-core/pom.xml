@@ -14,6 +14,17 @@
   <description>The wire protocol of etcd's v3 API and an asynchronous client for it.</description>
 
   <dependencies>
+    <!-- Each library module names the gRPC and protobuf jars itself. Maven takes the nearest version of each jar,
+         so those of jetcd would otherwise replace some of them. grpc-core is the first, since maven-shade keeps only
+         the first service file of each name, and channels need its name resolver and load balancer. -->
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-util</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty-shaded</artifactId>
@@ -32,7 +43,8 @@
     </dependency>
     <dependency>
       <groupId>io.github.resilience4j</groupId>
-      <artifactId>resilience4j-retry</artifactId>
+      <artifactId>resilience4j-core</artifactId>
+      <version>${resilience4j.version}</version>
       <exclusions>
         <!-- Declared by it, used by none of its classes: two megabytes of Kotlin's library. -->
         <exclusion>

@@ -3,7 +3,7 @@ module io.cornerstone.client {
   requires com.google.common;
   requires com.google.common.util.concurrent.internal; // Guava needs it, but does not say so.
   requires com.google.protobuf;
-  requires io.github.resilience4j.retry;
+  requires io.github.resilience4j.core;
   requires io.grpc;
   requires io.grpc.netty.shaded;
   requires io.grpc.protobuf;

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * as in a merged jar, counts as good.
  */
 public final class LibraryCheck {
-  /** The oldest release with the API that client and server use; later ones are tested. */
+  /** The oldest release with the API that client and server use. It is not supported. */
   private static final int GRPC_MINOR_MIN = 60;
 
   private static final int GRPC_MINOR_SUPPORTED = 63;
