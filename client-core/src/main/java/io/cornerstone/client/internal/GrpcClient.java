@@ -13,6 +13,7 @@ import io.cornerstone.client.election.ElectionService;
 import io.cornerstone.client.internal.callback.Callbacks;
 import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.env.Env;
+import io.cornerstone.client.internal.env.OwnThreads;
 import io.cornerstone.client.internal.env.SystemEnv;
 import io.cornerstone.client.internal.lease.LeaseKeeper;
 import io.cornerstone.client.internal.rpc.GrpcAuth;
@@ -46,6 +47,7 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The client over gRPC: creates the components and closes them. */
@@ -53,6 +55,9 @@ public final class GrpcClient implements Client {
   /** The clients of this JVM that are in use and not closed, without simulated ones. */
   private static final Set<GrpcClient> RUNNING =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+  /** Limits how long a callback or a lookup that blocks delays {@link #close}. */
+  private static final long THREADS_WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final ClientConfig config;
   private final Env env;
@@ -67,9 +72,12 @@ public final class GrpcClient implements Client {
   private final Auth auth;
   private final Txn emptyTxn;
   private final Watch emptyWatch;
+  private final OwnThreads threads;
   private final AtomicBoolean closed = new AtomicBoolean();
 
-  private GrpcClient(ClientConfig config, Env env, Executor callbacks, Transport transport) {
+  private GrpcClient(
+      ClientConfig config, Env env, Executor callbacks, Transport transport, OwnThreads threads) {
+    this.threads = threads;
     this.config = config;
     this.env = env;
     this.callbacks = callbacks;
@@ -92,11 +100,11 @@ public final class GrpcClient implements Client {
     if (problem.isPresent()) {
       throw new IllegalStateException(problem.get());
     }
-    GrpcClient client =
-        start(
-            config,
-            SystemEnv.create(),
-            new Callbacks(config.callbackExecutor().orElse(null), SystemEnv::callbackPool));
+    OwnThreads threads = new OwnThreads();
+    Callbacks callbacks =
+        new Callbacks(
+            config.callbackExecutor().orElse(null), () -> SystemEnv.callbackPool(threads));
+    GrpcClient client = start(config, SystemEnv.create(threads), callbacks, threads);
     RUNNING.add(client);
     return client;
   }
@@ -108,6 +116,11 @@ public final class GrpcClient implements Client {
    *     io.cornerstone.client.internal.callback.Delays} for its time
    */
   public static GrpcClient start(ClientConfig config, Env env, Executor callbacks) {
+    return start(config, env, callbacks, new OwnThreads());
+  }
+
+  private static GrpcClient start(
+      ClientConfig config, Env env, Executor callbacks, OwnThreads threads) {
     Transport transport = new Transport(config, env, callbacks);
     try {
       transport.start();
@@ -116,7 +129,7 @@ public final class GrpcClient implements Client {
       env.loop().end();
       throw e;
     }
-    return new GrpcClient(config, env, callbacks, transport);
+    return new GrpcClient(config, env, callbacks, transport, threads);
   }
 
   /**
@@ -248,5 +261,6 @@ public final class GrpcClient implements Client {
     if (callbacks instanceof Callbacks own) {
       own.close();
     }
+    threads.awaitEnd(THREADS_WAIT_NANOS);
   }
 }

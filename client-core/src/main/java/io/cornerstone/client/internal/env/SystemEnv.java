@@ -11,7 +11,6 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,50 +27,60 @@ public final class SystemEnv {
 
   /** Creates an environment with a loop of its own. */
   public static Env create() {
+    return create(new OwnThreads());
+  }
+
+  /** Creates an environment whose threads all end with its loop. */
+  public static Env create(OwnThreads threads) {
     SecureRandom secure = new SecureRandom();
+    ThreadPoolExecutor lookups = lookupPool(threads, BLOCKING_THREADS);
     return new Env(
         System::nanoTime,
         System::currentTimeMillis,
-        new SystemLoop(),
-        pool(BLOCKING_THREADS, 1, "cornerstone-lookup"),
+        new SystemLoop(threads, () -> endIdleThreads(lookups)),
+        lookups,
         new SplittableRandom(secure.nextLong()),
         () -> Math.max(1, secure.nextLong() & Long.MAX_VALUE));
   }
 
   /** The pool for callbacks if the user supplied no executor. Idle threads end. */
   public static ThreadPoolExecutor callbackPool() {
-    return new CallbackPool(daemons("cornerstone-callback"));
+    return callbackPool(new OwnThreads());
   }
 
-  private static ThreadPoolExecutor pool(int threads, int idleSeconds, String name) {
+  /** As {@link #callbackPool()}, with threads that the caller can wait for. */
+  public static ThreadPoolExecutor callbackPool(OwnThreads threads) {
+    return new CallbackPool(threads.daemons("cornerstone-callback"));
+  }
+
+  /** A pool for lookups of names. Its threads end after a second without work. */
+  public static ThreadPoolExecutor lookupPool(OwnThreads threads, int size) {
     ThreadPoolExecutor pool =
         new ThreadPoolExecutor(
-            threads,
-            threads,
-            idleSeconds,
+            size,
+            size,
+            1,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
-            daemons(name));
+            threads.daemons("cornerstone-lookup"));
     pool.allowCoreThreadTimeOut(true);
     return pool;
   }
 
-  private static ThreadFactory daemons(String name) {
-    AtomicInteger count = new AtomicInteger();
-    return task -> {
-      Thread thread = new Thread(task, name + "-" + count.incrementAndGet());
-      thread.setDaemon(true);
-      return thread;
-    };
+  /** Lets the threads of a lookup pool end at once. Unlike a shutdown, it rejects no late task. */
+  public static void endIdleThreads(ThreadPoolExecutor pool) {
+    pool.setKeepAliveTime(1, TimeUnit.NANOSECONDS);
   }
 
   private static final class SystemLoop implements Loop {
     private volatile @Nullable Thread thread;
     private final ScheduledThreadPoolExecutor executor;
     private final SerialTasks tasks;
+    private final Runnable onEnd;
 
-    SystemLoop() {
-      ThreadFactory factory = daemons("cornerstone-client-loop");
+    SystemLoop(OwnThreads threads, Runnable onEnd) {
+      this.onEnd = onEnd;
+      ThreadFactory factory = threads.daemons("cornerstone-client-loop");
       executor =
           new ScheduledThreadPoolExecutor(
               1, task -> thread = factory.newThread(task), new ThreadPoolExecutor.DiscardPolicy());
@@ -112,6 +121,7 @@ public final class SystemEnv {
           () -> {
             executor.shutdown();
             executor.getQueue().clear(); // Only timers can be queued while this task runs.
+            onEnd.run();
             ended.countDown();
           });
       if (Thread.currentThread() == thread) {

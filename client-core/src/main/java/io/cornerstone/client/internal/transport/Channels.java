@@ -9,14 +9,10 @@ import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
-import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollDomainSocketChannel;
-import io.grpc.netty.shaded.io.netty.channel.epoll.EpollEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.unix.DomainSocketAddress;
-import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /** Creates the channel to one member, over TCP or a Unix socket. */
 final class Channels {
@@ -30,33 +26,19 @@ final class Channels {
   private Channels() {}
 
   /**
-   * A thread for channels over Unix sockets. gRPC's shared threads support TCP only.
-   *
-   * @throws IllegalArgumentException if the platform does not support Unix sockets
-   */
-  @SuppressWarnings("deprecation") // The successor is missing before gRPC 1.83.
-  static EventLoopGroup unixThread() {
-    if (!Epoll.isAvailable()) {
-      throw new IllegalArgumentException(
-          "Unix sockets are supported on Linux only", Epoll.unavailabilityCause());
-    }
-    return new EpollEventLoopGroup(1, new DefaultThreadFactory("cornerstone-unix", true));
-  }
-
-  /**
    * Creates a channel. It connects on first use.
    *
-   * @param threads null for gRPC's shared threads
-   * @throws IllegalArgumentException if the TLS files cannot be used
+   * @throws IllegalArgumentException if the TLS files cannot be used, or the platform does not
+   *     support Unix sockets
    */
-  static ManagedChannel open(
-      Address address, @Nullable EventLoopGroup threads, ClientConfig config) {
+  static ManagedChannel open(Address address, NetworkThreads threads, ClientConfig config) {
     NettyChannelBuilder builder =
         address instanceof Address.Tcp tcp
-            ? tcp(tcp, config)
+            ? tcp(tcp, threads, config)
             : unixSocket((Address.UnixSocket) address);
     return builder
-        .eventLoopGroup(threads)
+        .eventLoopGroup(threads.loops())
+        .offloadExecutor(threads.lookups())
         .directExecutor()
         // The client retries by itself. Only gRPC's transparent retries stay enabled: they resend
         // streams that the server has certainly not processed.
@@ -69,12 +51,15 @@ final class Channels {
         .build();
   }
 
-  private static NettyChannelBuilder tcp(Address.Tcp address, ClientConfig config) {
+  @SuppressWarnings("deprecation") // The alternative registers a resolver for the whole JVM.
+  private static NettyChannelBuilder tcp(
+      Address.Tcp address, NetworkThreads threads, ClientConfig config) {
     ChannelCredentials credentials =
         address.isTls() ? Tls.credentials(config.tls()) : InsecureChannelCredentials.create();
     NettyChannelBuilder builder =
-        NettyChannelBuilder.forAddress(
-            address.host(), address.port(), DialingCredentials.batching(credentials));
+        NettyChannelBuilder.forTarget(HostResolver.TARGET, DialingCredentials.batching(credentials))
+            .nameResolverFactory(HostResolver.factory(address, threads.lookups()))
+            .channelType(threads.socketType());
     if (!address.serverName().equals(address.host())) {
       builder.overrideAuthority(address.serverName() + ":" + address.port());
     }
@@ -82,6 +67,10 @@ final class Channels {
   }
 
   private static NettyChannelBuilder unixSocket(Address.UnixSocket address) {
+    if (!Epoll.isAvailable()) {
+      throw new IllegalArgumentException(
+          "Unix sockets are supported on Linux only", Epoll.unavailabilityCause());
+    }
     return NettyChannelBuilder.forAddress(
             new DomainSocketAddress(address.path().toFile()),
             DialingCredentials.batching(InsecureChannelCredentials.create()))

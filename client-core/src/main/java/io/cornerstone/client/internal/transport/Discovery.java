@@ -33,6 +33,9 @@ final class Discovery {
   /** Minimum time between two lookups, if a member fails. */
   private static final long REFRESH_NANOS_MIN = TimeUnit.SECONDS.toNanos(5);
 
+  /** Minimum time between two lookups, if all members fail. */
+  private static final long REFRESH_NANOS_MIN_IN_OUTAGE = TimeUnit.SECONDS.toNanos(1);
+
   private final Env env;
   private final BackoffPolicy backoff;
   private final EndpointPool pool;
@@ -156,7 +159,8 @@ final class Discovery {
     }
 
     void lookUpSoon() {
-      if (env.clock().nanos() - lookedUpAt >= REFRESH_NANOS_MIN) {
+      long pause = pool.hasHealthy() ? REFRESH_NANOS_MIN : REFRESH_NANOS_MIN_IN_OUTAGE;
+      if (env.clock().nanos() - lookedUpAt >= pause) {
         lookUp();
       }
     }
@@ -183,6 +187,9 @@ final class Discovery {
       lookingUp = false;
       lookedUpAt = env.clock().nanos();
       if (refused == null) {
+        if (failures > 0) {
+          LOG.info("endpoint {} has recovered and is resolved again", spec);
+        }
         failures = 0;
         failure = null;
         // Name servers rotate their answers, so the order has no meaning.
@@ -190,8 +197,11 @@ final class Discovery {
         update();
       } else {
         failures++;
-        failure = refused.toString();
-        LOG.debug("{} could not be resolved", spec, refused);
+        failure = "unknown host: the name cannot be resolved: " + refused.getMessage();
+        if (failures == 1 && !closed) {
+          String what = found.isEmpty() ? "is unreachable" : "keeps its last addresses";
+          LOG.warn("endpoint {} {}: {}", spec, what, failure);
+        }
       }
       boolean isUrgent = refused != null && pool.isEmpty();
       long pause = isUrgent ? backoff.pauseNanos(failures) : backoff.jittered(REFRESH_NANOS);

@@ -119,7 +119,7 @@ final class Download<Q, P, R> {
     Failure failure =
         stream.silent
             ? Failure.of(true, StatusCode.DEADLINE_EXCEEDED, "the server sent nothing for too long")
-            : Statuses.failure(stream.mark.isSent(), status);
+            : Statuses.failure(stream.endpoint.address(), stream.mark.isSent(), status);
     if (!hasMessages
         && logins < LOGINS_MAX
         && transport.tokens().isRejected(stream.token, failure.error())) {

@@ -2,6 +2,7 @@ package io.cornerstone.client.internal.transport;
 
 import io.cornerstone.client.Diagnosis;
 import io.cornerstone.client.internal.address.Address;
+import io.cornerstone.client.internal.retry.Failure;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ConnectivityState;
@@ -31,6 +32,7 @@ public final class Endpoint {
   private final Address address;
   private final ManagedChannel channel;
   private final long unconnectedNanosMax;
+  private final OutageLog outages;
   private final AtomicLong lastWake = new AtomicLong();
   private final AtomicReference<@Nullable Trouble> trouble = new AtomicReference<>();
   private volatile @Nullable String lastFailure;
@@ -47,6 +49,7 @@ public final class Endpoint {
   Endpoint(Address address, ManagedChannel channel, Duration connectTimeout) {
     this.address = address;
     this.channel = channel;
+    this.outages = new OutageLog(address);
     this.unconnectedNanosMax = connectTimeout.toNanos() + HANDSHAKE_NANOS;
   }
 
@@ -78,7 +81,7 @@ public final class Endpoint {
 
   /**
    * Ends the channel's own reconnect pause, which can grow to two minutes and would delay the
-   * return of a recovered member. Called before each attempt.
+   * return of a recovered member, and resolves the host again. Called before each attempt.
    */
   void wake(long now) {
     ConnectivityState state = channel.getState(false);
@@ -88,6 +91,16 @@ public final class Endpoint {
     }
     long last = lastWake.get();
     if (now - last > WAKE_INTERVAL_NANOS && lastWake.compareAndSet(last, now)) {
+      channel.resetConnectBackoff();
+    }
+  }
+
+  /**
+   * Resolves the host again although there is a connection: a host that has disappeared closes
+   * none. The channel connects anew only if the name no longer has the address in use.
+   */
+  void resolveIfConnected() {
+    if (isConnected()) {
       channel.resetConnectBackoff();
     }
   }
@@ -135,6 +148,14 @@ public final class Endpoint {
   void succeeded() {
     if (trouble.get() != null) {
       trouble.set(null);
+    }
+    outages.succeeded();
+  }
+
+  /** Logs a failure if it is the start of an outage; see {@link OutageLog#failed}. */
+  void log(long now, Failure failure, boolean isOutage) {
+    if (!channel.isShutdown()) {
+      outages.failed(now, failure, isOutage);
     }
   }
 

@@ -9,9 +9,8 @@ import io.cornerstone.client.internal.env.Network;
 import io.cornerstone.client.internal.retry.BackoffPolicy;
 import io.cornerstone.client.internal.retry.Failure;
 import io.cornerstone.client.internal.retry.FailureKind;
+import io.cornerstone.protocol.StatusCode;
 import io.grpc.ManagedChannel;
-import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
-import io.grpc.netty.shaded.io.netty.util.concurrent.Future;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -31,11 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class EndpointPool {
   private static final long CLOSE_WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
-
-  /** Gives the channels time to close their connections on the thread for Unix sockets. */
-  private static final long QUIET_MILLIS = 100;
-
-  private static final long THREAD_MILLIS_MAX = 2000;
 
   /**
    * An endpoint is avoided for longer than a call pauses between attempts: the pause of the first
@@ -70,6 +64,9 @@ final class EndpointPool {
   private volatile List<Endpoint> endpoints = List.of();
   private volatile Listener listener = NOBODY;
 
+  /** False for the endpoint of a single call, which would log with each call. */
+  private volatile boolean isLogged = true;
+
   /**
    * Endpoints that calls may still use although they are not in the list: removed ones, and those
    * of a single call.
@@ -77,9 +74,8 @@ final class EndpointPool {
   @GuardedBy("lock")
   private final List<Endpoint> unlisted = new ArrayList<>();
 
-  /** The thread for all Unix sockets. */
-  @GuardedBy("lock")
-  private @Nullable EventLoopGroup unixThread;
+  /** Created with the first channel over a socket. Set with the lock held. */
+  private volatile @Nullable NetworkThreads threads;
 
   @GuardedBy("lock")
   private boolean closed;
@@ -107,6 +103,7 @@ final class EndpointPool {
     EndpointPool one = new EndpointPool(config, clock, backoff, network);
     one.endpoints = List.of(endpoint);
     one.listener = listener;
+    one.isLogged = endpoints.contains(endpoint);
     return one;
   }
 
@@ -150,7 +147,6 @@ final class EndpointPool {
       unlisted.add(endpoint);
       if (closed) {
         endpoint.shutdownNow();
-        endUnixThread();
       }
       return endpoint;
     } finally {
@@ -172,20 +168,21 @@ final class EndpointPool {
   @GuardedBy("lock")
   private ManagedChannel connect(Address address) {
     return network == null
-        ? Channels.open(address, threads(address), config)
+        ? Channels.open(address, threads(), config)
         : network.connect(address.toString());
   }
 
-  /** The threads for a channel to this address; null for gRPC's shared threads. */
   @GuardedBy("lock")
-  private @Nullable EventLoopGroup threads(Address address) {
-    if (address instanceof Address.Tcp) {
-      return null;
+  private NetworkThreads threads() {
+    NetworkThreads own = threads;
+    if (own == null) {
+      own = new NetworkThreads();
+      threads = own;
+      if (closed) {
+        own.endSoon();
+      }
     }
-    if (unixThread == null) {
-      unixThread = Channels.unixThread();
-    }
-    return unixThread;
+    return own;
   }
 
   @GuardedBy("lock")
@@ -252,9 +249,32 @@ final class EndpointPool {
       int failures = endpoint.countFailure();
       long pause = backoff.steadyPauseNanos(failures + FAILURES_HEAD_START);
       endpoint.avoid(failures, clock.nanos() + pause, failure.text());
+      endpoint.resolveIfConnected();
+      log(endpoint, failure, isConnectFailure(endpoint, failure));
       listener.onFailed();
     } else if (failure.kind() == FailureKind.REFUSED) {
       endpoint.succeeded(); // The member answered, so it works.
+    }
+  }
+
+  /** Reports the failure of a request that the member has left unanswered for this time. */
+  void silent(Endpoint endpoint, Failure failure, long nanos) {
+    if (failure.blamesEndpoint() && nanos >= config.connectTimeout().toNanos()) {
+      log(endpoint, failure, true);
+    }
+  }
+
+  /** Whether no connection could be opened. A deadline may just have been too short for that. */
+  private static boolean isConnectFailure(Endpoint endpoint, Failure failure) {
+    return failure.kind() == FailureKind.NOT_APPLIED
+        && failure.error() == null
+        && failure.code() != StatusCode.DEADLINE_EXCEEDED
+        && !endpoint.isConnected();
+  }
+
+  private void log(Endpoint endpoint, Failure failure, boolean isOutage) {
+    if (isLogged) {
+      endpoint.log(clock.nanos(), failure, isOutage);
     }
   }
 
@@ -277,7 +297,10 @@ final class EndpointPool {
     return endpoints.stream().map(Endpoint::diagnose).toList();
   }
 
-  /** Closes all channels. Calls in progress fail, and later ones are rejected. */
+  /**
+   * Closes all channels and ends their threads. Calls in progress fail, and later ones are
+   * rejected. Waits for that for a limited time, except on one of these threads.
+   */
   void shutdownNow() {
     lock.lock();
     try {
@@ -287,20 +310,12 @@ final class EndpointPool {
     }
     // Without the lock, because calls may end on this thread and run their callbacks.
     all().forEach(Endpoint::shutdownNow);
-    lock.lock();
-    try {
-      endUnixThread();
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  @GuardedBy("lock")
-  private void endUnixThread() {
-    EventLoopGroup thread = unixThread;
-    if (thread != null) {
-      Future<?> unused =
-          thread.shutdownGracefully(QUIET_MILLIS, THREAD_MILLIS_MAX, TimeUnit.MILLISECONDS);
+    NetworkThreads own = threads;
+    boolean isTerminated = (own == null || !own.isCurrent()) && awaitTermination();
+    if (own != null && isTerminated) {
+      own.end();
+    } else if (own != null) {
+      own.endSoon();
     }
   }
 
@@ -317,7 +332,7 @@ final class EndpointPool {
   }
 
   /** Waits until the calls at all endpoints have ended, since they may end on other threads. */
-  void awaitTermination() {
+  private boolean awaitTermination() {
     long until = clock.nanos() + CLOSE_WAIT_NANOS;
     try {
       for (Endpoint endpoint : all()) {
@@ -326,5 +341,6 @@ final class EndpointPool {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    return all().stream().allMatch(Endpoint::isTerminated);
   }
 }

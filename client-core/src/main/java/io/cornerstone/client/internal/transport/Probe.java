@@ -103,6 +103,6 @@ final class Probe extends ClientCall.Listener<RangeResponse> {
     if (set != null) {
       set.cancel();
     }
-    then.accept(status.isOk() ? null : Statuses.failure(mark.isSent(), status));
+    then.accept(status.isOk() ? null : Statuses.failure(endpoint.address(), mark.isSent(), status));
   }
 }

@@ -1,5 +1,6 @@
 package io.cornerstone.client.internal.transport;
 
+import io.cornerstone.client.internal.address.Address;
 import io.cornerstone.client.internal.retry.Failure;
 import io.cornerstone.protocol.StatusCode;
 import io.grpc.Status;
@@ -7,10 +8,29 @@ import java.io.IOException;
 
 /** Converts gRPC statuses to failures. */
 final class Statuses {
+  private static final String NO_ETCD_SERVICE = "unknown service etcdserverpb.";
+
+  /** gRPC appends Netty's handlers to the description of a failed handshake. */
+  private static final String PIPELINE = "\nChannel Pipeline:";
+
   private Statuses() {}
 
-  static Failure failure(boolean sent, Status status) {
-    return Failure.of(sent, code(status), text(status));
+  /**
+   * Classifies the status of a request to this address.
+   *
+   * @param sent see {@link SentMark}
+   */
+  static Failure failure(Address address, boolean sent, Status status) {
+    String text = text(status);
+    if (!sent) {
+      return Failure.of(false, code(status), ConnectFailures.explain(address, status).orElse(text));
+    }
+    if (status.getCode() == Status.Code.UNIMPLEMENTED && text.startsWith(NO_ETCD_SERVICE)) {
+      // The request was not applied, and another endpoint may be right.
+      String why = "the port does not serve etcd's client API (" + text + "); ";
+      return Failure.of(false, code(status), why + ConnectFailures.PEER_PORT_HINT);
+    }
+    return Failure.of(true, code(status), text);
   }
 
   /**
@@ -32,8 +52,8 @@ final class Statuses {
   }
 
   /**
-   * The unchanged description, because it identifies the error. If there is none, the text of the
-   * cause.
+   * The description, which is unchanged if it comes from a server, because it identifies the error.
+   * If there is none, the text of the cause.
    */
   private static String text(Status status) {
     String description = status.getDescription();
@@ -41,7 +61,9 @@ final class Statuses {
     if (description == null) {
       return cause == null ? status.getCode().toString() : text(cause);
     }
-    boolean vague = description.equals("io exception");
+    int pipeline = description.indexOf(PIPELINE);
+    description = pipeline < 0 ? description : description.substring(0, pipeline);
+    boolean vague = description.matches("(io|ssl|http2) exception");
     return vague && cause != null ? description + ": " + text(cause) : description;
   }
 

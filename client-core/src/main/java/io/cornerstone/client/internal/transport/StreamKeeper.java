@@ -132,8 +132,9 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
   public void restart(String reason) {
     Stream stream = current;
     if (stream != null) {
-      stream.cancel(reason);
-      lost(stream, Failure.of(true, StatusCode.UNAVAILABLE, reason));
+      Failure failure = Failure.of(true, StatusCode.UNAVAILABLE, reason);
+      transport.pool().silent(stream.endpoint, failure, now() - stream.lastMessageAt);
+      stream.abort(failure);
     }
   }
 
@@ -214,6 +215,7 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
       return;
     }
     received++;
+    stream.lastMessageAt = now();
     stream.endpoint.succeeded();
     rejections = 0;
     if (isRefusalLogged) {
@@ -318,6 +320,7 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
     private final long startedAt = now();
     private final AtomicLong waitingBytes = new AtomicLong();
     private final TokenGate gate;
+    private long lastMessageAt = startedAt;
     private Loop.Timer connectTimer = Loop.Timer.NONE;
 
     Stream(Endpoint endpoint) {
@@ -337,7 +340,8 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
 
     private void giveUpConnecting() {
       if (this == current && !mark.isSent()) {
-        restart("not connected in time");
+        Status late = Status.UNAVAILABLE.withDescription(ConnectFailures.TIMEOUT);
+        abort(Statuses.failure(endpoint.address(), false, late));
       }
     }
 
@@ -391,7 +395,7 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
           status.isOk()
               ? Status.UNAVAILABLE.withDescription("the server ended the stream")
               : status;
-      Failure failure = Statuses.failure(mark.isSent(), reason);
+      Failure failure = Statuses.failure(endpoint.address(), mark.isSent(), reason);
       transport.env().loop().execute(() -> lost(this, failure));
     }
   }

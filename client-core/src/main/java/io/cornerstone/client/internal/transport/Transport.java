@@ -237,6 +237,5 @@ public final class Transport {
               pauses.close();
             });
     pool.shutdownNow();
-    pool.awaitTermination();
   }
 }

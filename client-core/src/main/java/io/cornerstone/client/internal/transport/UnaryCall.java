@@ -164,13 +164,16 @@ final class UnaryCall<Q, P, R> {
     if (abandoned) {
       return; // The user has cancelled the call.
     }
-    Failure failure = Statuses.failure(attempt.mark.isSent(), status);
+    Failure failure = Statuses.failure(attempt.endpoint.address(), attempt.mark.isSent(), status);
     if (!withoutToken && transport.tokens().isRejected(attempt.token, failure.error())) {
       transport.tokens().discard(attempt.token);
       transport.env().loop().execute(() -> retryWithNewToken(failure, attempt.endpoint));
       return;
     }
     pool.failed(attempt.endpoint, failure);
+    if (attempt.isLate() && !spec.isWrite()) { // A write may wait for a lock.
+      pool.silent(attempt.endpoint, failure, attempt.timeoutNanos);
+    }
     failures++;
     if (failure.kind() == FailureKind.UNKNOWN_OUTCOME
         || failure.kind() == FailureKind.UNKNOWN_OUTCOME_FINAL) {
@@ -311,7 +314,7 @@ final class UnaryCall<Q, P, R> {
      */
     private void giveUpConnecting() {
       if (!mark.isSent()) {
-        cancelCall("not connected in time");
+        cancelCall(ConnectFailures.TIMEOUT);
       }
     }
 

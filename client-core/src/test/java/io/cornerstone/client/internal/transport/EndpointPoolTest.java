@@ -38,17 +38,17 @@ class EndpointPoolTest {
   @Test
   void endsTheThreadOfARemovedUnixSocket(@TempDir Path directory) {
     assumeTrue(Epoll.isAvailable(), "Unix sockets are not supported here");
-    final Set<Thread> before = unixThreads();
+    final Set<Thread> before = networkThreads();
     pool.set(List.of(new Address.UnixSocket(directory.resolve("none"))));
     Endpoint removed = pool.pick();
     removed.channel().getState(true);
-    Eventually.holds(() -> !before.containsAll(unixThreads()));
+    Eventually.holds(() -> !before.containsAll(networkThreads()));
     pool.set(List.of(EndpointSpec.parseAddress("http://127.0.0.1:1")));
     Eventually.holds(removed::isTerminated);
     pool.set(List.of(EndpointSpec.parseAddress("http://127.0.0.1:2")));
     pool.shutdownNow();
     Eventually.nothingIsLeft(
-        () -> unixThreads().stream().filter(thread -> !before.contains(thread)).toList());
+        () -> networkThreads().stream().filter(thread -> !before.contains(thread)).toList());
   }
 
   @Test
@@ -72,9 +72,9 @@ class EndpointPoolTest {
     }
   }
 
-  private static Set<Thread> unixThreads() {
+  private static Set<Thread> networkThreads() {
     return Thread.getAllStackTraces().keySet().stream()
-        .filter(thread -> thread.getName().startsWith("cornerstone-unix"))
+        .filter(thread -> thread.getName().startsWith("cornerstone-network"))
         .collect(Collectors.toSet());
   }
 }
