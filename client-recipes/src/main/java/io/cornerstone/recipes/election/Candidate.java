@@ -49,6 +49,7 @@ public final class Candidate implements AutoCloseable {
       new AtomicReference<>(new CompletableFuture<>());
 
   private volatile boolean isClosed;
+  private volatile boolean isRefused; // Since the last election.
 
   /** Called on the client's callback executor. */
   @FunctionalInterface
@@ -110,7 +111,7 @@ public final class Candidate implements AutoCloseable {
       return; // Continues with the next session of the keeper.
     }
     CompletableFuture<LeaderKey> elected =
-        election.candidacy(session, value, LeaderKey::new).acquire();
+        election.candidacy(session, value, LeaderKey::won).acquire();
     // If the session has ended meanwhile, the next one may already have a candidacy.
     var unusedCurrent = candidacy.updateAndGet(last -> session.state().isFinal() ? last : elected);
     if (isClosed) {
@@ -131,7 +132,10 @@ public final class Candidate implements AutoCloseable {
     if (isClosed || session.state().isFinal()) {
       return;
     }
-    LOG.warn("the cluster refuses a candidacy; trying again", failure);
+    if (!isRefused) {
+      isRefused = true;
+      LOG.warn("the cluster refuses a candidacy; trying again", failure);
+    }
     campaignLater(session);
   }
 
@@ -141,6 +145,7 @@ public final class Candidate implements AutoCloseable {
   }
 
   private void elected(Session session, LeaderKey key) {
+    isRefused = false;
     if (isClosed) {
       return; // The close releases the leadership.
     }

@@ -69,7 +69,7 @@ public final class Election {
    * @param value the value that observers receive, such as the address of the leader
    */
   public CompletableFuture<Leadership> campaign(Session session, Bytes value) {
-    return this.<Leadership>candidacy(session, value, LeaderKey::new).acquire();
+    return this.<Leadership>candidacy(session, value, LeaderKey::won).acquire();
   }
 
   /** As {@link #campaign(Session, Bytes)}, for text. */
@@ -84,7 +84,7 @@ public final class Election {
    * @throws IllegalArgumentException if the timeout is not positive
    */
   public CompletableFuture<Leadership> campaign(Session session, Bytes value, Duration timeout) {
-    return this.<Leadership>candidacy(session, value, LeaderKey::new).acquire(timeout);
+    return this.<Leadership>candidacy(session, value, LeaderKey::won).acquire(timeout);
   }
 
   <T> Acquirer<T> candidacy(Session session, Bytes value, BiFunction<Place, Long, T> leadership) {

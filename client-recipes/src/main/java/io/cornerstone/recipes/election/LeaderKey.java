@@ -1,14 +1,37 @@
 package io.cornerstone.recipes.election;
 
 import io.cornerstone.client.Bytes;
+import io.cornerstone.client.lease.LeaseState;
+import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.internal.OwnedKey;
 import io.cornerstone.recipes.internal.Place;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The key of a leader. Its value is the proclaimed one. */
 final class LeaderKey extends OwnedKey implements Leadership {
-  LeaderKey(Place place, long fencingToken) {
+  private static final Logger LOG = LoggerFactory.getLogger(Election.class);
+
+  private LeaderKey(Place place, long fencingToken) {
     super(place, fencingToken);
+  }
+
+  /** Creates the key of a new leader, and logs the start and the end of its leadership. */
+  static LeaderKey won(Place place, long fencingToken) {
+    LeaderKey leader = new LeaderKey(place, fencingToken);
+    LOG.info("leadership won: key={} fencingToken={}", leader.key(), fencingToken);
+    CompletableFuture<LossCause> lost = leader.lost();
+    var unused = leader.over().thenRun(() -> leader.logEnd(lost));
+    return leader;
+  }
+
+  private void logEnd(CompletableFuture<LossCause> lost) {
+    if (lost.isDone() && !(session().state() instanceof LeaseState.Closed)) {
+      LOG.warn("leadership lost: key={} cause={}", key(), lost.join());
+    } else {
+      LOG.info("leadership released: key={}", key());
+    }
   }
 
   @Override

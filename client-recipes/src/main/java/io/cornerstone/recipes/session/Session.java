@@ -47,6 +47,7 @@ public final class Session implements AutoCloseable {
   private final Client client;
   private final KeepAlive keepAlive;
   private final StateListeners states;
+  private final SessionLog log;
   private final Listeners<LeaseState> endListeners;
   private final CompletableFuture<LeaseState> ended = new CompletableFuture<>();
   private final CompletableFuture<Void> lost = new CompletableFuture<>();
@@ -63,6 +64,8 @@ public final class Session implements AutoCloseable {
     this.firstSuffix = firstSuffix;
     this.suffixes = new AtomicLong(firstSuffix);
     this.endListeners = new Listeners<>(client.callbackExecutor());
+    this.log = new SessionLog(keepAlive.id());
+    Registration unusedLog = states.add(log::changed);
     var unused = keepAlive.ended().thenAccept(this::ended);
   }
 
@@ -171,6 +174,7 @@ public final class Session implements AutoCloseable {
     if (!ended.complete(last)) {
       return;
     }
+    log.ended(last);
     endListeners.tell(last);
     if (!closed.get()) {
       lost.complete(null);

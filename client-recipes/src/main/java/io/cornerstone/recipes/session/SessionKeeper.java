@@ -41,6 +41,7 @@ public final class SessionKeeper implements AutoCloseable {
   private CompletableFuture<Session> lastOpening = new CompletableFuture<>();
   private @Nullable Session current;
   private boolean isClosed;
+  private boolean isRecovering; // A session was lost, or could not be opened.
 
   private SessionKeeper(Client client, Duration ttl) {
     this.client = client;
@@ -121,7 +122,9 @@ public final class SessionKeeper implements AutoCloseable {
   private void opened(Session session) {
     List<Consumer<? super Session>> informed = List.of();
     boolean isWanted;
+    boolean hasRecovered;
     synchronized (lock) {
+      hasRecovered = isRecovering;
       isWanted = !isClosed;
       if (isWanted) {
         current = session;
@@ -131,6 +134,9 @@ public final class SessionKeeper implements AutoCloseable {
     if (!isWanted) {
       session.closeAsync();
       return;
+    }
+    if (hasRecovered) {
+      LOG.info("recovered with the new session {}", session.leaseId());
     }
     var unused = session.onEnded(last -> reopen());
     informed.forEach(listener -> inform(listener, session));
@@ -152,6 +158,7 @@ public final class SessionKeeper implements AutoCloseable {
   private void reopen() {
     synchronized (lock) {
       current = null;
+      isRecovering = true;
     }
     open(PAUSE_MILLIS);
   }
@@ -162,9 +169,10 @@ public final class SessionKeeper implements AutoCloseable {
       if (isClosed || isClientClosed) {
         return;
       }
+      isRecovering = true;
     }
-    if (pauseMillis >= PAUSE_MILLIS_MAX) {
-      LOG.warn("no session could be opened for some time; trying again", failure);
+    if (pauseMillis == PAUSE_MILLIS) { // The first failure of a series.
+      LOG.warn("no session can be opened: {}; trying again", failure.getMessage());
     }
     Delays.after(Duration.ofMillis(pauseMillis), client.callbackExecutor())
         .execute(() -> open(Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX)));

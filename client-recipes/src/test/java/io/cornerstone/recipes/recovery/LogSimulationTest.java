@@ -1,0 +1,59 @@
+package io.cornerstone.recipes.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.client.Client;
+import io.cornerstone.client.lease.LeaseState;
+import io.cornerstone.recipes.election.Election;
+import io.cornerstone.recipes.election.Leadership;
+import io.cornerstone.recipes.session.Session;
+import io.cornerstone.testkit.simulation.SimulatedCluster;
+import io.cornerstone.testkit.simulation.SimulatedProcess;
+import io.cornerstone.testkit.simulation.Simulation;
+import io.cornerstone.testkit.simulation.World;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The exact log of outages, on simulated time. */
+class LogSimulationTest {
+  private static final String OUTAGE_LOG = "io.cornerstone.client.internal.transport.OutageLog";
+
+  @Test
+  void logsOneLineForEachChange() {
+    Simulation.run(1, LogSimulationTest::outages);
+  }
+
+  private static void outages(World world) {
+    SimulatedCluster cluster = world.cluster(1);
+    cluster.awaitReady();
+    SimulatedProcess process = world.process("anna");
+    Client client = process.connect(cluster);
+    try (CapturedLog log =
+        new CapturedLog(OUTAGE_LOG, Session.class.getName(), Election.class.getName())) {
+      Session session = world.await(Session.open(client, Duration.ofSeconds(60)));
+      Election election = new Election(client, "job");
+      world.await(world.await(election.campaign(session, "anna")).release());
+      Leadership leadership = world.await(election.campaign(session, "anna"));
+
+      world.isolate(process);
+      world.await("a risk", () -> session.state() instanceof LeaseState.AtRisk);
+      world.advance(Duration.ofSeconds(1));
+      world.heal();
+      world.await("a renewal", () -> session.state() instanceof LeaseState.Active);
+      world.advance(Duration.ofSeconds(1));
+      world.isolate(process);
+      world.advance(Duration.ofSeconds(90));
+
+      assertThat(leadership.isHeld()).isFalse();
+      assertLines(
+          log.lines("- endpoint "), "is unreachable: ", "has recovered", "is unreachable: ");
+      assertLines(log.lines("- session "), "is at risk", "has recovered", "is at risk", "is lost");
+      assertLines(log.lines("- leadership "), "won", "released", "won", "cause=SESSION_ENDED");
+    }
+  }
+
+  private static void assertLines(List<String> lines, String... parts) {
+    assertThat(lines).zipSatisfy(List.of(parts), (line, part) -> assertThat(line).contains(part));
+  }
+}
