@@ -57,7 +57,7 @@ class ArchitectureTest {
             "io.cornerstone.client.internal..",
             "io.grpc..",
             "com.google.protobuf..")
-        .because("it stands on the public client alone")
+        .because("it stands on the public client and the shared readers alone")
         .check(CLASSES);
   }
 

@@ -3,6 +3,7 @@ package io.cornerstone.client;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.internal.address.EndpointSpec;
+import io.cornerstone.internal.input.Endpoints;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -103,8 +104,9 @@ public final class ClientConfig {
    * {@code call-timeout}, {@code connect-timeout}, {@code ping-interval}, {@code ping-timeout},
    * {@code backoff-first}, {@code backoff-max}, {@code member-sync-interval}, {@code token-ttl},
    * {@code watch-streams-max}, {@code trusted-ca-file}, {@code cert-file} and {@code key-file}. A
-   * missing name has its default. A duration is written as {@code 500ms}, {@code 5s} or {@code
-   * 1h30m}, or in the format of {@link Duration#parse}.
+   * missing name or an empty value means the default. Spaces and quotes around a value are ignored,
+   * except in the password. A duration is written as {@code 500ms}, {@code 1.5s}, {@code 1h30m} or
+   * {@code 0}, or in the format of {@link Duration#parse}.
    *
    * @throws IllegalArgumentException if a name is unknown, or a value is malformed or out of
    *     bounds. The message has the name and the bounds
@@ -114,10 +116,10 @@ public final class ClientConfig {
   }
 
   /**
-   * Reads a configuration from a file in UTF-8: YAML if its name ends with {@code .yaml} or {@code
-   * .yml}, otherwise properties. The names are those of {@link #fromProperties}; in YAML, {@code
-   * endpoints} may be a list. YAML needs the library {@code org.snakeyaml:snakeyaml-engine}, an
-   * optional dependency.
+   * Reads a configuration from a file in UTF-8 or UTF-16: YAML if its name ends with {@code .yaml},
+   * {@code .yml} or {@code .json} in any case, otherwise properties, which may also be in Latin-1.
+   * The names are those of {@link #fromProperties}; in YAML, {@code endpoints} may be a list. YAML
+   * needs the library {@code org.snakeyaml:snakeyaml-engine}, an optional dependency.
    *
    * <p>Blocks while it reads the file.
    *
@@ -161,7 +163,9 @@ public final class ClientConfig {
    * endpoint has one of these forms:
    *
    * <ul>
-   *   <li>{@code host:port} or {@code http://host:port}: without encryption;
+   *   <li>{@code host:port}: with TLS if {@linkplain #withTls TLS files} are set, otherwise
+   *       without;
+   *   <li>{@code http://host:port}: without encryption;
    *   <li>{@code https://host:port}: with TLS;
    *   <li>{@code unix:///path}: a Unix socket, on Linux;
    *   <li>{@code dns:///name:port} or {@code dns+https:///name:port}: all addresses of a DNS name,
@@ -175,12 +179,18 @@ public final class ClientConfig {
    * member fails. {@code dns://server:port/name} and {@code srv://server:port/domain} query a given
    * name server.
    *
+   * <p>An element may list several endpoints, separated by commas. Spaces and quotes around an
+   * endpoint are ignored.
+   *
    * @throws IllegalArgumentException if there is no endpoint, or one is malformed
    */
   public ClientConfig withEndpoints(List<String> endpoints) {
     Draft draft = draft();
-    draft.endpoints = List.copyOf(requireNonNull(endpoints, "endpoints"));
-    if (endpoints.isEmpty()) {
+    draft.endpoints =
+        List.copyOf(requireNonNull(endpoints, "endpoints")).stream()
+            .flatMap(text -> Endpoints.split(text).stream())
+            .toList();
+    if (draft.endpoints.isEmpty()) {
       throw new IllegalArgumentException("at least one endpoint is needed");
     }
     draft.endpoints.forEach(EndpointSpec::parse);
@@ -258,7 +268,10 @@ public final class ClientConfig {
     return new ClientConfig(draft);
   }
 
-  /** Sets the files for TLS connections. Only {@code https} endpoints use them. */
+  /**
+   * Sets the files for TLS connections. With a CA or a certificate, endpoints without a scheme use
+   * TLS too. {@code http} and {@code dns} endpoints never do.
+   */
   public ClientConfig withTls(TlsFiles tls) {
     Draft draft = draft();
     draft.tls = requireNonNull(tls, "tls");

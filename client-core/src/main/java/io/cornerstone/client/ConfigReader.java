@@ -1,37 +1,49 @@
 package io.cornerstone.client;
 
+import io.cornerstone.internal.input.FileNames;
+import io.cornerstone.internal.input.GoDuration;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates a configuration from text settings. Messages name the setting, never the password. */
 final class ConfigReader {
-  private static final Pattern PART = Pattern.compile("(\\d{1,9})(ms|s|m|h)");
-  private static final Pattern PARTS = Pattern.compile("(\\d{1,9}(ms|s|m|h))+");
+  /** The names of all settings. */
+  static final List<String> NAMES =
+      Stream.concat(
+              Stream.of(
+                  "endpoints",
+                  "user",
+                  "password",
+                  "trusted-ca-file",
+                  "cert-file",
+                  "key-file",
+                  "watch-streams-max"),
+              Stream.of(DurationBounds.values()).map(DurationBounds::key))
+          .sorted()
+          .toList();
 
   private final ConfigSource source;
-  private final Map<String, String> unread;
 
   private ConfigReader(ConfigSource source) {
     this.source = source;
-    this.unread = new TreeMap<>(source.values());
   }
 
   static ClientConfig read(ConfigSource source) {
-    ConfigReader reader = new ConfigReader(source);
-    ClientConfig config = reader.config();
-    if (!reader.unread.isEmpty()) {
-      List<String> names = reader.unread.keySet().stream().map(source::label).toList();
-      throw new IllegalArgumentException("unknown settings: " + names);
+    // First, because a misspelled name is often the cause of another error.
+    List<String> unknown =
+        source.values().keySet().stream()
+            .filter(name -> !NAMES.contains(name))
+            .map(source::label)
+            .toList();
+    if (!unknown.isEmpty()) {
+      throw new IllegalArgumentException(
+          "unknown settings: " + unknown + "; the known ones are " + String.join(", ", NAMES));
     }
-    return config;
+    return new ConfigReader(source).config();
   }
 
   private ClientConfig config() {
@@ -46,10 +58,10 @@ final class ConfigReader {
                 duration(DurationBounds.PING_TIMEOUT, defaults.pingTimeout()))
             .withMemberSyncInterval(
                 duration(DurationBounds.MEMBER_SYNC_INTERVAL, defaults.memberSyncInterval()));
-    if (unread.containsKey(DurationBounds.TOKEN_TTL.key())) {
+    if (source.values().containsKey(DurationBounds.TOKEN_TTL.key())) {
       config = config.withTokenTtl(duration(DurationBounds.TOKEN_TTL, Duration.ZERO));
     }
-    String watchStreams = unread.remove("watch-streams-max");
+    String watchStreams = source.values().get("watch-streams-max");
     return watchStreams == null
         ? config
         : config.withWatchStreamsMax(
@@ -57,22 +69,20 @@ final class ConfigReader {
   }
 
   private ClientConfig withEndpoints(ClientConfig config) {
-    String text = unread.remove("endpoints");
+    String text = source.values().get("endpoints");
     if (text == null) {
       return config;
     }
-    List<String> endpoints =
-        Stream.of(text.split(",", -1)).map(String::trim).filter(s -> !s.isEmpty()).toList();
     try {
-      return config.withEndpoints(endpoints);
+      return config.withEndpoints(List.of(text));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(source.label("endpoints") + ": " + e.getMessage(), e);
     }
   }
 
   private ClientConfig withCredentials(ClientConfig config) {
-    String user = unread.remove("user");
-    String password = unread.remove("password");
+    String user = source.values().get("user");
+    String password = source.values().get("password");
     if (user != null) {
       return config.withCredentials(new Credentials(user, password == null ? "" : password));
     }
@@ -114,12 +124,12 @@ final class ConfigReader {
   }
 
   private @Nullable Path path(String name) {
-    String text = unread.remove(name);
-    return text == null ? null : Path.of(text);
+    String text = source.values().get(name);
+    return text == null ? null : FileNames.path(text);
   }
 
   private Duration duration(DurationBounds bounds, Duration otherwise) {
-    String text = unread.remove(bounds.key());
+    String text = source.values().get(bounds.key());
     if (text == null) {
       return otherwise;
     }
@@ -130,28 +140,11 @@ final class ConfigReader {
   }
 
   private static Duration parse(String label, String text) {
-    if (PARTS.matcher(text).matches()) {
-      Duration sum = Duration.ZERO;
-      Matcher part = PART.matcher(text);
-      while (part.find()) {
-        sum = sum.plus(amount(Long.parseLong(part.group(1)), part.group(2)));
-      }
-      return sum;
-    }
     try {
-      return Duration.parse(text);
+      return GoDuration.parse(text).orElseGet(() -> Duration.parse(text));
     } catch (DateTimeException e) {
       throw new IllegalArgumentException(
-          label + " is not a duration, such as 500ms, 5s or 2m: " + text, e);
+          label + " is not a duration, such as 500ms, 1.5s or 2m: " + text, e);
     }
-  }
-
-  private static Duration amount(long amount, @Nullable String unit) {
-    return switch (String.valueOf(unit)) {
-      case "ms" -> Duration.ofMillis(amount);
-      case "s" -> Duration.ofSeconds(amount);
-      case "m" -> Duration.ofMinutes(amount);
-      default -> Duration.ofHours(amount);
-    };
   }
 }

@@ -1,6 +1,8 @@
 package io.cornerstone.client;
 
 import io.cornerstone.client.internal.config.ConfigFile;
+import io.cornerstone.internal.input.FileNames;
+import io.cornerstone.internal.input.Typed;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
@@ -31,7 +33,9 @@ record ConfigSource(Map<String, String> values, Map<String, String> labels) {
   }
 
   static ConfigSource of(Map<String, String> values) {
-    return new ConfigSource(new TreeMap<>(values), Map.of());
+    ConfigSource source = new ConfigSource();
+    values.forEach((name, value) -> source.put(name, ConfigFile.clean(name, value), name));
+    return source;
   }
 
   static ConfigSource ofFile(Path file) {
@@ -42,9 +46,9 @@ record ConfigSource(Map<String, String> values, Map<String, String> labels) {
 
   static ConfigSource ofEnvironment(Map<String, String> environment) {
     ConfigSource source = ofEtcdctl(environment);
-    String file = environment.getOrDefault(FILE, "");
+    String file = variable(environment, FILE);
     if (!file.isEmpty()) {
-      source.putAll(ofFile(Path.of(file)));
+      source.putAll(ofFile(FileNames.path(file)));
     }
     source.putAll(ofOurs(environment));
     return source;
@@ -57,7 +61,7 @@ record ConfigSource(Map<String, String> values, Map<String, String> labels) {
           if (variable.startsWith(OURS) && !variable.equals(FILE) && !value.isEmpty()) {
             String name =
                 variable.substring(OURS.length()).toLowerCase(Locale.ROOT).replace('_', '-');
-            source.put(name, value, variable);
+            source.put(name, ConfigFile.clean(name, Typed.withoutReturn(value)), variable);
           }
         });
     return source;
@@ -65,19 +69,14 @@ record ConfigSource(Map<String, String> values, Map<String, String> labels) {
 
   private static ConfigSource ofEtcdctl(Map<String, String> environment) {
     ConfigSource source = new ConfigSource();
-    String domain = environment.getOrDefault("ETCDCTL_DISCOVERY_SRV", "");
+    String domain = variable(environment, "ETCDCTL_DISCOVERY_SRV");
     if (!domain.isEmpty()) {
       source.put("endpoints", "srv://" + domain, "ETCDCTL_DISCOVERY_SRV");
     }
     ETCDCTL.forEach(
-        (variable, name) -> {
-          String value = environment.getOrDefault(variable, "");
-          if (!value.isEmpty()) {
-            source.put(name, value, variable);
-          }
-        });
-    String user = environment.getOrDefault("ETCDCTL_USER", "");
-    String password = environment.getOrDefault("ETCDCTL_PASSWORD", "");
+        (variable, name) -> source.put(name, variable(environment, variable), variable));
+    String user = Typed.login(environment.getOrDefault("ETCDCTL_USER", ""));
+    String password = Typed.withoutReturn(environment.getOrDefault("ETCDCTL_PASSWORD", ""));
     int colon = user.indexOf(':');
     if (colon >= 0) {
       source.put("user", user.substring(0, colon), "ETCDCTL_USER");
@@ -91,12 +90,20 @@ record ConfigSource(Map<String, String> values, Map<String, String> labels) {
     return source;
   }
 
+  private static String variable(Map<String, String> environment, String name) {
+    return Typed.value(environment.getOrDefault(name, ""));
+  }
+
   /** The text that messages use for a setting. */
   String label(String name) {
     return labels.getOrDefault(name, name);
   }
 
+  /** An empty value counts as not set. An unknown name is kept, so that it is reported. */
   private void put(String name, String value, String label) {
+    if (value.isEmpty() && ConfigReader.NAMES.contains(name)) {
+      return;
+    }
     values.put(name, value);
     labels.put(name, label);
   }

@@ -8,7 +8,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The PEM files for connections to {@code https} endpoints. Immutable; start from {@link #DEFAULT}.
+ * The PEM files for endpoints with {@code https} or without a scheme. Immutable; start from {@link
+ * #DEFAULT}.
  *
  * <p>The client checks the files at each TLS handshake and reads them again when they have changed.
  * Renew certificates by renaming the new files into place, so that no half-written file is read.
@@ -43,7 +44,8 @@ public final class TlsFiles {
    * Authenticates the client by a certificate.
    *
    * @param certificate the certificate, followed by the intermediate certificates
-   * @param key its private key, in PKCS #8 without a password
+   * @param key its private key, in PKCS #8, PKCS #1 or SEC 1, without a password; may be the same
+   *     file
    */
   public TlsFiles withCertificate(Path certificate, Path key) {
     return new TlsFiles(

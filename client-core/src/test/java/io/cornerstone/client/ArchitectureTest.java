@@ -11,6 +11,8 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
@@ -111,6 +113,21 @@ class ArchitectureTest {
         .dependOnClassesThat(
             resideInAPackage("io.cornerstone..").and(not(resideInAPackage("..internal.flow.."))))
         .check(CLASSES);
+  }
+
+  /** The server uses these readers too, and must not load the client or the YAML library. */
+  @Test
+  void sharedReadersStandAlone() {
+    JavaClasses readers =
+        new ClassFileImporter()
+            .withImportOption(new ImportOption.DoNotIncludeTests())
+            .importPackages("io.cornerstone.internal.input");
+    noClasses()
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(
+            "io.cornerstone.client..", "io.cornerstone.internal.yaml", "org.snakeyaml..")
+        .check(readers);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.cornerstone.server;
 
+import io.cornerstone.internal.input.Endpoints;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashSet;
@@ -75,7 +76,7 @@ final class Check {
               require(!urls.isEmpty(), setting + " has no URL for " + name);
               for (URI url : urls) {
                 require(
-                    PEER_SOCKETS.contains(url.getScheme()) || url.getPort() > 0,
+                    PEER_SOCKETS.contains(url.getScheme()) || Endpoints.port(url) > 0,
                     "%s: %s must have a port".formatted(setting, url));
                 require(seen.add(url), "%s contains %s twice".formatted(setting, url));
               }
@@ -110,7 +111,8 @@ final class Check {
       } else {
         checkHttpUrl(setting, url);
         require(
-            url.getPort() == 0 || seen.add(url), "%s contains %s twice".formatted(setting, url));
+            Endpoints.port(url) == 0 || seen.add(url),
+            "%s contains %s twice".formatted(setting, url));
       }
     }
     return List.copyOf(urls);
@@ -119,9 +121,9 @@ final class Check {
   private static void checkHttpUrl(String setting, URI url) {
     require(
         ("http".equals(url.getScheme()) || "https".equals(url.getScheme()))
-            && url.getHost() != null
-            && url.getPort() >= 0
-            && url.getPort() <= PORT_MAX,
+            && Endpoints.host(url) != null
+            && Endpoints.port(url) >= 0
+            && Endpoints.port(url) <= PORT_MAX,
         "%s: %s must have the form http://host:port or https://host:port".formatted(setting, url));
     require(
         url.getRawPath().isEmpty()

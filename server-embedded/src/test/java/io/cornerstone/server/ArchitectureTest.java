@@ -286,13 +286,13 @@ class ArchitectureTest {
   }
 
   @Test
-  void ofTheClientTheServerUsesTheProtocolAlone() {
+  void ofTheClientTheServerUsesTheProtocolAndTheSharedReadersAlone() {
     noClasses()
         .that()
         .resideInAPackage(SERVER + "..")
         .should()
         .dependOnClassesThat()
-        .resideInAPackage("io.cornerstone.client..")
+        .resideInAnyPackage("io.cornerstone.client..", "io.cornerstone.internal.yaml")
         .check(CLASSES);
   }
 

@@ -3,6 +3,7 @@ package io.cornerstone.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.internal.input.PemFile;
 import io.cornerstone.protocol.KVGrpc;
 import io.cornerstone.protocol.PutRequest;
 import io.cornerstone.server.tls.TestAuthority;
@@ -181,7 +182,7 @@ class TlsIT {
     final ListenerConfig other =
         config.listeners().withAdvertisedClientUrls(List.of(URI.create("https://other:1")));
     try (EmbeddedServer server = start(config.withListeners(other))) {
-      assertThat(Pem.certificates(certificate).get(0).getSubjectAlternativeNames())
+      assertThat(PemFile.certificates(certificate).get(0).getSubjectAlternativeNames())
           .anyMatch(name -> name.get(1).equals("other"));
       put(server.clientUrls().get(0), trusting(certificate));
     }

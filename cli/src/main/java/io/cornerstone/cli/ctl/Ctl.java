@@ -5,6 +5,7 @@ import io.cornerstone.cli.ctl.run.Console;
 import io.cornerstone.cli.ctl.run.Context;
 import io.cornerstone.cli.ctl.run.Failure;
 import io.cornerstone.cli.ctl.run.GlobalOptions;
+import io.cornerstone.internal.input.Typed;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -48,14 +49,30 @@ public final class Ctl {
       return fail(
           Failure.arguments("bad number of arguments (found separator --, but no commands)"));
     }
-    try (Context context = new Context(console, new GlobalOptions(), tail)) {
+    GlobalOptions options = new GlobalOptions();
+    try (Context context = new Context(console, options, tail)) {
       return execute(tree(context), helpLast(head));
     } catch (Failure e) {
       return fail(e);
+    } catch (RuntimeException e) {
+      if (options.isDebug()) {
+        e.printStackTrace(console.err());
+      }
+      return fail(unexpected(e));
     } finally {
       console.out().flush();
       console.err().flush();
     }
+  }
+
+  /** The client refuses an argument that a command has passed on, or a number overflows. */
+  private static Failure unexpected(RuntimeException thrown) {
+    if (thrown instanceof ArithmeticException) {
+      return Failure.arguments("a number is out of range");
+    }
+    return thrown instanceof IllegalArgumentException
+        ? Failure.arguments(String.valueOf(thrown.getMessage()))
+        : new Failure(Failure.ERROR, thrown.toString());
   }
 
   private CommandLine tree(Context context) {
@@ -130,8 +147,14 @@ public final class Ctl {
   }
 
   private @Nullable String variable(OptionSpec option) {
-    String value = console.environment().get(variableName(option));
-    return value == null || value.isEmpty() ? null : value;
+    String given = console.environment().getOrDefault(variableName(option), "");
+    String value =
+        switch (option.longestName()) {
+          case "--password" -> Typed.withoutReturn(given);
+          case "--user" -> Typed.login(given);
+          default -> Typed.value(given);
+        };
+    return value.isEmpty() ? null : value;
   }
 
   private static String variableName(OptionSpec option) {

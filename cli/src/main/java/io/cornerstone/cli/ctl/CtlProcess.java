@@ -21,7 +21,7 @@ public final class CtlProcess {
    * ends with the JVM's exit code for the signal.
    */
   public static void main(List<String> arguments) {
-    Console console = Console.ofProcess();
+    Console console = Console.ofProcess(RawArguments.environment());
     CompletableFuture<Integer> ended = new CompletableFuture<>();
     Runtime.getRuntime()
         .addShutdownHook(Executors.defaultThreadFactory().newThread(() -> stop(console, ended)));

@@ -9,18 +9,57 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
- * Recovers the original arguments of the process. Java decodes arguments by the locale; where none
- * is set, as in most containers and services, it replaces each byte outside ASCII with a question
- * mark, and a key would silently become another one. Linux still provides the original bytes.
+ * Recovers the original arguments and variables of the process. Java decodes arguments by the
+ * locale; where none is set, as in most containers and services, it replaces each byte outside
+ * ASCII with a question mark, and a key would silently become another one. Linux still provides the
+ * original bytes.
  */
-final class RawArguments {
+public final class RawArguments {
   /** The file in which Linux provides the command line of the process. */
   static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
 
+  private static final Path ENVIRONMENT = Path.of("/proc/self/environ");
+  private static final char REPLACEMENT = '\uFFFD';
+
   private RawArguments() {}
+
+  /**
+   * Returns the arguments of the process, as UTF-8 if the locale could not decode them.
+   *
+   * @throws Failure if an argument is not valid UTF-8 either
+   */
+  public static List<String> repaired(List<String> decoded) {
+    boolean isIntact = decoded.stream().allMatch(word -> word.indexOf(REPLACEMENT) < 0);
+    return isIntact ? decoded : of(decoded, COMMAND_LINE);
+  }
+
+  /** Returns the variables of the process, as UTF-8 where the locale could not decode them. */
+  public static Map<String, String> environment() {
+    return environment(System.getenv(), ENVIRONMENT);
+  }
+
+  /**
+   * @param file the original variables, each ended by a zero byte
+   */
+  static Map<String, String> environment(Map<String, String> decoded, Path file) {
+    Map<String, String> variables = new HashMap<>(decoded);
+    try {
+      for (byte[] word : split(Files.readAllBytes(file))) {
+        String[] parts = new String(word, StandardCharsets.UTF_8).split("=", 2);
+        if (parts.length == 2 && decoded.getOrDefault(parts[0], "").indexOf(REPLACEMENT) >= 0) {
+          variables.put(parts[0], parts[1]);
+        }
+      }
+    } catch (IOException e) {
+      return decoded;
+    }
+    return variables;
+  }
 
   /**
    * Returns the arguments decoded as UTF-8, or {@code decoded} if the original bytes are not
@@ -83,7 +122,7 @@ final class RawArguments {
       return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(word)).toString();
     } catch (CharacterCodingException e) {
       throw Failure.arguments(
-          "an argument is not valid UTF-8; put can read such a value from standard input");
+          "an argument is not valid UTF-8; ctl put can read such a value from standard input");
     }
   }
 }

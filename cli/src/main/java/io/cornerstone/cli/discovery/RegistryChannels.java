@@ -1,5 +1,11 @@
 package io.cornerstone.cli.discovery;
 
+import io.cornerstone.client.internal.tls.Tls;
+import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.input.FileNames;
+import io.cornerstone.internal.input.HostChannels;
+import io.cornerstone.internal.input.TextFile;
+import io.cornerstone.internal.input.TlsManagers;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
@@ -7,29 +13,20 @@ import io.grpc.TlsChannelCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.handler.ssl.util.InsecureTrustManagerFactory;
-import java.io.File;
 import java.io.IOException;
+import java.net.URI;
+import java.security.GeneralSecurityException;
 import java.util.concurrent.TimeUnit;
 
 /** Creates gRPC channels to the registry. */
 final class RegistryChannels {
-  private static final String SECURE = "https://";
-  private static final String PLAIN = "http://";
+  /** The port of an endpoint without one, as in etcd. */
+  private static final int PORT_OF_GRPC = 443;
 
   private RegistryChannels() {}
 
   static ManagedChannel open(String endpoint, RegistrySettings settings) throws IOException {
-    final boolean isSecure = endpoint.startsWith(SECURE);
-    final String authority =
-        isSecure || endpoint.startsWith(PLAIN)
-            ? endpoint.substring(endpoint.indexOf("//") + 2)
-            : endpoint;
-    final boolean usesTls = isSecure || (settings.tls().isPresent() && !endpoint.startsWith(PLAIN));
-    return NettyChannelBuilder.forTarget(
-            authority,
-            usesTls
-                ? credentials(settings.tls().orElse(RegistrySettings.Tls.DEFAULT))
-                : InsecureChannelCredentials.create())
+    return builder(Endpoints.clean(endpoint), settings)
         .withOption(
             ChannelOption.CONNECT_TIMEOUT_MILLIS,
             Math.toIntExact(settings.dialTimeout().toMillis()))
@@ -38,15 +35,43 @@ final class RegistryChannels {
         .build();
   }
 
+  private static NettyChannelBuilder builder(String endpoint, RegistrySettings settings)
+      throws IOException {
+    final String url = Endpoints.withScheme(endpoint, settings.tls().isPresent());
+    final boolean usesTls =
+        url.startsWith("https://") || (settings.tls().isPresent() && !url.startsWith("http://"));
+    final ChannelCredentials credentials =
+        usesTls
+            ? credentials(settings.tls().orElse(RegistrySettings.Tls.DEFAULT))
+            : InsecureChannelCredentials.create();
+    try {
+      if (!url.startsWith("http")) {
+        return NettyChannelBuilder.forTarget(url, credentials);
+      }
+      final URI parsed = URI.create(url);
+      final int port = Endpoints.port(parsed);
+      return HostChannels.builder(
+          Endpoints.requireHost(parsed), port < 0 ? PORT_OF_GRPC : port, credentials);
+    } catch (IllegalArgumentException e) {
+      throw new IOException("discovery: malformed endpoint \"" + endpoint + "\"", e);
+    }
+  }
+
   private static ChannelCredentials credentials(RegistrySettings.Tls tls) throws IOException {
     final TlsChannelCredentials.Builder builder = TlsChannelCredentials.newBuilder();
-    if (tls.isUnchecked()) {
-      builder.trustManager(InsecureTrustManagerFactory.INSTANCE.getTrustManagers());
-    } else if (!tls.authorityFile().isEmpty()) {
-      builder.trustManager(new File(tls.authorityFile()));
-    }
-    if (!tls.certificateFile().isEmpty()) {
-      builder.keyManager(new File(tls.certificateFile()), new File(tls.keyFile()));
+    try {
+      if (tls.isUnchecked()) {
+        builder.trustManager(InsecureTrustManagerFactory.INSTANCE.getTrustManagers());
+      } else {
+        builder.trustManager(
+            Tls.trust(tls.authorityFile().isEmpty() ? null : FileNames.path(tls.authorityFile())));
+      }
+      if (!tls.certificateFile().isEmpty()) {
+        builder.keyManager(
+            TlsManagers.key(FileNames.path(tls.certificateFile()), FileNames.path(tls.keyFile())));
+      }
+    } catch (IOException | GeneralSecurityException e) {
+      throw new IOException("discovery TLS: " + TextFile.reason(e), e);
     }
     return builder.build();
   }

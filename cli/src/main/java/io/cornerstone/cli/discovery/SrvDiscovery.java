@@ -1,5 +1,7 @@
 package io.cornerstone.cli.discovery;
 
+import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.input.SrvRecord;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -66,7 +68,7 @@ public final class SrvDiscovery {
 
   private List<URI> urls(String scheme, String service) throws IOException {
     final List<URI> urls = new ArrayList<>();
-    for (SrvLookup.Target target : lookup.find(service)) {
+    for (SrvRecord target : lookup.find(service)) {
       try {
         final URI url = URI.create(scheme + "://" + target.target() + ":" + target.port());
         if (address(url).isPresent()) {
@@ -109,8 +111,10 @@ public final class SrvDiscovery {
   private static Optional<String> address(URI url) {
     try {
       return Optional.of(
-          InetAddress.getByName(url.getHost()).getHostAddress() + " " + url.getPort());
-    } catch (UnknownHostException e) {
+          InetAddress.getByName(Endpoints.requireHost(url)).getHostAddress()
+              + " "
+              + Endpoints.port(url));
+    } catch (UnknownHostException | IllegalArgumentException e) {
       return Optional.empty();
     }
   }

@@ -1,5 +1,6 @@
 package io.cornerstone.cli.gateway;
 
+import io.cornerstone.internal.input.Endpoints;
 import java.net.InetSocketAddress;
 
 /**
@@ -36,7 +37,7 @@ public record GatewayEndpoint(String host, int port, int priority, int weight) {
   public static GatewayEndpoint parse(String text) {
     try {
       final InetSocketAddress address =
-          Addresses.parse(text.strip().replaceFirst("^\\w+://([^/]*).*", "$1"));
+          Addresses.parse(Endpoints.clean(text).replaceFirst("^\\w+://([^/]*).*", "$1"));
       return new GatewayEndpoint(address.getHostString(), address.getPort(), 0, 0);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(

@@ -1,18 +1,14 @@
 package io.cornerstone.cli.gateway;
 
+import io.cornerstone.internal.input.TextFile;
+import io.cornerstone.internal.input.TlsManagers;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.Principal;
 import java.security.PrivateKey;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,16 +17,16 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /** Verifies the certificate of an endpoint by a TLS handshake. */
 final class HandshakeCheck {
-  private final TrustManagerFactory trust;
+  private final TrustManager trust;
   private final int timeoutMillis;
 
-  private HandshakeCheck(TrustManagerFactory trust, Duration timeout) {
+  private HandshakeCheck(TrustManager trust, Duration timeout) {
     this.trust = trust;
     this.timeoutMillis = Math.toIntExact(timeout.toMillis());
   }
@@ -38,35 +34,19 @@ final class HandshakeCheck {
   /** Trusts the certificates in the file, or without one those that the JVM trusts. */
   static HandshakeCheck trusting(Optional<Path> caFile, Duration timeout) throws IOException {
     try {
-      final TrustManagerFactory trust =
-          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      trust.init(caFile.isPresent() ? read(caFile.get()) : null);
-      return new HandshakeCheck(trust, timeout);
+      return new HandshakeCheck(TlsManagers.trustFile(caFile.orElse(null)), timeout);
     } catch (IOException | GeneralSecurityException e) {
       final String source = caFile.map(Path::toString).orElse("the JVM");
-      throw new IOException("cannot read the CA certificates of " + source + ": " + e, e);
+      throw new IOException(
+          "cannot read the CA certificates of " + source + ": " + TextFile.reason(e), e);
     }
-  }
-
-  private static KeyStore read(Path file) throws IOException, GeneralSecurityException {
-    final KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-    store.load(null, null);
-    try (InputStream in = Files.newInputStream(file)) {
-      for (Certificate ca : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-        store.setCertificateEntry("ca-" + store.size(), ca);
-      }
-    }
-    if (store.size() == 0) {
-      throw new CertificateException("no certificate found");
-    }
-    return store;
   }
 
   /** Throws unless the endpoint shows a trusted certificate that is valid for the name. */
   void verify(GatewayEndpoint endpoint, String name) throws IOException, GeneralSecurityException {
     final NoIdentity identity = new NoIdentity();
     final SSLContext context = SSLContext.getInstance("TLS");
-    context.init(new KeyManager[] {identity}, trust.getTrustManagers(), null);
+    context.init(new KeyManager[] {identity}, new TrustManager[] {trust}, null);
     try (Socket plain = new Socket()) {
       plain.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), timeoutMillis);
       plain.setSoTimeout(timeoutMillis);

@@ -75,8 +75,7 @@ public final class SrvEndpoints {
     final String name = service + serviceSuffix + "._tcp." + domain;
     try {
       return lookup.find(name).stream()
-          // RFC 2782: the target "." means that the service is not available.
-          .filter(found -> !found.target().isEmpty() && found.port() != 0)
+          .filter(found -> found.port() != 0)
           .map(
               found ->
                   new GatewayEndpoint(

@@ -1,6 +1,7 @@
 package io.cornerstone.cli.log;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.cornerstone.internal.input.FileNames;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -97,7 +98,7 @@ public final class ProcessLog {
       return stream(name.equals("stdout") ? out : err);
     }
     try {
-      final Path file = Path.of(name);
+      final Path file = FileNames.printablePath(name);
       return FileOutput.open(
           file, rotation.map(r -> new LogBackups(file, r, housekeeper())), clock);
     } catch (InvalidPathException e) {

@@ -4,6 +4,7 @@ import io.cornerstone.cli.proxy.cluster.EndpointSync;
 import io.cornerstone.cli.proxy.cluster.OwnCalls;
 import io.cornerstone.cli.proxy.cluster.ProxyRegistry;
 import io.cornerstone.cli.proxy.upstream.Upstreams;
+import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.protocol.Member;
 import io.cornerstone.server.env.Scheduler;
 import io.cornerstone.server.env.SerialExecutor;
@@ -139,8 +140,9 @@ public final class GrpcProxy implements AutoCloseable {
   private boolean isOwnAddress(URI member) {
     URI own = URI.create(endpoint());
     InetAddress target =
-        member.getPort() == own.getPort()
-            ? new InetSocketAddress(member.getHost(), member.getPort()).getAddress()
+        Endpoints.port(member) == own.getPort()
+            ? new InetSocketAddress(Endpoints.requireHost(member), Endpoints.port(member))
+                .getAddress()
             : null;
     if (target == null) {
       return false;

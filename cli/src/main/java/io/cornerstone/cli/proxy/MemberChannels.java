@@ -5,7 +5,9 @@ import io.cornerstone.cli.proxy.upstream.Upstream;
 import io.cornerstone.cli.proxy.upstream.Upstreams;
 import io.cornerstone.client.TlsFiles;
 import io.cornerstone.client.internal.address.EndpointSpec;
+import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.internal.input.HostNames;
+import io.cornerstone.internal.input.PemFile;
 import io.cornerstone.internal.input.Source;
 import io.cornerstone.server.TlsConfig;
 import io.cornerstone.server.env.Scheduler;
@@ -14,7 +16,6 @@ import io.cornerstone.server.peer.EventLoops;
 import io.cornerstone.server.tls.TlsDialer;
 import io.cornerstone.server.tls.TlsSettings;
 import io.cornerstone.server.tls.TlsThreads;
-import io.cornerstone.server.x509.Pem;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
@@ -51,7 +52,7 @@ final class MemberChannels {
         new Upstreams(url -> new Upstream(url, channel(settings, dialing, url), namespace));
     members.set(
         settings.endpoints.stream()
-            .map(endpoint -> hasTls && !endpoint.contains("://") ? "https://" + endpoint : endpoint)
+            .map(endpoint -> Endpoints.withScheme(Endpoints.clean(endpoint), hasTls))
             .map(endpoint -> URI.create(EndpointSpec.parseAddress(endpoint).toString()))
             .toList());
     return members;
@@ -79,7 +80,7 @@ final class MemberChannels {
     Source<List<X509Certificate>> trusted =
         files
             .trustedCa()
-            .map(file -> new Source<>(List.of(file), () -> Pem.certificates(file)))
+            .map(file -> new Source<>(List.of(file), () -> PemFile.certificates(file)))
             .orElse(null);
     Source<PrivateKeyEntry> key =
         files.certificate().map(file -> namelessKey(file, files.key().orElseThrow())).orElse(null);
@@ -103,7 +104,7 @@ final class MemberChannels {
     return new Source<>(
         List.of(certificate, key),
         () -> {
-          PrivateKeyEntry entry = Pem.keyEntry(certificate, key);
+          PrivateKeyEntry entry = PemFile.keyEntry(certificate, key);
           String name =
               HostNames.commonName(
                   ((X509Certificate) entry.getCertificate()).getSubjectX500Principal());

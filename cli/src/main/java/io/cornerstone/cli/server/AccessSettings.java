@@ -1,5 +1,6 @@
 package io.cornerstone.cli.server;
 
+import io.cornerstone.internal.input.FileNames;
 import io.cornerstone.internal.input.GoDuration;
 import io.cornerstone.server.AccessConfig;
 import io.cornerstone.server.JwtConfig;
@@ -98,7 +99,7 @@ final class AccessSettings {
 
   private static Path path(String text) {
     try {
-      return Path.of(text);
+      return FileNames.path(text);
     } catch (InvalidPathException e) {
       throw invalid("not a path: " + text);
     }

@@ -6,6 +6,7 @@ import io.cornerstone.cli.discovery.SrvDiscovery;
 import io.cornerstone.cli.discovery.SystemSrvLookup;
 import io.cornerstone.cli.v2.client.V2Client;
 import io.cornerstone.client.TlsFiles;
+import io.cornerstone.internal.input.FileNames;
 import io.cornerstone.server.ClusterConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;
@@ -14,6 +15,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.URI;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -88,8 +91,11 @@ final class Bootstrap {
 
   /** Looks for segments, since the directory of the log may exist before the member has data. */
   private static boolean hasSegments(Path walDir) {
-    final String[] segments = walDir.toFile().list((dir, name) -> name.endsWith(".wal"));
-    return segments != null && segments.length > 0;
+    try (DirectoryStream<Path> segments = Files.newDirectoryStream(walDir, "*.wal")) {
+      return segments.iterator().hasNext();
+    } catch (IOException e) {
+      return false; // The server reports a directory that exists but cannot be read.
+    }
   }
 
   private ServerConfig byDns(DiscoverySettings settings) throws IOException {
@@ -143,10 +149,12 @@ final class Bootstrap {
     final RegistrySettings.Tls flags = tls().orElse(RegistrySettings.Tls.DEFAULT);
     TlsFiles files = TlsFiles.DEFAULT;
     if (!flags.authorityFile().isEmpty()) {
-      files = files.withTrustedCa(Path.of(flags.authorityFile()));
+      files = files.withTrustedCa(FileNames.path(flags.authorityFile()));
     }
     if (!flags.certificateFile().isEmpty()) {
-      files = files.withCertificate(Path.of(flags.certificateFile()), Path.of(flags.keyFile()));
+      files =
+          files.withCertificate(
+              FileNames.path(flags.certificateFile()), FileNames.path(flags.keyFile()));
     }
     final Proxy proxy =
         settings

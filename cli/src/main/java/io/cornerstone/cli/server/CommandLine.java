@@ -1,5 +1,6 @@
 package io.cornerstone.cli.server;
 
+import io.cornerstone.internal.input.Typed;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -107,7 +108,7 @@ final class CommandLine {
     FlagValues.Given value = given.get(FILE_FLAG);
     return value != null && !value.text().isEmpty()
         ? value.text()
-        : environment.getOrDefault(FILE_VARIABLE, "");
+        : Typed.value(environment.getOrDefault(FILE_VARIABLE, ""));
   }
 
   private void readEnvironment(Map<String, String> environment) {
@@ -120,7 +121,7 @@ final class CommandLine {
     environment.forEach(
         (variable, text) -> {
           if (variable.startsWith("ETCD_") && !variable.equals(SILENT_VARIABLE)) {
-            readVariable(byVariable, variable, text);
+            readVariable(byVariable, variable, Typed.withoutReturn(text));
           }
         });
   }

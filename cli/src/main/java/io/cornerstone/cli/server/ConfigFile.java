@@ -1,5 +1,8 @@
 package io.cornerstone.cli.server;
 
+import io.cornerstone.internal.input.FileNames;
+import io.cornerstone.internal.input.TextFile;
+import io.cornerstone.internal.yaml.Yaml;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -14,7 +17,6 @@ import java.util.Set;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
-import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /**
  * Reads a configuration file in YAML or JSON, with one key per flag and sections for related flags.
@@ -44,13 +46,15 @@ final class ConfigFile {
    */
   static FlagValues read(FlagTable table, String file) {
     try {
-      Path path = Path.of(file);
+      Path path = FileNames.path(file);
       if (Files.size(path) > FILE_BYTES_MAX) {
         throw new BadUsageException("configuration file " + file + " is larger than 1 MiB");
       }
-      return parse(table, Files.readString(path));
+      return parse(table, TextFile.read(path), "configuration file " + file);
     } catch (NoSuchFileException e) {
       throw new BadUsageException("open " + file + ": no such file or directory");
+    } catch (TextFile.EncodingException e) {
+      throw new BadUsageException("configuration file " + e.getMessage());
     } catch (IOException | InvalidPathException e) {
       throw new BadUsageException("configuration file " + file + ": " + OneLine.of(e));
     }
@@ -58,15 +62,23 @@ final class ConfigFile {
 
   /** Parses the text of a configuration file; otherwise as {@link #read}. */
   static FlagValues parse(FlagTable table, String text) {
+    return parse(table, text, "configuration file");
+  }
+
+  private static FlagValues parse(FlagTable table, String text, String title) {
     ConfigFile file = new ConfigFile(table);
-    ConfigText.document(text).ifPresent(file::readTop);
+    try {
+      ConfigText.document(text).ifPresent(file::readTop);
+    } catch (IllegalArgumentException e) {
+      throw new BadUsageException(title + ": " + e.getMessage());
+    }
     return FlagValues.settle(table, file.given, file.warnings, true);
   }
 
   private void readTop(MappingNode document) {
-    for (NodeTuple entry : document.getValue()) {
+    for (NodeTuple entry : Yaml.entries(document)) {
       String key = key(entry);
-      if (ConfigText.isNull(entry.getValueNode())) {
+      if (Yaml.isNull(entry.getValueNode())) {
         continue;
       }
       Map<String, String> section = ConfigSections.flags(key);
@@ -85,9 +97,9 @@ final class ConfigFile {
     if (!(node instanceof MappingNode entries)) {
       throw new BadUsageException("configuration file: " + path + " must be a section with keys");
     }
-    for (NodeTuple entry : entries.getValue()) {
+    for (NodeTuple entry : Yaml.entries(entries)) {
       String key = path + "." + key(entry);
-      if (ConfigText.isNull(entry.getValueNode())) {
+      if (Yaml.isNull(entry.getValueNode())) {
         continue;
       }
       Map<String, String> inner = ConfigSections.flags(key);
@@ -115,12 +127,10 @@ final class ConfigFile {
   }
 
   private static String key(NodeTuple entry) {
-    return entry.getKeyNode() instanceof ScalarNode scalar
-        ? scalar.getValue().toLowerCase(Locale.ROOT)
-        : "";
+    return Yaml.key(entry).toLowerCase(Locale.ROOT);
   }
 
   private static String source(String key, NodeTuple entry) {
-    return "key '" + key + "'" + ConfigText.place(entry.getKeyNode());
+    return "key '" + Yaml.printable(key) + "'" + ConfigText.place(entry.getKeyNode());
   }
 }

@@ -1,23 +1,14 @@
 package io.cornerstone.cli.server;
 
+import io.cornerstone.internal.yaml.Yaml;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
-import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
-import org.snakeyaml.engine.v2.events.CollectionEndEvent;
-import org.snakeyaml.engine.v2.events.CollectionStartEvent;
-import org.snakeyaml.engine.v2.events.Event;
-import org.snakeyaml.engine.v2.exceptions.Mark;
-import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
@@ -29,10 +20,8 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
  * a number must be quoted.
  */
 final class ConfigText {
-  private static final int DEPTH_MAX = 20;
   private static final Set<String> TRUE = Set.of("y", "yes", "true", "on");
   private static final Set<String> FALSE = Set.of("n", "no", "false", "off");
-  private static final Set<String> NULL = Set.of("", "~", "null", "Null", "NULL");
   private static final Pattern FRACTION =
       Pattern.compile("[-+]?[0-9][0-9_]*(\\.[0-9_]*)?([eE][-+]?[0-9]{1,3})?");
 
@@ -41,58 +30,22 @@ final class ConfigText {
   /**
    * Returns the first document; empty if there is none.
    *
-   * @throws BadUsageException if the text is not YAML or its top level is not a mapping
+   * @throws IllegalArgumentException if the text is not YAML or its top level is not a mapping
    */
   static Optional<MappingNode> document(String text) {
-    LoadSettings settings = LoadSettings.builder().setAllowDuplicateKeys(true).build();
-    try {
-      checkDepth(settings, text);
-      Iterator<Node> documents = new Compose(settings).composeAllFromString(text).iterator();
-      if (!documents.hasNext()) {
-        return Optional.empty();
-      }
-      Node first = documents.next();
-      if (first instanceof MappingNode mapping) {
-        return Optional.of(mapping);
-      }
-      if (isNull(first)) {
-        return Optional.empty();
-      }
-      throw new BadUsageException("configuration file: must consist of keys and values");
-    } catch (MarkedYamlEngineException e) {
-      throw new BadUsageException(
-          "configuration file: " + e.getProblem() + place(e.getProblemMark()));
-    } catch (YamlEngineException e) {
-      throw new BadUsageException("configuration file: " + OneLine.of(e));
+    List<Node> documents = Yaml.documents(text);
+    if (documents.isEmpty() || Yaml.isNull(documents.get(0))) {
+      return Optional.empty();
     }
-  }
-
-  /** Limits the nesting, since the composer recurses once per level. */
-  private static void checkDepth(LoadSettings settings, String text) {
-    int depth = 0;
-    for (Event event : new Parse(settings).parseString(text)) {
-      if (event instanceof CollectionStartEvent && ++depth > DEPTH_MAX) {
-        throw new BadUsageException(
-            "configuration file: nested too deep" + place(event.getStartMark()));
-      } else if (event instanceof CollectionEndEvent) {
-        depth--;
-      }
+    if (documents.get(0) instanceof MappingNode mapping) {
+      return Optional.of(mapping);
     }
-  }
-
-  static boolean isNull(Node node) {
-    return node instanceof ScalarNode scalar
-        && scalar.getScalarStyle() == ScalarStyle.PLAIN
-        && NULL.contains(scalar.getValue());
+    throw new IllegalArgumentException("must consist of keys and values");
   }
 
   /** Returns the line of a node, for messages. */
   static String place(Node node) {
-    return place(node.getStartMark());
-  }
-
-  private static String place(Optional<Mark> mark) {
-    return mark.map(at -> " (line " + (at.getLine() + 1) + ")").orElse("");
+    return node.getStartMark().map(at -> " (line " + (at.getLine() + 1) + ")").orElse("");
   }
 
   /**
@@ -116,7 +69,8 @@ final class ConfigText {
     }
     String text = scalar.getValue();
     if (scalar.getScalarStyle() == ScalarStyle.PLAIN && (isSwitch(text) || isNumber(text))) {
-      throw bad(source, "must be a text: put " + text + " in quotes");
+      String shown = source.contains("password") ? "it" : text;
+      throw bad(source, "must be a text: put " + shown + " in quotes");
     }
     return text;
   }

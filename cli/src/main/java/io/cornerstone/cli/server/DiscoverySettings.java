@@ -75,7 +75,8 @@ record DiscoverySettings(
   }
 
   private void check(FlagValues values) {
-    if (values.get(DiscoveryFlags.DISCOVERY_FALLBACK).equals("proxy")) {
+    // etcd ignores the key in a file, and its sample configuration has this value.
+    if (!values.isFromFile() && values.get(DiscoveryFlags.DISCOVERY_FALLBACK).equals("proxy")) {
       throw new BadUsageException(
           "v2 proxy is deprecated, and --discovery-fallback can't be configured as \"proxy\"");
     }

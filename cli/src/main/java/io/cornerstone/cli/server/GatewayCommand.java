@@ -6,6 +6,7 @@ import io.cornerstone.cli.gateway.GatewayEndpoint;
 import io.cornerstone.cli.gateway.SrvEndpoints;
 import io.cornerstone.cli.log.LogSettings;
 import io.cornerstone.cli.log.ProcessLog;
+import io.cornerstone.internal.input.FileNames;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -103,7 +104,9 @@ final class GatewayCommand {
     }
     final SrvEndpoints records = new SrvEndpoints(domain, values.get(DISCOVERY_SRV_NAME));
     final Optional<Path> caFile =
-        Optional.of(values.get(TRUSTED_CA_FILE)).filter(name -> !name.isEmpty()).map(Path::of);
+        Optional.of(values.get(TRUSTED_CA_FILE))
+            .filter(name -> !name.isEmpty())
+            .map(FileNames::path);
     final List<GatewayEndpoint> found =
         values.get(INSECURE_DISCOVERY)
             ? records.unverified()

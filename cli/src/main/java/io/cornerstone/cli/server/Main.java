@@ -1,10 +1,13 @@
 package io.cornerstone.cli.server;
 
 import io.cornerstone.cli.ctl.CtlProcess;
+import io.cornerstone.cli.ctl.RawArguments;
+import io.cornerstone.cli.ctl.run.Failure;
 import io.cornerstone.cli.log.LogSettings;
 import io.cornerstone.server.ServerConfig;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -26,12 +29,20 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] arguments) {
+    Locale.setDefault(Locale.ROOT); // Scripts read the output, so its digits are always ASCII.
     JvmDefaults.configureNetwork();
     if (arguments.length > 0 && arguments[0].equals("ctl")) {
       LogSetup.apply(LogSetup.CLIENT, System.out, System.err);
       CtlProcess.main(List.of(arguments).subList(1, arguments.length));
     }
-    int exitCode = run(List.of(arguments), System.getenv(), System.out, System.err);
+    int exitCode;
+    try {
+      List<String> words = RawArguments.repaired(List.of(arguments));
+      exitCode = run(words, RawArguments.environment(), System.out, System.err);
+    } catch (Failure e) {
+      System.err.println("cornerstone-server: " + e.text());
+      exitCode = EXIT_USAGE;
+    }
     System.out.flush();
     System.exit(exitCode);
   }

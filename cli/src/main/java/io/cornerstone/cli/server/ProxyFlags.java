@@ -5,10 +5,12 @@ import io.cornerstone.cli.gateway.SrvEndpoints;
 import io.cornerstone.cli.proxy.ProxyConfig;
 import io.cornerstone.client.Credentials;
 import io.cornerstone.client.TlsFiles;
+import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.input.FileNames;
+import io.cornerstone.internal.input.TextFile;
 import io.cornerstone.server.LimitConfig;
 import io.cornerstone.server.TlsConfig;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -163,7 +165,7 @@ final class ProxyFlags {
             .withMemberPings(
                 values.get(DIAL_PING), values.get(DIAL_PING_TIMEOUT), values.get(IDLE_PINGS))
             .withClientTls(clientTls(values))
-            .withDataDir(Path.of(values.get(DATA_DIR)))
+            .withDataDir(FileNames.path(values.get(DATA_DIR)))
             .withMemberTls(memberTls(values))
             .withMemberVerification(!values.get(UNVERIFIED));
     if (!values.get(RESOLVER_PREFIX).isEmpty() || values.get(RESOLVER_TTL) != 0) {
@@ -194,7 +196,7 @@ final class ProxyFlags {
       LoggerFactory.getLogger(ProxyFlags.class)
           .warn("no usable SRV record, using --endpoints: domain={}", domain);
     }
-    return List.copyOf(FlagType.WORDS.parser().parse(values.get(ENDPOINTS)));
+    return Endpoints.split(values.get(ENDPOINTS)).stream().distinct().toList();
   }
 
   private static LimitConfig limits(FlagValues values) {
@@ -218,19 +220,18 @@ final class ProxyFlags {
     TlsFiles files =
         values.get(CA).isEmpty()
             ? TlsFiles.DEFAULT
-            : TlsFiles.DEFAULT.withTrustedCa(Path.of(values.get(CA)));
+            : TlsFiles.DEFAULT.withTrustedCa(FileNames.path(values.get(CA)));
     return hasBoth(values, CERT, KEY)
-        ? files.withCertificate(Path.of(values.get(CERT)), Path.of(values.get(KEY)))
+        ? files.withCertificate(FileNames.path(values.get(CERT)), FileNames.path(values.get(KEY)))
         : files;
   }
 
   private static Credentials credentials(FlagValues values) throws IOException {
-    Path file = Path.of(values.get(PASSWORD_FILE));
+    Path file = FileNames.path(values.get(PASSWORD_FILE));
     try {
-      return new Credentials(
-          values.get(USER), Files.readString(file).lines().findFirst().orElse(""));
+      return new Credentials(values.get(USER), TextFile.read(file).lines().findFirst().orElse(""));
     } catch (IOException e) {
-      throw new IOException("cannot read --password-file " + file, e);
+      throw new IOException("cannot read --password-file: " + TextFile.reason(e), e);
     }
   }
 

@@ -1,5 +1,7 @@
 package io.cornerstone.cli.server;
 
+import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.input.FileNames;
 import io.cornerstone.server.ClusterConfig;
 import io.cornerstone.server.RaftConfig;
 import io.cornerstone.server.ServerConfig;
@@ -101,7 +103,7 @@ final class ServerSettings {
 
   private Path path(Flag<String> flag, String text) {
     try {
-      return Path.of(text);
+      return FileNames.path(text);
     } catch (InvalidPathException e) {
       throw new BadUsageException(
           "invalid value \"%s\" for %s: must be a path (%s)"
@@ -185,7 +187,12 @@ final class ServerSettings {
   private static Set<String> addresses(List<URI> urls) {
     Set<String> addresses = new TreeSet<>();
     for (URI url : urls) {
-      addresses.add(url.getScheme() + "://" + resolved(url.getHost()) + ":" + url.getPort());
+      addresses.add(
+          url.getScheme()
+              + "://"
+              + resolved(Endpoints.requireHost(url))
+              + ":"
+              + Endpoints.port(url));
     }
     return addresses;
   }

@@ -1,5 +1,6 @@
 package io.cornerstone.cli.server;
 
+import io.cornerstone.internal.input.FileNames;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;
 import io.cornerstone.server.SnapshotRestore;
@@ -149,7 +150,7 @@ final class SnapshotCommand {
   private static Path file(Operands operands) {
     String text = operands.onlyOne("the snapshot file");
     try {
-      return Path.of(text);
+      return FileNames.printablePath(text);
     } catch (InvalidPathException e) {
       throw new BadUsageException("\"" + text + "\" is not a path: " + e.getReason());
     }

@@ -1,9 +1,9 @@
 package io.cornerstone.cli.server;
 
+import io.cornerstone.internal.input.FileNames;
 import io.cornerstone.server.TlsConfig;
 import io.cornerstone.server.TlsIdentity;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -144,7 +144,7 @@ final class TlsSettings {
     if (!isUsed) { // The server logs that the files have no effect.
       return certificate.isEmpty() || key.isEmpty()
           ? config
-          : config.withCertificate(Path.of(certificate), Path.of(key));
+          : config.withCertificate(FileNames.path(certificate), FileNames.path(key));
     } else if (certificate.isEmpty() && key.isEmpty()) {
       // The server logs that the rules have no effect.
       return withRules(side, config.withSelfSignedCertificate(validity()));
@@ -153,7 +153,7 @@ final class TlsSettings {
           "KeyFile and CertFile must both be present[key: %s, cert: %s]"
               .formatted(key, certificate));
     }
-    final TlsConfig own = config.withCertificate(Path.of(certificate), Path.of(key));
+    final TlsConfig own = config.withCertificate(FileNames.path(certificate), FileNames.path(key));
     return withRules(
         side,
         withClientFiles(
@@ -172,7 +172,8 @@ final class TlsSettings {
     }
     return certificate.isEmpty()
         ? config
-        : config.withClientIdentity(new TlsIdentity.Files(Path.of(certificate), Path.of(key)));
+        : config.withClientIdentity(
+            new TlsIdentity.Files(FileNames.path(certificate), FileNames.path(key)));
   }
 
   private TlsConfig withRules(TlsFlags.Side side, TlsConfig config) {
@@ -182,10 +183,12 @@ final class TlsSettings {
             .withAllowedHosts(values.get(side.allowedHosts()));
     final String trustedCa = values.get(side.trustedCa());
     if (!trustedCa.isEmpty()) {
-      result = result.withTrustedCa(Path.of(trustedCa));
+      result = result.withTrustedCa(FileNames.path(trustedCa));
     }
     final String revocationList = values.get(side.revocationList());
-    return revocationList.isEmpty() ? result : result.withRevocationList(Path.of(revocationList));
+    return revocationList.isEmpty()
+        ? result
+        : result.withRevocationList(FileNames.path(revocationList));
   }
 
   private Duration validity() {

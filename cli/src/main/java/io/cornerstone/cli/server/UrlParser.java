@@ -1,6 +1,8 @@
 package io.cornerstone.cli.server;
 
 import io.cornerstone.cli.server.FlagType.BadValueException;
+import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.input.Typed;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;
@@ -51,7 +53,7 @@ final class UrlParser {
   private static List<URI> parseList(String text, Function<String, URI> parser) {
     Set<URI> urls = new LinkedHashSet<>();
     for (String part : text.split(",", -1)) {
-      urls.add(parser.apply(part.strip()));
+      urls.add(parser.apply(Endpoints.clean(part)));
     }
     return List.copyOf(urls);
   }
@@ -61,7 +63,7 @@ final class UrlParser {
       if (isUnix(url)) {
         continue;
       }
-      String host = url.getHost();
+      String host = Endpoints.requireHost(url);
       if (!host.equals("localhost") && !host.startsWith("[") && !IPV4.matcher(host).matches()) {
         throw BadValueException.notAllowed(
             "expected IP in URL for binding (" + url + "): use an address or localhost");
@@ -77,14 +79,14 @@ final class UrlParser {
   static Map<String, List<URI>> parseMembers(String text) {
     Map<String, List<URI>> members = new LinkedHashMap<>();
     Map<URI, String> owners = new LinkedHashMap<>();
-    for (String part : text.split(",", -1)) {
+    for (String part : Typed.value(text).split(",", -1)) {
       int equals = part.indexOf('=');
       String name = equals < 0 ? "" : part.substring(0, equals).strip();
       if (name.isEmpty()) {
         throw new BadValueException(
             "\"" + part + "\" is not of the form name=http://host:port (separated by commas)");
       }
-      URI url = parsePeer(part.substring(equals + 1).strip());
+      URI url = parsePeer(Endpoints.clean(part.substring(equals + 1)));
       String owner = owners.putIfAbsent(url, name);
       if (owner != null) {
         throw new BadValueException(
@@ -152,10 +154,10 @@ final class UrlParser {
         || url.getRawAuthority() == null) {
       throw malformed(text);
     }
-    if (url.getPort() < 0 && hasNoPort(url.getRawAuthority())) {
+    if (Endpoints.port(url) < 0 && hasNoPort(url.getRawAuthority())) {
       throw new BadValueException("URL has no port: " + text + " (expected http://host:port)");
     }
-    if (url.getHost() == null || url.getPort() < 0 || url.getPort() > 65_535) {
+    if (Endpoints.host(url) == null || Endpoints.port(url) < 0 || Endpoints.port(url) > 65_535) {
       throw malformed(text);
     }
     return url;

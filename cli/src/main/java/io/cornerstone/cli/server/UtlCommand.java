@@ -1,5 +1,6 @@
 package io.cornerstone.cli.server;
 
+import io.cornerstone.internal.input.FileNames;
 import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.backup.Import;
 import io.cornerstone.server.backup.SnapshotFile;
@@ -163,7 +164,7 @@ final class UtlCommand {
 
   private static Path path(String text) {
     try {
-      return Path.of(text);
+      return FileNames.printablePath(text);
     } catch (InvalidPathException e) {
       throw new BadUsageException("\"" + text + "\" is not a path: " + e.getReason());
     }

@@ -1,5 +1,6 @@
 package io.cornerstone.cli.discovery;
 
+import io.cornerstone.internal.input.SrvRecord;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -23,10 +24,10 @@ public final class FakeDns implements AutoCloseable {
   private static final int ANSWER = 0x8580;
 
   private final DatagramSocket socket;
-  private final Map<String, List<SrvLookup.Target>> records;
+  private final Map<String, List<SrvRecord>> records;
   private final ExecutorService thread = Executors.newSingleThreadExecutor();
 
-  public FakeDns(Map<String, List<SrvLookup.Target>> records) throws SocketException {
+  public FakeDns(Map<String, List<SrvRecord>> records) throws SocketException {
     this.records = records;
     this.socket = new DatagramSocket(0, InetAddress.getLoopbackAddress());
     thread.execute(this::serve);
@@ -59,7 +60,7 @@ public final class FakeDns implements AutoCloseable {
       query.get(label);
       name.append(name.isEmpty() ? "" : ".").append(new String(label, StandardCharsets.US_ASCII));
     }
-    List<SrvLookup.Target> found =
+    List<SrvRecord> found =
         query.getShort() == SRV
             ? records.getOrDefault(name.toString().toLowerCase(Locale.ROOT), List.of())
             : List.of();
@@ -71,7 +72,7 @@ public final class FakeDns implements AutoCloseable {
     }
     out.write(query.array(), 12, query.position() - 12);
     out.writeShort(INTERNET);
-    for (SrvLookup.Target target : found) {
+    for (SrvRecord target : found) {
       out.writeShort(0xC00C);
       out.writeShort(SRV);
       out.writeShort(INTERNET);

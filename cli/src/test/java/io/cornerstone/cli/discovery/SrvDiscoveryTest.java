@@ -3,6 +3,7 @@ package io.cornerstone.cli.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.internal.input.SrvRecord;
 import java.io.IOException;
 import java.net.URI;
 import java.util.HashMap;
@@ -13,19 +14,19 @@ import org.junit.jupiter.api.Test;
 class SrvDiscoveryTest {
   private static final List<URI> OWN = List.of(URI.create("http://127.0.0.1:2"));
 
-  private final Map<String, List<SrvLookup.Target>> records = new HashMap<>();
+  private final Map<String, List<SrvRecord>> records = new HashMap<>();
   private final SrvDiscovery discovery =
       new SrvDiscovery(
           name -> {
-            List<SrvLookup.Target> found = records.get(name);
+            List<SrvRecord> found = records.get(name);
             if (found == null) {
               throw new IOException("no such name: " + name);
             }
             return found;
           });
 
-  private static SrvLookup.Target at(String host, int port) {
-    return new SrvLookup.Target(host, port);
+  private static SrvRecord at(String host, int port) {
+    return new SrvRecord(host, port);
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.cornerstone.cli.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.internal.input.SrvRecord;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -16,10 +17,8 @@ class SystemSrvLookupTest {
 
   @Test
   void recordsComeFromANameServer() throws IOException {
-    List<SrvLookup.Target> members =
-        List.of(
-            new SrvLookup.Target("a.example.com", 2380, 10, 60),
-            new SrvLookup.Target("localhost", 65535));
+    List<SrvRecord> members =
+        List.of(new SrvRecord("a.example.com", 2380, 10, 60), new SrvRecord("localhost", 65535));
     try (FakeDns dns = new FakeDns(Map.of("_etcd-server._tcp.example.com", members))) {
       System.setProperty(KEY, dns.url());
       assertThat(new SystemSrvLookup().find("_etcd-server._tcp.example.com"))

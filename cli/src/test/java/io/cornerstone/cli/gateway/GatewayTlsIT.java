@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cornerstone.cli.discovery.FakeDns;
-import io.cornerstone.cli.discovery.SrvLookup.Target;
 import io.cornerstone.cli.server.Main;
+import io.cornerstone.internal.input.SrvRecord;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.FreePorts;
 import io.cornerstone.server.ListenerConfig;
@@ -66,18 +66,18 @@ class GatewayTlsIT {
   @ParameterizedTest
   @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
   void keepsOnlyRecordsWithAValidCertificate(String protocol) throws IOException {
-    Target good = member(ca.issue(terms("localhost")), protocol);
-    List<Target> records =
+    SrvRecord good = member(ca.issue(terms("localhost")), protocol);
+    List<SrvRecord> records =
         List.of(
             member(ca.issue(terms("other.example.com")), protocol),
             member(
                 CertificateAuthority.selfSigned(new SecureRandom(), terms("localhost")), protocol),
-            new Target("localhost", FreePorts.one()),
-            new Target("", 0),
+            new SrvRecord("localhost", FreePorts.one()),
+            new SrvRecord("", 0),
             good);
     SrvEndpoints endpoints =
         new SrvEndpoints(
-            name -> name.equals(SERVICE) ? records : List.of(new Target("plain", 1)),
+            name -> name.equals(SERVICE) ? records : List.of(new SrvRecord("plain", 1)),
             "example.com",
             "blue");
 
@@ -93,7 +93,7 @@ class GatewayTlsIT {
         Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
             .anyMatch(directory -> Files.isExecutable(Path.of(directory, "etcdctl"))),
         "etcdctl is not installed");
-    Target member = member(ca.issue(terms("localhost", "127.0.0.1")), "TLSv1.2");
+    SrvRecord member = member(ca.issue(terms("localhost", "127.0.0.1")), "TLSv1.2");
     FakeDns dns = new FakeDns(Map.of(SERVICE, List.of(member)));
     open.add(dns);
     String address = "127.0.0.1:" + FreePorts.one();
@@ -147,7 +147,7 @@ class GatewayTlsIT {
     return process;
   }
 
-  private Target member(KeyStore.PrivateKeyEntry identity, String protocol) {
+  private SrvRecord member(KeyStore.PrivateKeyEntry identity, String protocol) {
     List<URI> urls = List.of(URI.create("https://127.0.0.1:0"));
     EmbeddedServer server =
         EmbeddedServer.start(
@@ -160,7 +160,7 @@ class GatewayTlsIT {
                         .withProtocols(Set.of(protocol))));
     open.add(server);
     server.ready().join();
-    return new Target("localhost", server.clientUrls().get(0).getPort(), 3, 5);
+    return new SrvRecord("localhost", server.clientUrls().get(0).getPort(), 3, 5);
   }
 
   private static CertificateTerms terms(String... hosts) {

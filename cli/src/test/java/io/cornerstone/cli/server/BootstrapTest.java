@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.cli.discovery.FakeDns;
-import io.cornerstone.cli.discovery.SrvLookup;
+import io.cornerstone.internal.input.SrvRecord;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;
 import java.io.IOException;
@@ -39,9 +39,9 @@ class BootstrapTest {
             Map.of(
                 "_etcd-server-blue._tcp.example.com",
                 List.of(
-                    new SrvLookup.Target("localhost", 11),
-                    new SrvLookup.Target("localhost", 12),
-                    new SrvLookup.Target("localhost", 13))));
+                    new SrvRecord("localhost", 11),
+                    new SrvRecord("localhost", 12),
+                    new SrvRecord("localhost", 13))));
     System.setProperty(NAME_SERVER, dns.url());
   }
 

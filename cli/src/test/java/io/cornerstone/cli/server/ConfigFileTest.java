@@ -186,7 +186,7 @@ class ConfigFileTest {
         "client-transport-security: a | must be a section with keys",
         "[a] | must consist of keys and values",
         "foo | must consist of keys and values",
-        "a: [b | (line 1)",
+        "a: [b | invalid YAML at line 1, column 6",
         "'\t: x' | configuration file",
       })
   void reportsErrorsInASingleLine(String text, String message) {

@@ -3,7 +3,7 @@ package io.cornerstone.cli.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.cli.discovery.FakeDns;
-import io.cornerstone.cli.discovery.SrvLookup.Target;
+import io.cornerstone.internal.input.SrvRecord;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;
@@ -60,9 +60,9 @@ class ProxyDiscoveryIT {
     return new FakeDns(
         Map.of(
             "_etcd-client-ssl-blue._tcp.example.com",
-            List.of(new Target("localhost", member.clientUrls().get(0).getPort())),
+            List.of(new SrvRecord("localhost", member.clientUrls().get(0).getPort())),
             "_etcd-client-blue._tcp.example.com",
-            List.of(new Target("plain", 1))));
+            List.of(new SrvRecord("plain", 1))));
   }
 
   private static List<String> endpoints(String flag) throws IOException {

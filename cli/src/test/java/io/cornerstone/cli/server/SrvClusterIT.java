@@ -3,7 +3,7 @@ package io.cornerstone.cli.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.cli.discovery.FakeDns;
-import io.cornerstone.cli.discovery.SrvLookup;
+import io.cornerstone.internal.input.SrvRecord;
 import io.cornerstone.protocol.ClusterGrpc;
 import io.cornerstone.protocol.Member;
 import io.cornerstone.protocol.MemberListRequest;
@@ -31,8 +31,7 @@ class SrvClusterIT {
   @Test
   void formOneClusterAndPublishTheirNames(@TempDir Path dir) throws Exception {
     List<Integer> ports = FreePorts.some(3);
-    List<SrvLookup.Target> targets =
-        ports.stream().map(port -> new SrvLookup.Target("localhost", port)).toList();
+    List<SrvRecord> targets = ports.stream().map(port -> new SrvRecord("localhost", port)).toList();
     List<EmbeddedServer> members = new ArrayList<>();
     try (FakeDns dns = new FakeDns(Map.of("_etcd-server._tcp.example.com", targets))) {
       System.setProperty(NAME_SERVER, dns.url());

@@ -3,6 +3,7 @@ package io.cornerstone.client.codec;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
+import io.cornerstone.internal.input.Typed;
 import java.util.function.Function;
 
 /**
@@ -21,9 +22,14 @@ public interface Codec<T> {
   /** Text in UTF-8. */
   Codec<String> UTF8 = of(Bytes::of, Bytes::utf8);
 
-  /** Integers as decimal text, which command-line tools can read and write. */
+  /**
+   * Integers as decimal text, which command-line tools can read and write. Decoding ignores white
+   * space around the number, such as the line end that {@code echo} adds.
+   */
   Codec<Long> DECIMAL =
-      of(number -> Bytes.of(Long.toString(number)), bytes -> Long.valueOf(bytes.utf8()));
+      of(
+          number -> Bytes.of(Long.toString(number)),
+          bytes -> Long.valueOf(Typed.strip(bytes.utf8())));
 
   /** Converts a value to bytes. */
   Bytes encode(T value);

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 public final class GoDuration {
   private static final Pattern PART =
       Pattern.compile("([0-9]+(?:\\.[0-9]*)?|\\.[0-9]+)(ns|us|\u00b5s|\u03bcs|ms|s|m|h)");
-  private static final Pattern WHOLE = Pattern.compile("[-+]?(?:" + PART.pattern() + ")+");
+  private static final Pattern WHOLE = Pattern.compile("[-+]?(?:" + PART.pattern() + ")++");
   private static final Map<String, Long> UNIT_NANOS =
       Map.of(
           "ns", 1L,

@@ -1,5 +1,6 @@
 package io.cornerstone.server.boot;
 
+import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.protocol.Member;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.env.SerialExecutor;
@@ -143,9 +144,9 @@ record JoinPlan(String name, Map<String, List<URI>> members, EventLoops loops, S
       }
       return url.getScheme()
           + "://"
-          + InetAddress.getByName(url.getHost()).getHostAddress()
+          + InetAddress.getByName(Endpoints.requireHost(url)).getHostAddress()
           + ":"
-          + url.getPort();
+          + Endpoints.port(url);
     } catch (IllegalArgumentException | UnknownHostException e) {
       return text;
     }

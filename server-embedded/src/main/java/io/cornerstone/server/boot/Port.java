@@ -1,5 +1,6 @@
 package io.cornerstone.server.boot;
 
+import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.server.LimitConfig;
 import io.cornerstone.server.ServerStartException;
 import io.cornerstone.server.peer.AcceptGate;
@@ -111,7 +112,7 @@ final class Port {
   /** With port 0, each URL has a port of its own. */
   private static boolean isSameAddress(URI one, URI other) {
     return one == other
-        || (one.getPort() > 0
+        || (Endpoints.port(one) > 0
             && !SocketFiles.isSocketFile(one)
             && !SocketFiles.isSocketFile(other)
             && one.getAuthority().equals(other.getAuthority()));
@@ -194,7 +195,8 @@ final class Port {
 
   private static SocketAddress address(URI url) {
     try {
-      return new InetSocketAddress(InetAddress.getByName(url.getHost()), url.getPort());
+      return new InetSocketAddress(
+          InetAddress.getByName(Endpoints.requireHost(url)), Endpoints.port(url));
     } catch (UnknownHostException e) {
       throw new ServerStartException("cannot listen on " + url + ": unknown host", e);
     }
@@ -219,6 +221,6 @@ final class Port {
   private static URI boundUrl(URI url, Server server) {
     return SocketFiles.isSocketFile(url)
         ? url
-        : URI.create(url.getScheme() + "://" + url.getHost() + ":" + server.getPort());
+        : URI.create(url.getScheme() + "://" + Endpoints.requireHost(url) + ":" + server.getPort());
   }
 }

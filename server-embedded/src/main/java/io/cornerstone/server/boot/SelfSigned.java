@@ -1,6 +1,7 @@
 package io.cornerstone.server.boot;
 
 import io.cornerstone.internal.input.HostNames;
+import io.cornerstone.internal.input.PemFile;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.x509.CertificateAuthority;
 import io.cornerstone.server.x509.CertificateTerms;
@@ -59,7 +60,7 @@ record SelfSigned(Path directory) {
     }
     try {
       final X509Certificate found =
-          (X509Certificate) Pem.keyEntry(certificate(), key()).getCertificate();
+          (X509Certificate) PemFile.keyEntry(certificate(), key()).getCertificate();
       final HostNames names = HostNames.of(found);
       return found.getNotAfter().after(Date.from(now)) && hosts.stream().allMatch(names::matches);
     } catch (GeneralSecurityException e) {

@@ -1,6 +1,9 @@
 package io.cornerstone.server.boot;
 
+import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.input.PemFile;
 import io.cornerstone.internal.input.Source;
+import io.cornerstone.internal.input.TextFile;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;
@@ -14,11 +17,8 @@ import io.cornerstone.server.tls.TlsAcceptor;
 import io.cornerstone.server.tls.TlsDialer;
 import io.cornerstone.server.tls.TlsSettings;
 import io.cornerstone.server.tls.TlsThreads;
-import io.cornerstone.server.x509.Pem;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore.PrivateKeyEntry;
@@ -160,7 +160,7 @@ final class TlsSetup {
   private static List<String> hosts(List<URI> urls, List<URI> advertised) {
     final Set<String> hosts = new TreeSet<>(LOCAL_HOSTS);
     Stream.concat(urls.stream(), advertised.stream())
-        .map(URI::getHost)
+        .map(Endpoints::host)
         .filter(host -> host != null)
         .forEach(host -> hosts.add(host.replaceAll("[\\[\\]]", ""))); // Of an IPv6 address.
     return List.copyOf(hosts);
@@ -200,7 +200,7 @@ final class TlsSetup {
         tls.allowedNames(),
         tls.allowedHosts(),
         tls.revocationList()
-            .map(file -> new Source<>(List.of(file), () -> Pem.revocationList(file)))
+            .map(file -> new Source<>(List.of(file), () -> PemFile.revocationList(file)))
             .orElse(null),
         isPeer && tls.checksAddress());
   }
@@ -208,7 +208,7 @@ final class TlsSetup {
   private static @Nullable Source<List<X509Certificate>> trusted(TlsConfig tls) {
     if (tls.trustedCaFile().isPresent()) {
       final Path file = tls.trustedCaFile().get();
-      return new Source<>(List.of(file), () -> Pem.certificates(file));
+      return new Source<>(List.of(file), () -> PemFile.certificates(file));
     }
     return tls.trustedCas().isEmpty() ? null : Source.inMemory(tls.trustedCas());
   }
@@ -223,18 +223,14 @@ final class TlsSetup {
   }
 
   private static Source<PrivateKeyEntry> keyFiles(Path certificate, Path key) {
-    return new Source<>(List.of(certificate, key), () -> Pem.keyEntry(certificate, key));
+    return new Source<>(List.of(certificate, key), () -> PemFile.keyEntry(certificate, key));
   }
 
   private static <T> T created(String kind, Source.Reader<T> creation) {
     try {
       return creation.read();
-    } catch (NoSuchFileException e) {
-      throw new ServerStartException(kind + " TLS: no such file: " + e.getFile(), e);
-    } catch (AccessDeniedException e) {
-      throw new ServerStartException(kind + " TLS: access denied: " + e.getFile(), e);
     } catch (IOException | GeneralSecurityException e) {
-      throw new ServerStartException(kind + " TLS: " + e.getMessage(), e);
+      throw new ServerStartException(kind + " TLS: " + TextFile.reason(e), e);
     }
   }
 }

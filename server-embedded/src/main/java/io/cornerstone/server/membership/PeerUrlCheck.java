@@ -1,5 +1,6 @@
 package io.cornerstone.server.membership;
 
+import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.peer.SocketFiles;
@@ -31,8 +32,8 @@ public final class PeerUrlCheck {
       }
       if (url.getScheme() != null
           && SCHEMES.contains(url.getScheme())
-          && url.getHost() != null
-          && url.getPort() >= 0
+          && Endpoints.host(url) != null
+          && Endpoints.port(url) >= 0
           && (path == null || path.isEmpty())) {
         return text;
       }

@@ -1,5 +1,7 @@
 package io.cornerstone.server.peer;
 
+import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.input.HostChannels;
 import io.cornerstone.protocol.library.DialingCredentials;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
@@ -138,9 +140,9 @@ public final class EventLoops implements AutoCloseable {
   }
 
   private NettyChannelBuilder channel(URI url) {
-    return NettyChannelBuilder.forAddress(
-            url.getHost(),
-            url.getPort(),
+    return HostChannels.builder(
+            Endpoints.requireHost(url),
+            Endpoints.port(url),
             DialingCredentials.unlogged(
                 "https".equals(url.getScheme()) ? tls : InsecureChannelCredentials.create()))
         .channelType(isNative ? EpollSocketChannel.class : NioSocketChannel.class);

@@ -1,5 +1,6 @@
 package io.cornerstone.server.peer;
 
+import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.server.env.ServerLog;
 import java.io.IOException;
 import java.net.SocketException;
@@ -38,7 +39,7 @@ public final class SocketFiles {
   public static boolean isReachable(URI url) {
     return isSocketFile(url)
         ? !file(url).toString().isEmpty()
-        : url.getHost() != null && url.getPort() > 0;
+        : Endpoints.host(url) != null && Endpoints.port(url) > 0;
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.cornerstone.server.tls;
 
 import io.cornerstone.internal.input.HostNames;
+import io.cornerstone.internal.input.TlsManagers;
 import java.math.BigInteger;
 import java.net.Socket;
 import java.security.cert.CertificateException;
@@ -50,7 +51,7 @@ final class CertificateCheck extends X509ExtendedTrustManager {
   public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
       throws CertificateException {
     try {
-      chains.checkServerTrusted(chain, authType, engine);
+      TlsManagers.checkServer(chains, chain, authType, engine);
     } catch (CertificateException e) {
       throw HandshakeErrors.explain(e, chain[0], engine.getPeerHost());
     }

@@ -1,6 +1,9 @@
 package io.cornerstone.server.tls;
 
+import io.cornerstone.internal.input.Reloaded;
 import io.cornerstone.internal.input.Source;
+import io.cornerstone.internal.input.TlsManagers;
+import io.cornerstone.server.env.ServerLog;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBehavior;
@@ -16,7 +19,6 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.util.InsecureTrustManagerFactor
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.KeyStore.PrivateKeyEntry;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -25,8 +27,6 @@ import java.util.List;
 import java.util.Objects;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the contexts that all connections of one kind share. */
@@ -133,30 +133,15 @@ final class Contexts {
   private static TrustManager check(TlsSettings.Rules rules)
       throws IOException, GeneralSecurityException {
     return new CertificateCheck(
-        chains(rules.trusted()),
+        TlsManagers.trust(rules.trusted() == null ? null : rules.trusted().reader().read()),
         rules,
         rules.revoked() == null ? null : rules.revoked().reader().read());
   }
 
-  private static X509ExtendedTrustManager chains(@Nullable Source<List<X509Certificate>> trusted)
+  /** Reads a context, and again whenever its files have changed. */
+  static Reloaded<SslContext> reloaded(Source<SslContext> source)
       throws IOException, GeneralSecurityException {
-    KeyStore store = null; // Stands for the default trust store.
-    if (trusted != null) {
-      store = KeyStore.getInstance("PKCS12");
-      store.load(null, null);
-      int number = 0;
-      for (X509Certificate certificate : trusted.reader().read()) {
-        store.setCertificateEntry("ca-" + number++, certificate);
-      }
-    }
-    final TrustManagerFactory factory =
-        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    factory.init(store);
-    for (TrustManager manager : factory.getTrustManagers()) {
-      if (manager instanceof X509ExtendedTrustManager extended) {
-        return extended;
-      }
-    }
-    throw new GeneralSecurityException("the JVM has no trust manager for X.509");
+    final ServerLog log = ServerLog.of(Contexts.class);
+    return new Reloaded<>(source, log::info, log::warn);
   }
 }

@@ -1,6 +1,7 @@
 package io.cornerstone.server.tls;
 
 import io.cornerstone.internal.input.HostNames;
+import io.cornerstone.internal.input.Reloaded;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.env.Warnings;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
@@ -50,7 +51,7 @@ public final class TlsAcceptor {
    */
   TlsAcceptor(TlsSettings settings, String kind, TlsThreads threads, Consumer<String> rejections)
       throws IOException, GeneralSecurityException {
-    this.context = new Reloaded<>(Contexts.ofServer(settings));
+    this.context = Contexts.reloaded(Contexts.ofServer(settings));
     this.open = new OpenHandshakes(new Warnings(threads.background(), rejections), kind);
     this.threads = threads;
     this.checksAddress = settings.rules().checksAddress();

@@ -1,5 +1,7 @@
 package io.cornerstone.server.tls;
 
+import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.input.Reloaded;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.env.Warnings;
 import io.grpc.ChannelCredentials;
@@ -49,7 +51,7 @@ public final class TlsDialer {
    */
   TlsDialer(TlsSettings settings, TlsThreads threads, Consumer<String> failures)
       throws IOException, GeneralSecurityException {
-    this.context = new Reloaded<>(Contexts.ofClient(settings));
+    this.context = Contexts.reloaded(Contexts.ofClient(settings));
     this.threads = threads;
     this.verifiesServers = settings.rules().verifiesServers();
     this.failures = new Warnings(threads.background(), failures);
@@ -109,7 +111,8 @@ public final class TlsDialer {
     Dial(GrpcHttp2ConnectionHandler grpc, @Nullable String serverName) {
       this.grpc = grpc;
       this.authority = URI.create("https://" + grpc.getAuthority());
-      final String host = authority.getHost().replaceAll("[\\[\\]]", ""); // Of an IPv6 address.
+      final String host =
+          Endpoints.requireHost(authority).replaceAll("[\\[\\]]", ""); // Of an IPv6 address.
       this.verifiedName = serverName == null ? host : serverName;
     }
 
@@ -130,7 +133,8 @@ public final class TlsDialer {
           TlsDialer.this
               .context
               .get()
-              .newHandler(context.alloc(), verifiedName, authority.getPort(), threads.handshakes());
+              .newHandler(
+                  context.alloc(), verifiedName, Endpoints.port(authority), threads.handshakes());
       final SSLEngine engine = handler.engine();
       final SSLParameters parameters = engine.getSSLParameters();
       parameters.setEndpointIdentificationAlgorithm(verifiesServers ? "HTTPS" : "");

@@ -1,7 +1,7 @@
 package io.cornerstone.server.token;
 
+import io.cornerstone.internal.input.PemFile;
 import io.cornerstone.server.token.SignMethod.KeyKind;
-import io.cornerstone.server.x509.Pem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,10 +56,12 @@ public final class JwtKeys {
     final PublicKey given =
         publicBytes.length == 0
             ? null
-            : key(publicKey.orElseThrow(), Pem::publicKey, method.kind(), "public");
+            : key(publicKey.orElseThrow(), PemFile::publicKey, method.kind(), "public");
     if (privateBytes.length > 0) {
       return pair(
-          method, key(privateKey.orElseThrow(), Pem::privateKey, method.kind(), "private"), given);
+          method,
+          key(privateKey.orElseThrow(), PemFile::privateKey, method.kind(), "private"),
+          given);
     } else if (given == null) {
       throw new InvalidKeyException(MISSING);
     }

@@ -3,7 +3,7 @@ package io.cornerstone.server.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.internal.input.HostNames;
-import io.cornerstone.server.x509.Pem;
+import io.cornerstone.internal.input.PemFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,13 +31,13 @@ class CertificateFuzzTest {
   @ParameterizedTest
   @ValueSource(strings = {"rsa.pkcs1", "rsa.pkcs8", "p256.sec1", "p256.pkcs8", "ed25519.pkcs8"})
   void privateKeys(String name) throws IOException {
-    fuzz(name, file -> Pem.keyEntry(sample("rsa.certificate"), file));
+    fuzz(name, file -> PemFile.keyEntry(sample("rsa.certificate"), file));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"rsa.public-pkcs1", "p256.public", "ed25519.public", "rsa.certificate"})
   void publicKeys(String name) throws IOException {
-    fuzz(name, Pem::publicKey);
+    fuzz(name, PemFile::publicKey);
   }
 
   @Test
@@ -45,7 +45,7 @@ class CertificateFuzzTest {
     fuzz(
         "p256.certificate",
         file -> {
-          X509Certificate read = Pem.certificates(file).get(0);
+          X509Certificate read = PemFile.certificates(file).get(0);
           assertThat(HostNames.commonName(read.getSubjectX500Principal())).isNotEqualTo("root");
           assertThat(HostNames.of(read).matches("192.168.77.77")).isFalse();
         });
@@ -53,7 +53,7 @@ class CertificateFuzzTest {
 
   @Test
   void revocationLists() throws IOException {
-    fuzz("p256.crl", Pem::revocationList);
+    fuzz("p256.crl", PemFile::revocationList);
   }
 
   private interface FileUse {

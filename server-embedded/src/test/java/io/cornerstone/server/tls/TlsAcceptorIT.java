@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.cornerstone.internal.input.PemFile;
 import io.cornerstone.internal.input.Source;
 import io.cornerstone.server.Waits;
 import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.server.env.ThreadScheduler;
 import io.cornerstone.server.http.SharedPort;
-import io.cornerstone.server.x509.Pem;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
@@ -291,11 +291,11 @@ class TlsAcceptorIT {
             true,
             Set.of(),
             Set.of(),
-            new Source<>(List.of(list), () -> Pem.revocationList(list)),
+            new Source<>(List.of(list), () -> PemFile.revocationList(list)),
             false);
     start(
         provider,
-        new Source<>(List.of(certificate, key), () -> Pem.keyEntry(certificate, key)),
+        new Source<>(List.of(certificate, key), () -> PemFile.keyEntry(certificate, key)),
         rules);
     final SSLContext context = authority.client(client);
     assertThat(ask(context)).endsWith("hello");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cornerstone.internal.input.HostNames;
+import io.cornerstone.internal.input.PemFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -112,7 +113,7 @@ class CertificateAuthorityTest {
         .isEqualTo(openssl("pkey -in key.pem -pubout"));
     assertThat(openssl("crl -inform DER -in list.der -CAfile ca.pem -noout")).contains("verify OK");
     write("list.pem", openssl("crl -inform DER -in list.der"));
-    assertThat(Pem.revocationList(directory.resolve("list.pem"))).isEqualTo(list);
+    assertThat(PemFile.revocationList(directory.resolve("list.pem"))).isEqualTo(list);
     assertThat(openssl(verify + " -crl_check -CRLfile list.pem cert.pem"))
         .contains("certificate revoked");
   }

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.internal.input.Der;
+import io.cornerstone.internal.input.PemFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -15,6 +17,7 @@ import java.security.KeyPairGenerator;
 import java.security.KeyStore.PrivateKeyEntry;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
+import java.security.cert.CertificateFactory;
 import java.security.interfaces.ECPrivateKey;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,7 +60,7 @@ class PemTest {
         write("cert", "a comment\n" + Pem.text(entry.getCertificate(), entry.getCertificate()));
     Path key = write("key", Pem.text(entry.getPrivateKey()));
 
-    PrivateKeyEntry read = Pem.keyEntry(certificate, key);
+    PrivateKeyEntry read = PemFile.keyEntry(certificate, key);
 
     assertThat(read.getPrivateKey()).isEqualTo(entry.getPrivateKey());
     assertThat(read.getCertificateChain()).hasSize(2).containsOnly(entry.getCertificate());
@@ -75,7 +78,7 @@ class PemTest {
             Der.tagged(0, Der.oid("1.2.840.10045.3.1.7")));
     Path ec = write("ec", block("EC PARAMETERS", new byte[3]) + block("EC PRIVATE KEY", sec1));
 
-    assertThat(Pem.keyEntry(certificate, ec).getPrivateKey())
+    assertThat(PemFile.keyEntry(certificate, ec).getPrivateKey())
         .isInstanceOfSatisfying(
             ECPrivateKey.class,
             key -> assertThat(key.getS()).isEqualTo(((ECPrivateKey) entry.getPrivateKey()).getS()));
@@ -83,9 +86,8 @@ class PemTest {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
     PrivateKey rsa = generator.generateKeyPair().getPrivate();
     Path pkcs1 = write("rsa", block("RSA PRIVATE KEY", inner(rsa)));
-    assertThatThrownBy(() -> Pem.keyEntry(certificate, pkcs1)) // It is read, but another one.
-        .hasMessage(
-            "the key in " + pkcs1 + " does not belong to the certificate in " + certificate);
+    assertThatThrownBy(() -> PemFile.keyEntry(certificate, pkcs1)) // It is read, but another one.
+        .hasMessage("the key in " + pkcs1 + " does not match the certificate in " + certificate);
   }
 
   @Test
@@ -101,13 +103,58 @@ class PemTest {
             write("wrong", keyText.replaceFirst("\n..", "\n=%")),
             write("password", block("ENCRYPTED PRIVATE KEY", entry.getPrivateKey().getEncoded())));
     for (Path key : keys) {
-      assertThatThrownBy(() -> Pem.keyEntry(certificate, key))
+      assertThatThrownBy(() -> PemFile.keyEntry(certificate, key))
           .isInstanceOf(GeneralSecurityException.class)
           .hasMessageContaining(key.toString())
           .satisfies(e -> assertThat(stackTrace(e)).doesNotContain(secret));
     }
-    assertThatThrownBy(() -> Pem.certificates(keys.get(1)))
+    assertThatThrownBy(() -> PemFile.certificates(keys.get(1)))
         .hasMessage("no certificate in " + keys.get(1));
+  }
+
+  @Test
+  void readsFilesAsEditorsSaveThem() throws Exception {
+    String both = Pem.text(entry.getCertificate()) + Pem.text(entry.getPrivateKey());
+    for (byte[] bytes :
+        List.of(
+            ("\uFEFF" + both).getBytes(StandardCharsets.UTF_8),
+            ("\uFEFF" + both.replace("\n", "\r\n")).getBytes(StandardCharsets.UTF_16LE),
+            ("# für alle\n" + both.indent(4)).getBytes(StandardCharsets.ISO_8859_1),
+            both.replace("\n", "\\n").getBytes(StandardCharsets.UTF_8))) {
+      Path file = Files.write(directory.resolve("both"), bytes);
+      assertThat(PemFile.keyEntry(file, file).getCertificateChain())
+          .containsExactly(entry.getCertificate());
+    }
+  }
+
+  @Test
+  void readsCertificatesInDerAndPkcs7() throws Exception {
+    byte[] pkcs7 =
+        CertificateFactory.getInstance("X.509")
+            .generateCertPath(List.of(entry.getCertificate()))
+            .getEncoded("PKCS7");
+    for (Path file :
+        List.of(
+            Files.write(directory.resolve("der"), entry.getCertificate().getEncoded()),
+            Files.write(directory.resolve("p7b"), pkcs7),
+            write("p7c", block("PKCS7", pkcs7)))) {
+      assertThat(PemFile.certificates(file)).singleElement().isEqualTo(entry.getCertificate());
+    }
+  }
+
+  @Test
+  void aCertificateThatIsCommentedOutIsNotRead() throws Exception {
+    String old = Pem.text(selfSigned().getCertificate()).replaceAll("(?m)^", "# ");
+    assertThat(PemFile.certificates(write("ca", old + Pem.text(entry.getCertificate()))))
+        .singleElement()
+        .isEqualTo(entry.getCertificate());
+  }
+
+  @Test
+  void readsARevocationListWithAMark() throws Exception {
+    String text = Files.readString(Path.of(getClass().getResource("/keys/p256.crl.pem").toURI()));
+    assertThat(PemFile.revocationList(write("marked", "\uFEFF" + text)))
+        .isEqualTo(PemFile.revocationList(write("plain", text)));
   }
 
   private static String stackTrace(Throwable failure) {

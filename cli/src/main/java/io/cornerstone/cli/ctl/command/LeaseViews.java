@@ -11,6 +11,7 @@ import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.lease.LeaseListResult;
 import io.cornerstone.client.lease.TimeToLiveResult;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** Results of the lease commands. Their JSON has the fields of the header at the top level. */
@@ -67,8 +68,12 @@ final class LeaseViews {
         return;
       }
       String line =
-          "lease %016x granted with TTL(%ds), remaining(%ds)"
-              .formatted(id, result.granted().toSeconds(), remaining());
+          String.format(
+              Locale.ROOT,
+              "lease %016x granted with TTL(%ds), remaining(%ds)",
+              id,
+              result.granted().toSeconds(),
+              remaining());
       String keys =
           result.keys().stream().map(key -> key.utf8()).collect(Collectors.joining(" ", "[", "]"));
       text.line(withKeys ? line + ", attached keys(" + keys + ")" : line);

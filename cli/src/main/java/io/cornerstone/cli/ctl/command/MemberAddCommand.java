@@ -3,6 +3,7 @@ package io.cornerstone.cli.ctl.command;
 import io.cornerstone.cli.ctl.run.Context;
 import io.cornerstone.cli.ctl.run.Failure;
 import io.cornerstone.client.cluster.Cluster;
+import io.cornerstone.internal.input.Endpoints;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -40,11 +41,12 @@ final class MemberAddCommand extends CtlCommand {
     if (peerUrls.isEmpty()) {
       throw Failure.arguments("member peer urls not provided");
     }
+    List<String> urls = Endpoints.split(String.join(",", peerUrls));
     Cluster cluster = client().cluster();
     context()
         .show(
             new MemberViews.Added(
-                await(learner ? cluster.memberAddLearner(peerUrls) : cluster.memberAdd(peerUrls)),
+                await(learner ? cluster.memberAddLearner(urls) : cluster.memberAdd(urls)),
                 words.get(0)));
   }
 }

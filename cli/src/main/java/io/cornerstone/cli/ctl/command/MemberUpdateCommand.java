@@ -2,6 +2,7 @@ package io.cornerstone.cli.ctl.command;
 
 import io.cornerstone.cli.ctl.run.Context;
 import io.cornerstone.cli.ctl.run.Failure;
+import io.cornerstone.internal.input.Endpoints;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -28,9 +29,10 @@ final class MemberUpdateCommand extends CtlCommand {
     if (peerUrls.isEmpty()) {
       throw Failure.arguments("member peer urls not provided");
     }
+    List<String> urls = Endpoints.split(String.join(",", peerUrls));
     context()
         .show(
             new MemberViews.Changed(
-                await(client().cluster().memberUpdate(member, peerUrls)), member, "updated in"));
+                await(client().cluster().memberUpdate(member, urls)), member, "updated in"));
   }
 }

@@ -45,6 +45,9 @@ final class PutCommand extends CtlCommand implements TxnOp {
 
   @Override
   public Op op() {
+    if (!ignoreValue && words().size() == 1) {
+      throw Failure.arguments(WORDS); // The input is the rest of the transaction, not a value.
+    }
     return put();
   }
 

@@ -6,6 +6,7 @@ import io.cornerstone.cli.ctl.run.Progress;
 import io.cornerstone.cli.ctl.text.ByteSize;
 import io.cornerstone.client.maintenance.Maintenance;
 import io.cornerstone.client.maintenance.SnapshotResult;
+import io.cornerstone.internal.input.FileNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -81,7 +82,7 @@ final class SnapshotSaveCommand extends CtlCommand {
 
   private static Path path(String text) {
     try {
-      return Path.of(text);
+      return FileNames.printablePath(text);
     } catch (InvalidPathException e) {
       throw Failure.arguments("\"" + text + "\" is not a path: " + e.getReason());
     }

@@ -6,6 +6,7 @@ import io.cornerstone.cli.ctl.text.Words;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
+import io.cornerstone.internal.input.Typed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -37,6 +38,8 @@ import picocli.CommandLine.Option;
     },
     customSynopsis = "ctl txn [options]")
 final class TxnCommand extends CtlCommand {
+  private static final int NO_END = Integer.MAX_VALUE;
+
   @Option(
       names = {"-i", "--interactive"},
       description = "Print a prompt for each list.")
@@ -49,28 +52,33 @@ final class TxnCommand extends CtlCommand {
   @Override
   void run() {
     noWords("txn command does not accept argument");
-    List<Compare> compares = read("compares:", CompareLine::parse);
-    List<Op> then = read("success requests (get, put, del):", this::op);
-    List<Op> otherwise = read("failure requests (get, put, del):", this::op);
+    List<Compare> compares = read("compares:", CompareLine::parse, NO_END);
+    List<Op> then = read("success requests (get, put, del):", this::op, 1);
+    List<Op> otherwise = read("failure requests (get, put, del):", this::op, 0);
     Txn txn = client().txn().when(compares).then(then).otherwise(otherwise);
     context().show(new KvViews.Committed(await(txn.commit())));
   }
 
-  /** Parses lines up to the next blank line. */
-  private <T> List<T> read(String prompt, Function<String, T> parser) {
+  /**
+   * Parses lines up to the next blank line.
+   *
+   * @param linesBeforeEnd after how many lines the input may end instead, since editors remove
+   *     blank lines at the end of a file. At a prompt, the end of the input cancels the transaction
+   */
+  private <T> List<T> read(String prompt, Function<String, T> parser, int linesBeforeEnd) {
     if (interactive) {
       context().printLine(prompt);
     }
     List<T> found = new ArrayList<>();
     while (true) {
       String line = context().console().readLine();
-      if (line == null) {
+      if (line == null && (interactive || found.size() < linesBeforeEnd)) {
         throw new Failure(Failure.BAD_INPUT, "EOF");
       }
-      if (line.isBlank()) {
+      if (line == null || Typed.strip(line).isEmpty()) {
         return found;
       }
-      found.add(parser.apply(line.strip()));
+      found.add(parser.apply(Typed.strip(line)));
     }
   }
 

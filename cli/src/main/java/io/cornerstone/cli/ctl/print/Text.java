@@ -5,6 +5,7 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 
 /** The simple format. Keys and values are written as the bytes that they are. */
 public final class Text {
@@ -30,7 +31,7 @@ public final class Text {
 
   /** Adds a formatted line. */
   public Text line(String format, Object... arguments) {
-    return line(format.formatted(arguments));
+    return line(String.format(Locale.ROOT, format, arguments));
   }
 
   /** Adds a line of bytes, in hexadecimal if selected. */

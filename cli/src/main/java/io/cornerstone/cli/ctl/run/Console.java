@@ -1,12 +1,13 @@
 package io.cornerstone.cli.ctl.run;
 
+import io.cornerstone.internal.input.TextFile;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.PrintStream;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -55,9 +56,9 @@ public final class Console {
    * Returns the console of the process. Output is UTF-8 regardless of the locale, since keys and
    * values are bytes.
    */
-  public static Console ofProcess() {
+  public static Console ofProcess(Map<String, String> environment) {
     return new Console(
-        System.in, stream(FileDescriptor.out), stream(FileDescriptor.err), System.getenv(), true);
+        System.in, stream(FileDescriptor.out), stream(FileDescriptor.err), environment, true);
   }
 
   private static PrintStream stream(FileDescriptor descriptor) {
@@ -83,13 +84,15 @@ public final class Console {
 
   /** Returns the next line of the input, without its line end; null at the end of the input. */
   public synchronized @Nullable String readLine() {
-    BufferedReader lines = reader;
-    if (lines == null) {
-      lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
-      reader = lines;
-    }
     try {
+      BufferedReader lines = reader;
+      if (lines == null) {
+        lines = TextFile.lines(in);
+        reader = lines;
+      }
       return lines.readLine();
+    } catch (CharacterCodingException e) {
+      throw new Failure(Failure.BAD_INPUT, "the input is not UTF-8");
     } catch (IOException e) {
       throw new Failure(Failure.IO, "cannot read the input: " + e.getMessage());
     }
@@ -109,7 +112,12 @@ public final class Console {
     java.io.Console terminal = isTerminal ? System.console() : null;
     if (terminal != null) {
       char[] password = terminal.readPassword("%s", prompt);
-      return password == null ? "" : new String(password);
+      String text = password == null ? "" : new String(password);
+      if (text.indexOf('\uFFFD') >= 0) {
+        throw new Failure(
+            Failure.BAD_INPUT, "the locale cannot decode this password (set LC_ALL=C.UTF-8)");
+      }
+      return text;
     }
     out.print(prompt);
     out.flush();
@@ -144,8 +152,7 @@ public final class Console {
    * @throws IOException if the command cannot be started
    */
   public int run(List<String> command, Map<String, String> variables) throws IOException {
-    ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-    builder.environment().putAll(variables);
+    ProcessBuilder builder = ChildCommand.of(command, variables).inheritIO();
     if (!isProcess) {
       builder.redirectOutput(ProcessBuilder.Redirect.PIPE);
     }

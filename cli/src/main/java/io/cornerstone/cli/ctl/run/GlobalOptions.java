@@ -4,7 +4,8 @@ import io.cornerstone.cli.ctl.print.Form;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Credentials;
 import io.cornerstone.client.TlsFiles;
-import java.nio.file.Path;
+import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.input.FileNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,6 @@ public final class GlobalOptions {
 
   @Option(
       names = "--endpoints",
-      split = ",",
       scope = ScopeType.INHERIT,
       paramLabel = "host:port",
       description = "Client endpoints, separated by commas; default 127.0.0.1:2379.")
@@ -137,9 +137,13 @@ public final class GlobalOptions {
     return debug;
   }
 
-  /** Returns the endpoints as given by the user. */
+  /** Returns the endpoints as given by the user, without spaces and quotes; at least one. */
   public List<String> endpoints() {
-    return List.copyOf(endpoints);
+    List<String> all = Endpoints.split(String.join(",", endpoints));
+    if (all.isEmpty()) {
+      throw Failure.arguments("at least one endpoint is needed");
+    }
+    return all;
   }
 
   /** Returns the timeout of a request. */
@@ -152,7 +156,7 @@ public final class GlobalOptions {
     try {
       ClientConfig config =
           ClientConfig.DEFAULT
-              .withEndpoints(endpoints.stream().map(this::withScheme).toList())
+              .withEndpoints(endpoints().stream().map(this::withScheme).toList())
               .withCallTimeout(commandTimeout)
               .withConnectTimeout(dialTimeout)
               .withPing(longer(keepaliveTime, PING_INTERVAL_MIN), keepaliveTimeout)
@@ -187,19 +191,21 @@ public final class GlobalOptions {
     public TlsFiles tls() {
       TlsFiles files = TlsFiles.DEFAULT;
       if (!cacert.isEmpty()) {
-        files = files.withTrustedCa(Path.of(cacert));
+        files = files.withTrustedCa(FileNames.path(cacert));
       }
       if (cert.isEmpty() != key.isEmpty()) {
         throw new IllegalArgumentException(
             "a certificate needs its key, and a key its certificate");
       }
-      return cert.isEmpty() ? files : files.withCertificate(Path.of(cert), Path.of(key));
+      return cert.isEmpty()
+          ? files
+          : files.withCertificate(FileNames.path(cert), FileNames.path(key));
     }
 
     /** Adds {@code https} to an endpoint without a scheme if the settings require TLS. */
     public String withScheme(String endpoint) {
       boolean usesTls = !insecureTransport || !cacert.isEmpty() || !cert.isEmpty();
-      return usesTls && !endpoint.contains("://") ? "https://" + endpoint : endpoint;
+      return usesTls ? Endpoints.withScheme(endpoint, true) : endpoint;
     }
   }
 

@@ -12,9 +12,8 @@ import io.cornerstone.cli.v2.tree.Node;
 import io.cornerstone.cli.v2.tree.NodePaths;
 import io.cornerstone.cli.v2.tree.V2Error;
 import io.cornerstone.client.TlsFiles;
-import io.grpc.netty.shaded.io.netty.handler.ssl.JdkSslContext;
-import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
-import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
+import io.cornerstone.internal.input.TextFile;
+import io.cornerstone.internal.input.TlsManagers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -23,6 +22,7 @@ import java.net.Proxy;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLEncoder;
+import java.security.GeneralSecurityException;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.OffsetDateTime;
@@ -30,7 +30,10 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /** A blocking client for the nodes below one URL of a v2 keys API. */
@@ -167,13 +170,18 @@ public final class V2Client {
 
   private static SSLSocketFactory sockets(TlsFiles tls) throws IOException {
     try {
-      SslContextBuilder builder = SslContextBuilder.forClient().sslProvider(SslProvider.JDK);
-      tls.trustedCa().ifPresent(file -> builder.trustManager(file.toFile()));
-      tls.certificate()
-          .ifPresent(file -> builder.keyManager(file.toFile(), tls.key().orElseThrow().toFile()));
-      return ((JdkSslContext) builder.build()).context().getSocketFactory();
-    } catch (IllegalArgumentException e) {
-      throw new IOException(e.getMessage(), e);
+      KeyManager[] keys =
+          tls.certificate().isEmpty()
+              ? null
+              : new KeyManager[] {
+                TlsManagers.key(tls.certificate().get(), tls.key().orElseThrow())
+              };
+      TrustManager[] trust = {TlsManagers.trustFile(tls.trustedCa().orElse(null))};
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(keys, trust, null);
+      return context.getSocketFactory();
+    } catch (IOException | GeneralSecurityException e) {
+      throw new IOException(TextFile.reason(e), e);
     }
   }
 }

@@ -1,8 +1,10 @@
 package io.cornerstone.client.internal.address;
 
+import io.cornerstone.client.TlsFiles;
+import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.input.FileNames;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -48,13 +50,28 @@ public sealed interface EndpointSpec {
   }
 
   /**
-   * Parses an endpoint.
+   * Parses an endpoint of a client with these TLS files. If it has any, {@code host:port} is
+   * encrypted, as with etcdctl: it must not send its password in plain text.
+   *
+   * @throws IllegalArgumentException if it is malformed
+   */
+  static EndpointSpec parse(String endpoint, TlsFiles tls) {
+    return parse(withScheme(endpoint, tls));
+  }
+
+  /** Adds the scheme that a client with these TLS files uses for an endpoint without one. */
+  static String withScheme(String endpoint, TlsFiles tls) {
+    return Endpoints.withScheme(Endpoints.clean(endpoint), !tls.equals(TlsFiles.DEFAULT));
+  }
+
+  /**
+   * Parses an endpoint; {@code host:port} is not encrypted.
    *
    * @throws IllegalArgumentException if it is malformed
    */
   static EndpointSpec parse(String endpoint) {
     URI uri = uri(endpoint);
-    String scheme = uri.getScheme();
+    String scheme = uri.getScheme() == null || uri.isOpaque() ? "" : uri.getScheme();
     return switch (scheme) {
       case "http" -> new Fixed(tcp(endpoint, uri, false));
       case "https" -> new Fixed(tcp(endpoint, uri, true));
@@ -81,33 +98,33 @@ public sealed interface EndpointSpec {
 
   private static URI uri(String endpoint) {
     try {
-      return new URI(endpoint.contains("://") ? endpoint : "http://" + endpoint);
+      return new URI(Endpoints.withScheme(Endpoints.clean(endpoint), false));
     } catch (URISyntaxException e) {
       throw malformed(endpoint, e.getReason());
     }
   }
 
   private static Address.Tcp tcp(String endpoint, URI uri, boolean isTls) {
-    if (uri.getHost() == null || !isPort(uri.getPort())) {
+    if (Endpoints.host(uri) == null || !isPort(Endpoints.port(uri))) {
       throw malformed(endpoint, "a host and a port from 1 to 65535 are needed");
     }
-    return new Address.Tcp(uri.getHost(), uri.getPort(), isTls);
+    return new Address.Tcp(Endpoints.requireHost(uri), Endpoints.port(uri), isTls);
   }
 
   private static Address.UnixSocket unixSocket(String endpoint, URI uri) {
     if (uri.getAuthority() != null || uri.getPath().length() < 2) {
       throw malformed(endpoint, "an absolute path is needed, as in unix:///run/etcd.sock");
     }
-    return new Address.UnixSocket(Path.of(uri.getPath()));
+    return new Address.UnixSocket(FileNames.printablePath(uri.getPath()));
   }
 
   private static HostName hostName(String endpoint, URI uri, boolean isTls) {
     URI name = uri("http://" + withoutSlash(uri));
-    int port = name.getPort() == -1 ? DEFAULT_PORT : name.getPort();
-    if (name.getHost() == null || !isPort(port) || !name.getPath().isEmpty()) {
+    int port = Endpoints.port(name) == -1 ? DEFAULT_PORT : Endpoints.port(name);
+    if (Endpoints.host(name) == null || !isPort(port) || !name.getPath().isEmpty()) {
       throw malformed(endpoint, "a name is needed, as in dns:///etcd.example.com:2379");
     }
-    return new HostName(server(uri.getAuthority()), name.getHost(), port, isTls);
+    return new HostName(server(uri.getAuthority()), Endpoints.requireHost(name), port, isTls);
   }
 
   private static ServiceName serviceName(String endpoint, URI uri) {

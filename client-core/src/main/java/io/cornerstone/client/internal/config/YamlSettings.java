@@ -1,67 +1,70 @@
 package io.cornerstone.client.internal.config;
 
-import java.io.Reader;
-import java.nio.file.Path;
+import io.cornerstone.internal.yaml.Yaml;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.api.ConstructNode;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
-import org.snakeyaml.engine.v2.schema.FailsafeSchema;
 
 /**
- * Reads names and values from YAML. Only this class uses the optional YAML library. All scalars are
- * read as text, so that a numeric password keeps its leading zeros.
+ * Reads names and values from YAML, with the optional YAML library. All scalars are read as text,
+ * so that a numeric password keeps its leading zeros.
  */
 final class YamlSettings {
+  /** Settings for which {@code null} and {@code ~} are texts like any other. */
+  private static final Set<String> LITERAL = Set.of("user", "password");
+
   private YamlSettings() {}
 
-  static Map<String, String> read(Path file, Reader reader) {
-    LoadSettings settings =
-        LoadSettings.builder()
-            .setLabel(file.toString())
-            .setSchema(new TextSchema())
-            .setAllowDuplicateKeys(false)
-            .build();
-    Object document;
-    try {
-      document = new Load(settings).loadFromReader(reader);
-    } catch (YamlEngineException e) {
-      throw new IllegalArgumentException(file + " is malformed: " + e.getMessage(), e);
+  /**
+   * @throws IllegalArgumentException with a position, but without a value
+   */
+  static Map<String, String> read(String text) {
+    List<Node> documents = Yaml.documents(text).stream().filter(one -> !Yaml.isNull(one)).toList();
+    if (documents.isEmpty()) {
+      return Map.of();
     }
-    if (TextSchema.NOTHING.equals(document)) {
-      return Map.of(); // The file is empty or has comments only.
+    if (documents.size() > 1) {
+      throw Yaml.error("a second document", documents.get(1));
     }
-    if (!(document instanceof Map<?, ?> map)) {
-      throw new IllegalArgumentException(file + " is not a list of names and values");
+    if (!(documents.get(0) instanceof MappingNode mapping)) {
+      throw Yaml.error("not a list of names and values", documents.get(0));
     }
-    Map<String, String> texts = new TreeMap<>();
-    map.forEach((name, value) -> texts.put(String.valueOf(name), text(file, name, value)));
-    return texts;
+    Map<String, String> settings = new TreeMap<>();
+    for (NodeTuple entry : Yaml.entries(mapping)) {
+      String name = Yaml.key(entry);
+      if (settings.put(Yaml.printable(name), value(name, entry.getValueNode())) != null) {
+        throw Yaml.error("a repeated name", entry.getKeyNode());
+      }
+    }
+    return settings;
   }
 
-  /** Supports maps, lists and text, and reads an empty file as null. */
-  private static final class TextSchema extends FailsafeSchema {
-    static final String NOTHING = "";
-
-    @Override
-    public Map<Tag, ConstructNode> getSchemaTagConstructors() {
-      return Map.of(Tag.NULL, node -> NOTHING);
+  private static String value(String name, Node value) {
+    if (value instanceof SequenceNode list) {
+      return list.getValue().stream().map(YamlSettings::text).collect(Collectors.joining(","));
     }
+    String text = text(value);
+    return Yaml.isNull(value) && !LITERAL.contains(name) ? "" : text;
   }
 
-  private static String text(Path file, Object name, @Nullable Object value) {
-    if (value instanceof String text) {
-      return text;
+  private static String text(Node value) {
+    if (!(value instanceof ScalarNode scalar)) {
+      throw Yaml.error("a text or a list of texts is needed", value);
     }
-    if (value instanceof List<?> list && list.stream().allMatch(String.class::isInstance)) {
-      return list.stream().map(String::valueOf).collect(Collectors.joining(","));
+    if (scalar.getTag().equals(Tag.NULL)) {
+      return "";
     }
-    throw new IllegalArgumentException(name + " in " + file + " must be a text or a list of texts");
+    if (!scalar.getTag().equals(Tag.STR)) {
+      throw Yaml.error("a value that begins with ! needs quotes", value);
+    }
+    return scalar.getValue();
   }
 }

@@ -1,5 +1,6 @@
 package io.cornerstone.client.internal.tls;
 
+import io.cornerstone.internal.input.Reloaded;
 import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;

@@ -1,5 +1,7 @@
 package io.cornerstone.client.internal.tls;
 
+import io.cornerstone.internal.input.Reloaded;
+import io.cornerstone.internal.input.TlsManagers;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -17,7 +19,7 @@ final class ReloadingTrust extends X509ExtendedTrustManager {
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
       throws CertificateException {
-    files.get().checkServerTrusted(chain, authType, engine);
+    TlsManagers.checkServer(files.get(), chain, authType, engine);
   }
 
   @Override

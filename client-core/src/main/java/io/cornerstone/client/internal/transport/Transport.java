@@ -45,7 +45,8 @@ public final class Transport {
     this.pauses = new Pauses(env.loop());
     this.pool = new EndpointPool(config, env.clock(), backoff, env.network());
     // Parses all endpoints before a channel is opened, so that a malformed one leaks nothing.
-    List<EndpointSpec> specs = config.endpoints().stream().map(EndpointSpec::parse).toList();
+    List<EndpointSpec> specs =
+        config.endpoints().stream().map(text -> EndpointSpec.parse(text, config.tls())).toList();
     this.discovery = new Discovery(env, backoff, pool, specs, new DnsNames());
     this.tokens = new Tokens(this);
     this.memberSync = new MemberSync(this, specs);
@@ -113,7 +114,7 @@ public final class Transport {
 
   /** Calls one endpoint. If it is not in the pool, it is opened for this call. */
   private <R> ClientFuture<R> at(String endpoint, Function<EndpointPool, ClientFuture<R>> call) {
-    Address address = EndpointSpec.parseAddress(endpoint);
+    Address address = EndpointSpec.parseAddress(EndpointSpec.withScheme(endpoint, config.tls()));
     Optional<Endpoint> known = pool.find(address);
     if (known.isPresent()) {
       return call.apply(pool.only(known.get()));

@@ -1,0 +1,95 @@
+package io.cornerstone.internal.input;
+
+import com.google.common.base.CharMatcher;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The syntax that all endpoints and URLs of members have in common. */
+public final class Endpoints {
+  private static final CharMatcher QUOTES = CharMatcher.anyOf("\"'\u201C\u201D\u2018\u2019");
+  private static final Pattern SCHEME = Pattern.compile("[A-Za-z][A-Za-z0-9+]*://");
+
+  /**
+   * Host names that resolvers and etcd accept, but {@link URI} does not: those with an underscore,
+   * as Docker Compose creates them, or with a last label that begins with a digit.
+   */
+  private static final Pattern AUTHORITY =
+      Pattern.compile("(?=[^:]*[A-Za-z_])(?!.*\\.\\.)(\\w[\\w.-]*)(?::(\\d{1,5}))?");
+
+  private Endpoints() {}
+
+  /** Splits at commas and line ends, {@linkplain #clean cleans} the parts, and drops empty ones. */
+  public static List<String> split(String text) {
+    final List<String> endpoints = new ArrayList<>();
+    for (String part : text.split("[,\\r\\n]", -1)) {
+      final String endpoint = clean(part);
+      if (endpoint.isEmpty()) {
+        continue;
+      }
+      final int last = endpoints.size() - 1;
+      if (last >= 0 && endpoints.get(last).startsWith("unix://") && !endpoint.contains(":")) {
+        endpoints.set(last, endpoints.get(last) + "," + endpoint); // A comma in a file name.
+      } else {
+        endpoints.add(endpoint);
+      }
+    }
+    return List.copyOf(endpoints);
+  }
+
+  /** Removes spaces and quotes around an endpoint, and converts its scheme to lower case. */
+  public static String clean(String text) {
+    final String bare = Typed.strip(QUOTES.trimFrom(Typed.strip(text)));
+    final Matcher scheme = SCHEME.matcher(bare);
+    return scheme.lookingAt()
+        ? scheme.group().toLowerCase(Locale.ROOT) + bare.substring(scheme.end())
+        : bare;
+  }
+
+  /** Adds {@code https} or {@code http} to an endpoint without a scheme. */
+  public static String withScheme(String endpoint, boolean usesTls) {
+    return endpoint.contains("://") ? endpoint : (usesTls ? "https://" : "http://") + endpoint;
+  }
+
+  /** As {@link URI#getHost}, for all host names; null if the URL has none. */
+  public static @Nullable String host(URI url) {
+    return url.getHost() != null ? url.getHost() : part(url, 1);
+  }
+
+  /**
+   * Returns the host of a URL that must have one.
+   *
+   * @throws IllegalArgumentException if it has none
+   */
+  public static String requireHost(URI url) {
+    final String host = host(url);
+    if (host == null) {
+      throw new IllegalArgumentException(url + " has no host");
+    }
+    return host;
+  }
+
+  /** As {@link URI#getPort}, for all host names; -1 if the URL has none. */
+  public static int port(URI url) {
+    if (url.getHost() != null) {
+      return url.getPort();
+    }
+    final String port = part(url, 2);
+    return port == null ? -1 : Integer.parseInt(port);
+  }
+
+  /** Whether this is a host name that {@link URI}, and therefore gRPC, refuses. */
+  static boolean isIrregular(String host) {
+    return AUTHORITY.matcher(host).matches() && URI.create("//" + host).getHost() == null;
+  }
+
+  private static @Nullable String part(URI url, int group) {
+    final String authority = url.getRawAuthority();
+    final Matcher parts = AUTHORITY.matcher(authority == null ? "" : authority);
+    return parts.matches() ? parts.group(group) : null;
+  }
+}

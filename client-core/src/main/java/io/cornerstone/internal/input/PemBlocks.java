@@ -1,0 +1,80 @@
+package io.cornerstone.internal.input;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The blocks of a PEM file. Text between them, indentation and the kind of line end are ignored.
+ */
+final class PemBlocks {
+  /** Does not match keys with a password in the old format, whose headers contain a hyphen. */
+  private static final Pattern BLOCK =
+      Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \\1-----");
+
+  /** A certificate that is commented out must not be trusted. */
+  private static final Pattern COMMENT = Pattern.compile("(?m)^[ \\t]*(#|;|//)\\h*-----.*$");
+
+  private final Path file;
+  private final byte[] bytes;
+  private final String text;
+
+  private PemBlocks(Path file, byte[] bytes) {
+    this.file = file;
+    this.bytes = bytes;
+    this.text = COMMENT.matcher(TextFile.decodeOrLatin1(file, bytes)).replaceAll("");
+  }
+
+  static PemBlocks read(Path file) throws IOException {
+    return new PemBlocks(file, TextFile.bytes(file));
+  }
+
+  /** One block, with its label, such as {@code CERTIFICATE}. */
+  record Block(Path file, String type, String base64) {
+    byte[] content() throws CertificateException {
+      try {
+        // A block that was copied from JSON or a variable has escapes in place of line ends.
+        return Base64.getMimeDecoder().decode(base64.replace("\\n", "").replace("\\r", ""));
+      } catch (IllegalArgumentException e) {
+        // Without the cause, whose message contains a part of the text.
+        throw new CertificateException(file + " has malformed Base64");
+      }
+    }
+
+    @Override
+    public String toString() {
+      return type + " in " + file;
+    }
+  }
+
+  List<Block> all() {
+    final List<Block> blocks = new ArrayList<>();
+    final Matcher matcher = BLOCK.matcher(text);
+    while (matcher.find()) {
+      blocks.add(new Block(file, matcher.group(1), matcher.group(2)));
+    }
+    return blocks;
+  }
+
+  /** The whole file, for formats other than PEM. */
+  byte[] bytes() {
+    return bytes;
+  }
+
+  /** Says why the file lacks the expected block, as the end of a message; empty if unknown. */
+  String hint() {
+    if (text.isBlank()) {
+      return ": the file is empty";
+    } else if (!text.contains("-----BEGIN ")) {
+      return ": the file is not PEM (convert a PKCS #12, JKS or DER file with openssl or keytool)";
+    } else if (text.contains("ENCRYPTED")) {
+      return ": the file has an encrypted key (decrypt it with: openssl pkey)";
+    }
+    return all().isEmpty() ? ": the PEM block is incomplete or damaged" : "";
+  }
+}

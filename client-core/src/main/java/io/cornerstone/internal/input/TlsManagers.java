@@ -1,0 +1,91 @@
+package io.cornerstone.internal.input;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.KeyStore.PrivateKeyEntry;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedKeyManager;
+import javax.net.ssl.X509ExtendedTrustManager;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the JDK's trust and key managers. */
+public final class TlsManagers {
+  private TlsManagers() {}
+
+  /** Trusts the certificates of a file; null for the JVM's default trust store. */
+  public static X509ExtendedTrustManager trustFile(@Nullable Path file)
+      throws IOException, GeneralSecurityException {
+    return trust(file == null ? null : PemFile.certificates(file));
+  }
+
+  /** Trusts these certificates; null for the JVM's default trust store. */
+  public static X509ExtendedTrustManager trust(@Nullable List<X509Certificate> certificates)
+      throws IOException, GeneralSecurityException {
+    KeyStore store = null;
+    if (certificates != null) {
+      store = emptyStore();
+      for (X509Certificate certificate : certificates) {
+        store.setCertificateEntry("ca-" + store.size(), certificate);
+      }
+    }
+    final TrustManagerFactory factory =
+        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+    factory.init(store);
+    return first(X509ExtendedTrustManager.class, factory.getTrustManagers());
+  }
+
+  /** Presents the certificate of these files; see {@link PemFile#keyEntry}. */
+  public static X509ExtendedKeyManager key(Path certificate, Path key)
+      throws IOException, GeneralSecurityException {
+    final PrivateKeyEntry entry = PemFile.keyEntry(certificate, key);
+    final KeyStore store = emptyStore();
+    final char[] password = new char[0];
+    store.setKeyEntry("client", entry.getPrivateKey(), password, entry.getCertificateChain());
+    final KeyManagerFactory factory =
+        KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+    factory.init(store, password);
+    return first(X509ExtendedKeyManager.class, factory.getKeyManagers());
+  }
+
+  /**
+   * Verifies the chain of a server and its host name. The JDK refuses every certificate for a name
+   * such as {@code etcd_1}, so such names are compared here.
+   */
+  public static void checkServer(
+      X509ExtendedTrustManager trust, X509Certificate[] chain, String authType, SSLEngine engine)
+      throws CertificateException {
+    final String peer = engine.getPeerHost();
+    if (peer == null || !Endpoints.isIrregular(peer)) {
+      trust.checkServerTrusted(chain, authType, engine);
+      return;
+    }
+    trust.checkServerTrusted(chain, authType);
+    final String host = peer.replaceFirst(":\\d+$", ""); // gRPC leaves the port on such a name.
+    final HostNames names = HostNames.of(chain[0]);
+    if (!names.matches(host)) {
+      throw new CertificateException("certificate is valid for " + names + ", not " + host);
+    }
+  }
+
+  private static KeyStore emptyStore() throws IOException, GeneralSecurityException {
+    final KeyStore store = KeyStore.getInstance("PKCS12");
+    store.load(null, null);
+    return store;
+  }
+
+  private static <T> T first(Class<T> type, Object[] managers) throws GeneralSecurityException {
+    for (Object manager : managers) {
+      if (type.isInstance(manager)) {
+        return type.cast(manager);
+      }
+    }
+    throw new GeneralSecurityException("the JVM has no " + type.getSimpleName());
+  }
+}

@@ -1,0 +1,179 @@
+package io.cornerstone.internal.yaml;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.events.CollectionEndEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.ReaderException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import org.snakeyaml.engine.v2.schema.FailsafeSchema;
+
+/**
+ * Parses YAML and JSON into nodes whose scalars are all text.
+ *
+ * <p>Errors are {@link IllegalArgumentException}s with a position and without a cause: the messages
+ * of the library quote the text, which may be a password.
+ */
+public final class Yaml {
+  private static final int DEPTH_MAX = 20;
+  private static final Set<String> NULL = Set.of("", "~", "null", "Null", "NULL");
+
+  private Yaml() {}
+
+  /** Returns the documents of a text. */
+  public static List<Node> documents(String text) {
+    try {
+      return compose(text);
+    } catch (IllegalArgumentException e) {
+      if (text.indexOf('\t') < 0) {
+        throw e;
+      }
+      return compose(Tabs.toSpaces(text));
+    }
+  }
+
+  /** The library fails if its buffer ends within an emoji, so the buffer holds the whole text. */
+  static LoadSettings settings(String text) {
+    return LoadSettings.builder()
+        .setSchema(new FailsafeSchema())
+        .setBufferSize(text.length() + 1)
+        .build();
+  }
+
+  private static List<Node> compose(String text) {
+    try {
+      checkDepth(text);
+      final List<Node> documents = new ArrayList<>();
+      new Compose(settings(text)).composeAllFromString(text).forEach(documents::add);
+      return documents;
+    } catch (YamlEngineException | NumberFormatException e) {
+      throw malformed(text, e); // The latter is thrown for some escapes.
+    }
+  }
+
+  /** Limits the nesting, since the composer recurses once per level. */
+  private static void checkDepth(String text) {
+    int depth = 0;
+    for (Event event : new Parse(settings(text)).parseString(text)) {
+      if (event instanceof CollectionStartEvent && ++depth > DEPTH_MAX) {
+        throw error("nested too deep", event.getStartMark());
+      } else if (event instanceof CollectionEndEvent) {
+        depth--;
+      }
+    }
+  }
+
+  static IllegalArgumentException malformed(String text, RuntimeException failure) {
+    if (failure instanceof ReaderException reader) {
+      final int at = Math.max(0, text.indexOf(reader.getCodePoint()));
+      return error("a control character", text, at);
+    }
+    if (!(failure instanceof MarkedYamlEngineException marked)) {
+      return error("invalid YAML", Optional.empty());
+    }
+    // For a line without a colon or an open quote, the problem shows only further down.
+    final boolean isEarlier =
+        String.valueOf(marked.getContext()).matches("while scanning a (simple key|quoted scalar)");
+    return error("invalid YAML", isEarlier ? marked.getContextMark() : marked.getProblemMark());
+  }
+
+  /** Returns an error at an index of the text. */
+  static IllegalArgumentException error(String problem, String text, int index) {
+    final long line = text.chars().limit(index).filter(c -> c == '\n').count();
+    return error(problem, line, index - text.lastIndexOf('\n', index - 1) - 1);
+  }
+
+  /** Returns an error at the position of a node. */
+  public static IllegalArgumentException error(String problem, Node node) {
+    return error(problem, node.getStartMark());
+  }
+
+  private static IllegalArgumentException error(String problem, Optional<Mark> mark) {
+    return mark.map(at -> error(problem, at.getLine(), at.getColumn()))
+        .orElseGet(() -> new IllegalArgumentException(problem));
+  }
+
+  private static IllegalArgumentException error(String problem, long line, int column) {
+    return new IllegalArgumentException(
+        problem + " at line " + (line + 1) + ", column " + (column + 1));
+  }
+
+  /** Whether a node is one of YAML's ways to write "no value". */
+  public static boolean isNull(Node node) {
+    return node instanceof ScalarNode scalar
+        && scalar.getScalarStyle() == ScalarStyle.PLAIN
+        && NULL.contains(scalar.getValue());
+  }
+
+  /**
+   * Returns the key of an entry for a message. If the space after a colon is missing, the value is
+   * part of the key, and is left out.
+   */
+  public static String printable(String key) {
+    return key.replaceFirst("(?s)([:=]).+", "$1...");
+  }
+
+  /**
+   * Returns the entries of a mapping: first those of its merge keys ({@code <<}), then its own. Own
+   * entries replace merged ones, and earlier merged mappings replace later ones.
+   */
+  public static List<NodeTuple> entries(MappingNode mapping) {
+    final List<NodeTuple> entries = new ArrayList<>();
+    collect(mapping, entries, new HashSet<>(), Collections.newSetFromMap(new IdentityHashMap<>()));
+    return entries;
+  }
+
+  /** Visits each mapping once, which also ends a mapping that merges itself. */
+  private static void collect(Node node, List<NodeTuple> into, Set<String> taken, Set<Node> seen) {
+    if (!(node instanceof MappingNode mapping)) {
+      throw error("the value of << must be a mapping or a list of mappings", node);
+    }
+    if (!seen.add(mapping)) {
+      return;
+    }
+    final List<NodeTuple> own = new ArrayList<>();
+    final List<Node> merged = new ArrayList<>();
+    for (NodeTuple entry : mapping.getValue()) {
+      final Node value = entry.getValueNode();
+      if (key(entry).equals("<<")) {
+        merged.addAll(value instanceof SequenceNode list ? list.getValue() : List.of(value));
+      } else if (!taken.contains(key(entry))) {
+        own.add(entry);
+      }
+    }
+    own.forEach(entry -> taken.add(key(entry)));
+    into.addAll(0, own);
+    merged.forEach(other -> collect(other, into, taken, seen));
+  }
+
+  /**
+   * Returns the key of an entry; empty if it is not a text.
+   *
+   * @throws IllegalArgumentException if it is indented by characters that only look like spaces,
+   *     which would move it out of its section unnoticed
+   */
+  public static String key(NodeTuple entry) {
+    final String key = entry.getKeyNode() instanceof ScalarNode scalar ? scalar.getValue() : "";
+    if (key.startsWith("\u00A0")) {
+      throw error("a no-break space in place of a space", entry.getKeyNode());
+    }
+    return key;
+  }
+}

@@ -1,0 +1,172 @@
+package io.cornerstone.client;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.base.Throwables;
+import io.cornerstone.client.codec.Codec;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Settings as editors, shells and people write them. */
+class SavedConfigTest {
+  @TempDir private Path directory;
+
+  private ClientConfig read(String name, String text) throws IOException {
+    return read(name, text.getBytes(UTF_8));
+  }
+
+  private ClientConfig read(String name, byte[] bytes) throws IOException {
+    return ClientConfig.fromFile(Files.write(directory.resolve(name), bytes));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void readsUnicodeWithAndWithoutAMark(String charset) throws IOException {
+    for (String name : List.of("a.properties", "a.yml", "a.YAML")) {
+      for (String mark : List.of("", "\uFEFF")) {
+        String text = mark + "endpoints: a:1\r\nuser: jürgen\r\n";
+        ClientConfig config = read(name, text.getBytes(Charset.forName(charset)));
+        assertThat(config.endpoints()).containsExactly("a:1");
+        assertThat(config.credentials()).contains(new Credentials("jürgen", ""));
+      }
+    }
+  }
+
+  @Test
+  void onlyPropertiesMayBeLatin1() throws IOException {
+    byte[] text = "endpoints: a:1\nuser: jürgen\n".getBytes(ISO_8859_1);
+    assertThat(read("a.properties", text).credentials()).contains(new Credentials("jürgen", ""));
+    assertThatThrownBy(() -> read("a.yml", text))
+        .hasMessageContaining("a.yml is not UTF-8 (line 2)");
+  }
+
+  @Test
+  void trimsAllValuesButThePassword() throws IOException {
+    ClientConfig config =
+        read("a.conf", "user=anna \npassword=\"p\" \ntrusted-ca-file=\"a b.pem\" \n");
+    assertThat(config.credentials()).contains(new Credentials("anna", "\"p\" "));
+    assertThat(config.tls().trustedCa()).contains(Path.of("a b.pem"));
+    assertThat(read("a.yml", "user: 'anna '").credentials()).contains(new Credentials("anna ", ""));
+  }
+
+  @Test
+  void emptyValuesAreNotSet() throws IOException {
+    assertThat(read("a.conf", "trusted-ca-file=\ncert-file=\nkey-file= \nuser=\ntoken-ttl=").tls())
+        .isEqualTo(TlsFiles.DEFAULT);
+    assertThat(read("a.yml", "trusted-ca-file:\ncert-file: ~\nkey-file: ''\n---\n").tls())
+        .isEqualTo(TlsFiles.DEFAULT);
+  }
+
+  @Test
+  void windowsPathsKeepTheirBackslashes() throws IOException {
+    for (String path : List.of("C:\\users\\tls\\ca.pem", "C:\\\\users\\\\tls\\\\ca.pem")) {
+      assertThat(read("a.properties", "trusted-ca-file=" + path + "\r\n").tls().trustedCa())
+          .contains(Path.of("C:\\users\\tls\\ca.pem"));
+    }
+  }
+
+  @Test
+  void readsDurationsAsEtcdctlDoes() throws IOException {
+    ClientConfig config = read("a.conf", "call-timeout=1.5s\nmember-sync-interval=0\n");
+    assertThat(config.callTimeout()).isEqualTo(Duration.ofMillis(1500));
+    assertThat(config.memberSyncInterval()).isZero();
+    assertThatThrownBy(() -> read("a.conf", "call-timeout=5"))
+        .hasMessageContaining("not a duration");
+  }
+
+  @Test
+  void readsYamlListsMergeKeysTabsAndJson() throws IOException {
+    for (String text :
+        List.of(
+            "endpoints:\n  - a:1\n  - b:2\n",
+            "<<: {endpoints: [a:1, b:2]}\n",
+            "endpoints:\ta:1, b:2\t# two\n",
+            "endpoints: |\n  a:1\n  b:2\n",
+            "{\n\t\"endpoints\": [\n\t\t\"a:1\",\n\t\t\"b:2\"\n\t]\n}")) {
+      assertThat(read("a.YAML", text).endpoints()).as(text).containsExactly("a:1", "b:2");
+    }
+    assertThat(read("a.json", "{\t\"user\":\t\"😀\",\n\t\"password\": \"a\tb\"}").credentials())
+        .contains(new Credentials("😀", "a\tb"));
+  }
+
+  @Test
+  void anEmojiMayBeAnywhere() throws IOException {
+    for (int length = 1018; length < 1030; length++) {
+      assertThat(read("a.yml", "#".repeat(length) + "😀\nendpoints: a:1").endpoints())
+          .containsExactly("a:1");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "password: @hunter2 | 11",
+        "password: *hunter2 | 11",
+        "password: !hunter2 | 11",
+        "password: 'hunter2 | 11",
+        "password: {hunter2} | 11",
+        "password: hunter2: x | 18",
+        "password: \"\\hunter2\" | 13",
+        "password:hunter2 | 1"
+      })
+  void aYamlErrorHasAPositionButNoPassword(String line, int column) {
+    assertThatThrownBy(() -> read("a.yml", "user: anna\n" + line + "\ncall-timeout: 1s\n"))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("a.yml")
+        .hasMessageContaining("line 2, column " + column)
+        .satisfies(e -> assertThat(Throwables.getStackTraceAsString(e)).doesNotContain("hunter2"));
+  }
+
+  @Test
+  void anUnknownSettingListsTheKnownOnes() {
+    assertThatThrownBy(() -> ClientConfig.fromProperties(Map.of("username", "a", "password", "b")))
+        .hasMessageContainingAll("[username]", "backoff-first, ", "endpoints, ", "user, ");
+  }
+
+  @Test
+  void variablesMayComeFromAFileWithQuotesAndWindowsLineEnds() {
+    ClientConfig config =
+        ClientConfig.fromEnvironment(
+            Map.of(
+                "ETCDCTL_ENDPOINTS", "\"HTTP://a:1, http://etcd_1:2\"\r",
+                "ETCDCTL_USER", "anna\r",
+                "ETCDCTL_PASSWORD", " p \r",
+                "ETCDCTL_CACERT", "\r",
+                "CORNERSTONE_CLIENT_CALL_TIMEOUT", "'2s'\r"));
+    assertThat(config.endpoints()).containsExactly("http://a:1", "http://etcd_1:2");
+    assertThat(config.credentials()).contains(new Credentials("anna", " p "));
+    assertThat(config.tls()).isEqualTo(TlsFiles.DEFAULT);
+    assertThat(config.callTimeout()).isEqualTo(Duration.ofSeconds(2));
+  }
+
+  @Test
+  void oneTextMayListSeveralEndpoints() {
+    assertThat(
+            ClientConfig.DEFAULT.withEndpoints(List.of("a:1,b:2", "unix:///c,d,e:3,")).endpoints())
+        .containsExactly("a:1", "b:2", "unix:///c,d", "e:3");
+  }
+
+  @Test
+  void aNumberMayEndWithALineEnd() {
+    for (String text : List.of("42\n", "42\r\n", "\uFEFF42", " 42 ")) {
+      assertThat(Codec.DECIMAL.decode(Bytes.of(text))).isEqualTo(42);
+    }
+    assertThatThrownBy(() -> Codec.DECIMAL.decode(Bytes.of("4 2")))
+        .isInstanceOf(NumberFormatException.class);
+  }
+}
