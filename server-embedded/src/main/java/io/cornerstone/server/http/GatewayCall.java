@@ -1,11 +1,6 @@
 package io.cornerstone.server.http;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
-import com.google.gson.Strictness;
-import com.google.gson.stream.JsonReader;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
@@ -18,7 +13,6 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
-import java.io.StringReader;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Objects;
@@ -26,7 +20,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,12 +35,8 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> implements RequestBody {
   private static final int JSON_EXPANSION = 2;
   private static final Set<String> ENDLESS_METHODS =
       Set.of("etcdserverpb.Watch/Watch", "v3electionpb.Election/Observe");
-  private static final JsonFormat.Parser PARSER = JsonFormat.parser().ignoringUnknownFields();
   private static final JsonFormat.Printer PRINTER =
       JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
-
-  // The parser prefixes some messages with exception class names, which clients must not see.
-  private static final Pattern EXCEPTION_NAME = Pattern.compile("^([\\w.$]+Exception: )+");
 
   private final MethodDescriptor<Q, R> method;
   private final Exchange exchange;
@@ -116,18 +105,17 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> implements RequestBody {
 
   @Override
   public void data(byte[] bytes) {
-    for (String value : splitter.add(bytes)) {
+    for (byte[] value : splitter.add(bytes)) {
       request(value);
     }
   }
 
   @Override
   public void end() {
-    String rest = splitter.rest();
-    if (!rest.isEmpty()) {
+    if (splitter.rest().length > 0) {
       fail(Status.INVALID_ARGUMENT.withDescription("unexpected EOF"));
     } else if (!hasRequest && method.getType().clientSendsOneMessage()) {
-      request("{}");
+      request(new byte[] {'{', '}'});
     }
     isBodyComplete = true;
     give();
@@ -154,7 +142,7 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> implements RequestBody {
     }
   }
 
-  private void request(String json) {
+  private void request(byte[] json) {
     if (hasEnded || (hasRequest && method.getType().clientSendsOneMessage())) {
       return;
     }
@@ -162,23 +150,17 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> implements RequestBody {
     try {
       requests.add(parse(json));
       give();
-    } catch (InvalidProtocolBufferException | JsonParseException e) {
-      String reason = EXCEPTION_NAME.matcher(String.valueOf(e.getMessage())).replaceFirst("");
-      fail(Status.INVALID_ARGUMENT.withDescription("invalid JSON: " + reason));
+    } catch (InvalidProtocolBufferException e) {
+      fail(Status.INVALID_ARGUMENT.withDescription("invalid JSON: " + e.getMessage()));
     }
   }
 
-  private Q parse(String json) throws InvalidProtocolBufferException {
+  private Q parse(byte[] json) throws InvalidProtocolBufferException {
     MethodDescriptor.PrototypeMarshaller<Q> marshaller =
         (MethodDescriptor.PrototypeMarshaller<Q>) method.getRequestMarshaller();
     Message prototype = (Message) Objects.requireNonNull(marshaller.getMessagePrototype());
     Message.Builder builder = prototype.newBuilderForType();
-    // By default, the parser is lenient and accepts unquoted strings, for example.
-    JsonReader reader = new JsonReader(new StringReader(json));
-    reader.setStrictness(Strictness.STRICT);
-    JsonElement value = JsonParser.parseReader(reader);
-    JsonShape.check(value, builder.getDescriptorForType());
-    PARSER.merge(value.toString(), builder);
+    JsonRequest.parse(json, builder);
     return marshaller.getMessageClass().cast(builder.build());
   }
 

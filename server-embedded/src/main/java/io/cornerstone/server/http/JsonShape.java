@@ -6,12 +6,13 @@ import com.google.gson.JsonObject;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 
 /**
  * Rejects JSON that protobuf's parser accepts by accident: a list with one element for a field that
- * is not repeated.
+ * is not repeated, and half of a surrogate pair, which would be stored as a question mark.
  */
 final class JsonShape {
   private JsonShape() {}
@@ -47,17 +48,21 @@ final class JsonShape {
         if (element.isJsonArray()) {
           throw new InvalidProtocolBufferException(field.getName() + " is not a list of lists");
         }
-        checkMessage(element, field);
+        checkElement(element, field);
       }
     } else {
-      checkMessage(value, field);
+      checkElement(value, field);
     }
   }
 
-  private static void checkMessage(JsonElement value, FieldDescriptor field)
+  private static void checkElement(JsonElement value, FieldDescriptor field)
       throws InvalidProtocolBufferException {
     if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
       check(value, field.getMessageType());
+    } else if (field.getJavaType() == FieldDescriptor.JavaType.STRING
+        && value.isJsonPrimitive()
+        && !StandardCharsets.UTF_8.newEncoder().canEncode(value.getAsString())) {
+      throw new InvalidProtocolBufferException(field.getName() + " is not valid Unicode");
     }
   }
 }

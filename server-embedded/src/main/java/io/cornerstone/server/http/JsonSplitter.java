@@ -1,7 +1,6 @@
 package io.cornerstone.server.http;
 
 import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,8 +15,8 @@ final class JsonSplitter {
   private boolean isEscaped;
 
   /** Adds the next bytes and returns the values that they complete. */
-  List<String> add(byte[] bytes) {
-    List<String> complete = new ArrayList<>();
+  List<byte[]> add(byte[] bytes) {
+    List<byte[]> complete = new ArrayList<>();
     for (byte next : bytes) {
       if (value.size() == 0 && isSpace(next)) {
         continue;
@@ -42,7 +41,7 @@ final class JsonSplitter {
   }
 
   /** Returns the incomplete value at the end of the stream. Empty if the stream is well formed. */
-  String rest() {
+  byte[] rest() {
     return take();
   }
 
@@ -56,13 +55,13 @@ final class JsonSplitter {
     }
   }
 
-  private String take() {
-    String taken = value.toString(StandardCharsets.UTF_8);
+  private byte[] take() {
+    byte[] taken = value.toByteArray();
     value.reset();
     depth = 0;
     isInString = false;
     isEscaped = false;
-    return taken.strip();
+    return taken;
   }
 
   private static boolean isSpace(byte character) {

@@ -107,6 +107,7 @@ class HttpServicesIT {
         "/v3/kv/range        | {\"key\":\"YQ==\"         | 400 | 3  | unexpected EOF",
         "/v3/kv/range        | {\"key\":7x}              | 400 | 3  | invalid JSON",
         "/v3/kv/range        | {\"key\":[\"YQ==\"]}   | 400 | 3  | key is not a list",
+        "/v3/kv/range        | {\"key\":\"hello\"}       | 400 | 3  | key must be a string in base64",
         "/v3/kv/txn          | {\"compare\":[[]]}      | 400 | 3  | not a list of lists",
         "/v3/lease/revoke    | {\"ID\":\"12345\"}        | 404 | 5  | requested lease not found",
         "/v3/auth/role/get   | {}                        | 400 | 9  | role name not found",

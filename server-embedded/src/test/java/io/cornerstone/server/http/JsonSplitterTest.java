@@ -22,7 +22,7 @@ class JsonSplitterTest {
       List<String> found = new ArrayList<>();
       for (int from = 0; from < all.length; ) {
         int to = Math.min(all.length, from + 1 + random.nextInt(7));
-        found.addAll(splitter.add(Arrays.copyOfRange(all, from, to)));
+        found.addAll(texts(splitter.add(Arrays.copyOfRange(all, from, to))));
         from = to;
       }
       assertThat(found).isEqualTo(values);
@@ -33,14 +33,19 @@ class JsonSplitterTest {
   @Test
   void keepsAnIncompleteValue() {
     JsonSplitter splitter = new JsonSplitter();
-    assertThat(splitter.add("{\"a\":1} {\"b\"".getBytes(UTF_8))).containsExactly("{\"a\":1}");
-    assertThat(splitter.rest()).isEqualTo("{\"b\"");
+    assertThat(texts(splitter.add("{\"a\":1} {\"b\"".getBytes(UTF_8))))
+        .containsExactly("{\"a\":1}");
+    assertThat(splitter.rest()).asString(UTF_8).isEqualTo("{\"b\"");
     assertThat(splitter.rest()).isEmpty();
   }
 
   @Test
   void toleratesUnmatchedClosingBrackets() {
     JsonSplitter splitter = new JsonSplitter();
-    assertThat(splitter.add("}]{}".getBytes(UTF_8))).containsExactly("}", "]", "{}");
+    assertThat(texts(splitter.add("}]{}".getBytes(UTF_8)))).containsExactly("}", "]", "{}");
+  }
+
+  private static List<String> texts(List<byte[]> values) {
+    return values.stream().map(value -> new String(value, UTF_8)).toList();
   }
 }
