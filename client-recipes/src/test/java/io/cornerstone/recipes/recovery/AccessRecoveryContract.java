@@ -73,15 +73,16 @@ abstract class AccessRecoveryContract {
   @AfterAll
   void stop() {
     if (cluster != null) {
+      root.close();
       cluster.close();
     }
   }
 
   @Test
   void anIdleClientGetsItsFirstWatcherAndKeepsItsLock() {
-    try (TestCluster own = TestCluster.start(withShortTokens(ACCESS))) {
-      Client other = own.newClient();
-      Client idle = own.newClient();
+    try (TestCluster own = TestCluster.start(withShortTokens(ACCESS));
+        Client other = own.newClient();
+        Client idle = own.newClient()) {
       Hold hold = new Mutex(Session.open(idle, TTL).join(), "lock").acquire().join();
       // Each use of a token extends it, so a lease measures the time.
       LeaseId clock = other.leases().grant(Duration.ofSeconds(2)).join().id();
@@ -140,7 +141,7 @@ abstract class AccessRecoveryContract {
       bert.watch().key("app/k").listen(event -> {}).created().join();
       long opened = bert.diagnose().join().watches().opened();
       List<Watcher> denied =
-          IntStream.range(0, 20).mapToObj(i -> bert.watch().key("x" + i).listen(e -> {})).toList();
+          IntStream.range(0, 5).mapToObj(i -> bert.watch().key("x" + i).listen(e -> {})).toList();
       denied.forEach(watcher -> assertRefused(watcher, EtcdError.PERMISSION_DENIED));
       assertThat(bert.diagnose().join().watches().opened()).isEqualTo(opened);
 

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import com.sun.net.httpserver.HttpServer;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
@@ -19,8 +18,6 @@ import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestClusterConfig;
 import io.cornerstone.testkit.fault.FaultProxy;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -119,31 +116,14 @@ abstract class ConnectionContract {
   }
 
   @Test
-  void namesAnHttp1ServerAndAClosedPort() throws IOException {
-    HttpServer web =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    String endpoint = "http://127.0.0.1:" + web.getAddress().getPort();
-    web.start();
-    try {
-      assertNamesCause(endpoint, "HTTP/1");
-    } finally {
-      web.stop(0);
-    }
-    assertNamesCause(endpoint, "Connection refused");
-  }
-
-  @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "needs the address 127.0.0.2")
-  void followsANameToItsNewAddress(@TempDir Path directory) throws IOException {
-    assertThat(runInOwnJvm("names", directory))
+  void leavesNoThreadBehindAndFollowsANameToItsNewAddress(@TempDir Path directory)
+      throws IOException {
+    assertThat(runInOwnJvm(directory))
+        .contains("threads: []")
         .contains("before: unknown host: the name member.test cannot be resolved")
         .contains("followed after a refused connection", "followed after silence")
         .doesNotContain("Failed to resolve name");
-  }
-
-  @Test
-  void leavesNoThreadBehind(@TempDir Path directory) throws IOException {
-    assertThat(runInOwnJvm("threads", directory)).contains("threads: []");
   }
 
   private String endpoint() {
@@ -151,7 +131,7 @@ abstract class ConnectionContract {
   }
 
   /** Checks the diagnosis and the log, after several attempts of a call. */
-  private void assertNamesCause(String endpoint, String cause) {
+  final void assertNamesCause(String endpoint, String cause) {
     ClientConfig config =
         ClientConfig.DEFAULT.withEndpoints(List.of(endpoint)).withConnectTimeout(PATIENCE);
     try (CapturedLog log = new CapturedLog();
@@ -174,7 +154,7 @@ abstract class ConnectionContract {
     return client.diagnose().join().endpoints().get(0);
   }
 
-  private String runInOwnJvm(String check, Path directory) throws IOException {
+  private String runInOwnJvm(Path directory) throws IOException {
     Path hosts = Files.writeString(directory.resolve("hosts"), "");
     Process process =
         new ProcessBuilder(
@@ -185,7 +165,6 @@ abstract class ConnectionContract {
                 "-cp",
                 System.getProperty("java.class.path"),
                 OwnJvmChecks.class.getName(),
-                check,
                 endpoint())
             .redirectErrorStream(true)
             .start();

@@ -17,27 +17,28 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * A program for what needs a JVM of its own: one without other threads, and with a hosts file as
- * its name server. Its arguments are the check and the endpoint of a member at 127.0.0.1.
+ * its name server. Its argument is the endpoint of a member at 127.0.0.1.
  */
 final class OwnJvmChecks {
   /** Below the 30 s for which gRPC's resolver keeps an address. */
   private static final Duration PATIENCE = Duration.ofSeconds(25);
 
+  private static final long POLL_NANOS = 5_000_000;
   private static final ExecutorService RELAY = Executors.newCachedThreadPool();
   private static volatile boolean isSilent;
 
   private OwnJvmChecks() {}
 
   public static void main(String[] args) {
+    Security.setProperty("networkaddress.cache.ttl", "0");
+    Security.setProperty("networkaddress.cache.negative.ttl", "0");
     try {
-      if (args[0].equals("threads")) {
-        printRemainingThreads(args[1]);
-      } else {
-        followName(URI.create(args[1]).getPort());
-      }
+      printRemainingThreads(args[0]);
+      followName(URI.create(args[0]).getPort());
     } catch (IOException | RuntimeException e) {
       System.out.println("failed: " + e);
     }
@@ -67,15 +68,13 @@ final class OwnJvmChecks {
 
   /** A relay at 127.0.0.2 plays the member at its old address. */
   private static void followName(int port) throws IOException {
-    Security.setProperty("networkaddress.cache.ttl", "0");
-    Security.setProperty("networkaddress.cache.negative.ttl", "0");
     ServerSocket old = new ServerSocket(port, 50, InetAddress.getByName("127.0.0.2"));
     var unused = RELAY.submit(() -> relay(old));
     ClientConfig config = ClientConfig.DEFAULT.withEndpoints(List.of("http://member.test:" + port));
     Client silenced = Client.connect(config);
     CompletableFuture<?> first = silenced.kv().withTimeout(PATIENCE).get("k");
     while (!first.isDone() && !lastFailure(silenced).contains("unknown host")) {
-      Thread.onSpinWait();
+      LockSupport.parkNanos(POLL_NANOS);
     }
     System.out.println("before: " + lastFailure(silenced));
     resolveTo("127.0.0.2");
@@ -86,7 +85,7 @@ final class OwnJvmChecks {
     Client refused = Client.connect(config);
     CompletableFuture<?> moved = refused.kv().withTimeout(PATIENCE).get("k");
     while (!moved.isDone() && !lastFailure(refused).contains("refused")) {
-      Thread.onSpinWait();
+      LockSupport.parkNanos(POLL_NANOS);
     }
     resolveTo("127.0.0.1");
     moved.join();
