@@ -82,7 +82,6 @@
     <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>
     <build-helper-maven-plugin.version>3.6.1</build-helper-maven-plugin.version>
     <exec-maven-plugin.version>3.5.1</exec-maven-plugin.version>
-    <japicmp-maven-plugin.version>0.27.0</japicmp-maven-plugin.version>
   </properties>
 
   <dependencyManagement>
@@ -375,80 +374,6 @@
   </build>
 
   <profiles>
-    <!-- mvn -Dapi.baseline=VERSION verify: what a release promised, this build still keeps. -->
-    <profile>
-      <id>api-check</id>
-      <activation>
-        <property>
-          <name>api.baseline</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.github.siom79.japicmp</groupId>
-            <artifactId>japicmp-maven-plugin</artifactId>
-            <version>${japicmp-maven-plugin.version}</version>
-            <executions>
-              <execution>
-                <id>api-check</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-                <configuration>
-                  <oldVersion>
-                    <dependency>
-                      <groupId>${project.groupId}</groupId>
-                      <artifactId>${project.artifactId}</artifactId>
-                      <version>${api.baseline}</version>
-                    </dependency>
-                  </oldVersion>
-                  <parameter>
-                    <accessModifier>protected</accessModifier>
-                    <onlyModified>true</onlyModified>
-                    <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
-                    <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-                    <!-- A module that the release did not have promises nothing yet. -->
-                    <ignoreMissingOldVersion>true</ignoreMissingOldVersion>
-                    <excludes>
-                      <exclude>io.cornerstone.client.internal</exclude>
-                      <exclude>io.cornerstone.internal</exclude>
-                      <exclude>io.cornerstone.protocol</exclude>
-                      <exclude>io.cornerstone.server.apply</exclude>
-                      <exclude>io.cornerstone.server.backup</exclude>
-                      <exclude>io.cornerstone.server.bolt</exclude>
-                      <exclude>io.cornerstone.server.boot</exclude>
-                      <exclude>io.cornerstone.server.consensus</exclude>
-                      <exclude>io.cornerstone.server.datadir</exclude>
-                      <exclude>io.cornerstone.server.env</exclude>
-                      <exclude>io.cornerstone.server.http</exclude>
-                      <exclude>io.cornerstone.server.lease</exclude>
-                      <exclude>io.cornerstone.server.member</exclude>
-                      <exclude>io.cornerstone.server.membership</exclude>
-                      <exclude>io.cornerstone.server.metrics</exclude>
-                      <exclude>io.cornerstone.server.mvcc</exclude>
-                      <exclude>io.cornerstone.server.peer</exclude>
-                      <exclude>io.cornerstone.server.raft</exclude>
-                      <exclude>io.cornerstone.server.replica</exclude>
-                      <exclude>io.cornerstone.server.request</exclude>
-                      <exclude>io.cornerstone.server.rpc</exclude>
-                      <exclude>io.cornerstone.server.snapshot</exclude>
-                      <exclude>io.cornerstone.server.store</exclude>
-                      <exclude>io.cornerstone.server.upkeep</exclude>
-                      <exclude>io.cornerstone.server.wal</exclude>
-                      <exclude>io.cornerstone.server.watch</exclude>
-                      <exclude>io.cornerstone.testkit.simulation.internal</exclude>
-                    </excludes>
-                    <skipHtmlReport>true</skipHtmlReport>
-                  </parameter>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <!-- mvn -Ppeers ...: builds what the comparison with other clients of etcd needs. -->
     <profile>
       <id>peers</id>
@@ -469,6 +394,7 @@
         <module>cli</module>
         <module>client-testkit/junit5</module>
         <module>benchmarks</module>
+        <module>tools/api-check</module>
       </modules>
       <dependencies>
         <dependency>

@@ -24,7 +24,6 @@
     <!-- The other clients depend on conflicting versions of Netty. -->
     <enforcer.skip>true</enforcer.skip>
     <maven.install.skip>true</maven.install.skip>
-    <japicmp.skip>true</japicmp.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 

@@ -13,10 +13,6 @@
   <name>Cornerstone benchmarks</name>
   <description>A load generator for any etcd endpoint; not published.</description>
 
-  <properties>
-    <japicmp.skip>true</japicmp.skip>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.cornerstone</groupId>

@@ -13,11 +13,6 @@
   <name>Cornerstone program</name>
   <description>The executable jar: the server as a process with etcd's flags, and the tools ctl and utl.</description>
 
-  <properties>
-    <!-- A program promises its flags and output; the classes of gateway and proxy have no such guarantee yet. -->
-    <japicmp.skip>true</japicmp.skip>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.cornerstone</groupId>

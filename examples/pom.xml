@@ -40,7 +40,6 @@
   <properties>
     <!-- The example that -Dquickstart runs. -->
     <example>QuickStart</example>
-    <japicmp.skip>true</japicmp.skip>
   </properties>
 
   <profiles>

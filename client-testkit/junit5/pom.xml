@@ -20,7 +20,6 @@
     <enforcer.skip>true</enforcer.skip>
     <spotless.check.skip>true</spotless.check.skip>
     <checkstyle.skip>true</checkstyle.skip>
-    <japicmp.skip>true</japicmp.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 

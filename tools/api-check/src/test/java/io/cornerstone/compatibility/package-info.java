@@ -1,0 +1,5 @@
+/** Compares what users can depend on with the files in {@code baseline}. */
+@NullMarked
+package io.cornerstone.compatibility;
+
+import org.jspecify.annotations.NullMarked;
