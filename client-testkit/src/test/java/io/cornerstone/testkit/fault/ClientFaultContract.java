@@ -23,6 +23,7 @@ import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.Watcher;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -321,24 +322,27 @@ abstract class ClientFaultContract {
   void keepAliveOnceSendsOneRequest() throws Exception {
     try (Client client = connect(endpoint())) {
       GrantResult lease = client.leases().grant(Duration.ofSeconds(60)).get(20, SECONDS);
-      long before = keepAlivesReceived();
+      long before = keepAlivesAnswered();
       KeepAliveResult renewed = client.leases().keepAliveOnce(lease.id()).get(20, SECONDS);
       assertThat(renewed.ttl()).contains(Duration.ofSeconds(60));
-      assertThat(keepAlivesReceived() - before).isOne();
+      await(() -> keepAlivesAnswered() > before);
+      assertThat(keepAlivesAnswered() - before).isOne();
       client.leases().revoke(lease.id()).get(20, SECONDS);
       assertThat(client.leases().keepAliveOnce(lease.id()).get(20, SECONDS).exists()).isFalse();
     }
   }
 
-  /** Returns the number of keep-alive requests that the server has counted. */
-  private long keepAlivesReceived() throws IOException {
+  /** Counts responses, since newer versions of etcd count the end of a stream as a request. */
+  private long keepAlivesAnswered() {
     try (InputStream in = URI.create(endpoint() + "/metrics").toURL().openStream()) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8)
           .lines()
-          .filter(line -> line.startsWith("grpc_server_msg_received_total{"))
+          .filter(line -> line.startsWith("grpc_server_msg_sent_total{"))
           .filter(line -> line.contains("grpc_method=\"LeaseKeepAlive\""))
           .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
           .sum();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -20,9 +20,13 @@ public final class MachineBackends {
 
   /**
    * Returns all backends; a real etcd only if it is installed. Containers need more, which {@link
-   * #assumeUsable} checks.
+   * #assumeUsable} checks. If the system property names a backend, returns that one only.
    */
   public static List<String> all() {
+    String chosen = System.getProperty(Backend.PROPERTY, "");
+    if (!chosen.isEmpty()) {
+      return List.of(chosen);
+    }
     Path root = Path.of(System.getProperty("cornerstone.root", ".."));
     List<String> backends = new ArrayList<>();
     backends.add("jvm");
