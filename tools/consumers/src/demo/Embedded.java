@@ -42,6 +42,8 @@ public final class Embedded {
       expect(url.resolve("/v3/kv/put"), "{\"key\":\"YQ==\",\"value\":\"Yg==\"}", "revision");
       expect(url.resolve("/v3/kv/range"), "{\"key\":\"YQ==\"}", "\"value\":\"Yg==\"");
       expect(url.resolve("/v3/kv/range"), "{key:'YQ=='}", "invalid JSON");
+      String deep = "{\"a\":" + "[".repeat(20_000) + "]".repeat(20_000) + "}";
+      expect(url.resolve("/v3/kv/range"), deep, "invalid JSON");
       expect(url.resolve("/v3/auth/user/add"), "{\"name\":\"a\",\"password\":\"b\"}", "header");
       expect(url.resolve("/metrics"), "", "# TYPE etcd_disk_wal_write_bytes_total gauge");
     }

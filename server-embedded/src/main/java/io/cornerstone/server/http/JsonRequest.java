@@ -6,16 +6,12 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
-import com.google.gson.Strictness;
-import com.google.gson.stream.JsonReader;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
-import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.List;
@@ -60,11 +56,8 @@ final class JsonRequest {
   }
 
   private static JsonElement tree(String json) throws InvalidProtocolBufferException {
-    // By default, the parser is lenient and accepts unquoted strings, for example.
-    JsonReader reader = new JsonReader(new StringReader(json));
-    reader.setStrictness(Strictness.STRICT);
     try {
-      return JsonParser.parseReader(reader);
+      return StrictJsonReader.parse(json);
     } catch (JsonParseException e) {
       Matcher position = POSITION.matcher(String.valueOf(e.getMessage()));
       throw new InvalidProtocolBufferException(
