@@ -96,10 +96,11 @@ public final class GrpcClient implements Client {
 
   /** Starts a client with the system's clock and threads. */
   public static GrpcClient start(ClientConfig config) {
-    Optional<String> problem = LibraryCheck.problem().or(LibraryCheck::channelProblem);
+    Optional<String> problem = LibraryCheck.problem();
     if (problem.isPresent()) {
       throw new IllegalStateException(problem.get());
     }
+    LibraryCheck.requireServiceFiles();
     OwnThreads threads = new OwnThreads();
     Callbacks callbacks =
         new Callbacks(

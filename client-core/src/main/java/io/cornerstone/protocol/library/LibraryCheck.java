@@ -39,18 +39,19 @@ public final class LibraryCheck {
   }
 
   /**
-   * Returns one line with the fix if gRPC cannot create channels, because a merged jar has lost its
-   * service files. Call only if there is no {@link #problem}, since this loads classes of gRPC.
+   * Checks that gRPC can create channels. Call only if there is no {@link #problem}, since this
+   * loads classes of gRPC.
+   *
+   * @throws IllegalStateException with the fix, if a merged jar has lost gRPC's service files
    */
-  public static Optional<String> channelProblem() {
-    if (NameResolverRegistry.getDefaultRegistry().getProviderForScheme("dns") != null
-        && LoadBalancerRegistry.getDefaultRegistry().getProvider("pick_first") != null) {
-      return Optional.empty();
+  public static void requireServiceFiles() {
+    if (NameResolverRegistry.getDefaultRegistry().getProviderForScheme("dns") == null
+        || LoadBalancerRegistry.getDefaultRegistry().getProvider("pick_first") == null) {
+      throw new IllegalStateException(
+          "Cornerstone needs the files in META-INF/services of grpc-core, but those of another jar"
+              + " have replaced them: merge these files, in maven-shade with the"
+              + " ServicesResourceTransformer");
     }
-    return Optional.of(
-        "Cornerstone needs the files in META-INF/services of grpc-core, but those of another jar"
-            + " have replaced them: merge these files, in maven-shade with the"
-            + " ServicesResourceTransformer");
   }
 
   Optional<String> findProblem() {

@@ -26,7 +26,7 @@ class LibraryCheckTest {
   @Test
   void acceptsTheLibrariesOfThisBuild() {
     assertThat(LibraryCheck.problem()).isEmpty();
-    assertThat(LibraryCheck.channelProblem()).isEmpty();
+    LibraryCheck.requireServiceFiles();
   }
 
   @Test

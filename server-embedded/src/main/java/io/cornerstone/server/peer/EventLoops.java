@@ -3,6 +3,7 @@ package io.cornerstone.server.peer;
 import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.internal.input.HostChannels;
 import io.cornerstone.protocol.library.DialingCredentials;
+import io.cornerstone.protocol.library.LibraryCheck;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ServerCredentials;
@@ -132,6 +133,7 @@ public final class EventLoops implements AutoCloseable {
    * block.
    */
   public NettyChannelBuilder channel(URI url, Duration connectTimeout) {
+    LibraryCheck.requireServiceFiles();
     return (SocketFiles.isSocketFile(url) ? channel(SocketFiles.file(url)) : channel(url))
         .eventLoopGroup(group)
         .withOption(
