@@ -100,6 +100,9 @@ public interface Client extends Keyspace, AutoCloseable {
    * Ends all watchers, keep-alives and calls, and closes the connections. Calls in progress fail;
    * writes among them fail as indeterminate. Leases are not revoked; they expire. Does nothing when
    * repeated.
+   *
+   * <p>Returns when the client's threads have ended. A callback that blocks delays this by a few
+   * seconds at most.
    */
   @Override
   void close();
