@@ -3,6 +3,7 @@ package io.cornerstone.client.internal.transport;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.internal.address.Address;
 import io.cornerstone.client.internal.tls.Tls;
+import io.cornerstone.internal.input.HostResolver;
 import io.cornerstone.protocol.library.DialingCredentials;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
@@ -58,7 +59,8 @@ final class Channels {
         address.isTls() ? Tls.credentials(config.tls()) : InsecureChannelCredentials.create();
     NettyChannelBuilder builder =
         NettyChannelBuilder.forTarget(HostResolver.TARGET, DialingCredentials.batching(credentials))
-            .nameResolverFactory(HostResolver.factory(address, threads.lookups()))
+            .nameResolverFactory(
+                HostResolver.factory(address.host(), address.port(), threads.lookups()))
             .channelType(threads.socketType());
     if (!address.serverName().equals(address.host())) {
       builder.overrideAuthority(address.serverName() + ":" + address.port());

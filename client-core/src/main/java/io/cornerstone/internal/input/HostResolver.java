@@ -1,6 +1,5 @@
-package io.cornerstone.client.internal.transport;
+package io.cornerstone.internal.input;
 
-import io.cornerstone.client.internal.address.Address;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
 import io.grpc.ProxiedSocketAddress;
@@ -9,6 +8,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,35 +18,41 @@ import org.slf4j.LoggerFactory;
 /**
  * Resolves the host of one channel, each time that a connection has failed. gRPC's own resolver
  * keeps an answer for 30 s on top of the JVM's cache, which only a system property changes, and
- * logs a warning for each failed lookup.
+ * logs a warning for each failed lookup. It also refuses names such as {@code etcd_1}.
  *
  * <p>The state belongs to the synchronization context of the channel.
  */
-final class HostResolver extends NameResolver {
+public final class HostResolver extends NameResolver {
   private static final Logger LOG = LoggerFactory.getLogger(HostResolver.class);
   private static final String SCHEME = "host";
 
   /** The target of channels with this resolver. The resolver itself knows the host. */
-  static final String TARGET = SCHEME + ":///member";
+  public static final String TARGET = SCHEME + ":///member";
 
-  private final Address.Tcp address;
+  private final String host;
+  private final int port;
   private final Args args;
   private final Executor blocking;
   private @Nullable Listener2 listener;
   private boolean isResolving;
   private boolean hasAddresses;
 
-  private HostResolver(Address.Tcp address, Args args, Executor blocking) {
-    this.address = address;
+  private HostResolver(String host, int port, Args args, Executor blocking) {
+    this.host = host;
+    this.port = port;
     this.args = args;
     this.blocking = blocking;
   }
 
-  static NameResolver.Factory factory(Address.Tcp address, Executor blocking) {
+  /**
+   * @param blocking runs the lookups; null for gRPC's own threads
+   */
+  public static NameResolver.Factory factory(String host, int port, @Nullable Executor blocking) {
     return new NameResolver.Factory() {
       @Override
       public NameResolver newNameResolver(URI target, Args args) {
-        return new HostResolver(address, args, blocking);
+        Executor threads = blocking == null ? args.getOffloadExecutor() : blocking;
+        return new HostResolver(host, port, args, Objects.requireNonNull(threads));
       }
 
       @Override
@@ -58,7 +64,7 @@ final class HostResolver extends NameResolver {
 
   @Override
   public String getServiceAuthority() {
-    return address.host() + ":" + address.port();
+    return host + ":" + port;
   }
 
   @Override
@@ -87,16 +93,18 @@ final class HostResolver extends NameResolver {
 
   /** The addresses of the host, or that of the JVM's proxy for it; empty if the lookup fails. */
   private List<EquivalentAddressGroup> lookUp() {
-    String host = address.host().replaceAll("^\\[|]$", "");
+    String name = host.replaceAll("^\\[|]$", "");
     try {
+      // For a name that it cannot parse, the detector only logs a warning.
       ProxiedSocketAddress proxied =
-          args.getProxyDetector()
-              .proxyFor(InetSocketAddress.createUnresolved(host, address.port()));
+          Endpoints.isIrregular(name)
+              ? null
+              : args.getProxyDetector().proxyFor(InetSocketAddress.createUnresolved(name, port));
       if (proxied != null) {
         return List.of(new EquivalentAddressGroup(proxied));
       }
-      return Stream.of(InetAddress.getAllByName(host))
-          .map(one -> new EquivalentAddressGroup(new InetSocketAddress(one, address.port())))
+      return Stream.of(InetAddress.getAllByName(name))
+          .map(one -> new EquivalentAddressGroup(new InetSocketAddress(one, port)))
           .toList();
     } catch (IOException | RuntimeException e) {
       LOG.debug("{} could not be resolved", host, e);
