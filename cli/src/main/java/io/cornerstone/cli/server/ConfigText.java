@@ -89,7 +89,7 @@ final class ConfigText {
         throw bad(source, rule);
       }
     }
-    throw bad(source, rule);
+    throw bad(source, rule + quotes(value));
   }
 
   private static String onOff(Node value, String source) {
@@ -98,7 +98,13 @@ final class ConfigText {
         && isSwitch(scalar.getValue())) {
       return Boolean.toString(isOneOf(TRUE, scalar.getValue()));
     }
-    throw bad(source, "must be true or false");
+    throw bad(source, "must be true or false" + quotes(value));
+  }
+
+  private static String quotes(Node value) {
+    boolean isQuoted =
+        value instanceof ScalarNode scalar && scalar.getScalarStyle() != ScalarStyle.PLAIN;
+    return isQuoted ? ", without quotes" : "";
   }
 
   private static String list(Node value, String source) {

@@ -76,6 +76,14 @@ class SavedConfigFileTest {
   }
 
   @Test
+  void anErrorNamesACauseThatIsHardToSee() {
+    assertThatThrownBy(() -> read("name:\u00A0one\npre-vote: true\n"))
+        .hasMessageEndingWith("a no-break space in place of a space at line 1, column 6");
+    assertThatThrownBy(() -> read("snapshot-count: \"5\"")).hasMessageEndingWith("without quotes");
+    assertThatThrownBy(() -> read("pre-vote: 'true'")).hasMessageEndingWith("without quotes");
+  }
+
+  @Test
   void latin1IsReportedWithTheFile() {
     assertThatThrownBy(() -> read("name: one\n# größe\n".getBytes(ISO_8859_1)))
         .isInstanceOf(BadUsageException.class)

@@ -7,6 +7,8 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
@@ -34,6 +36,11 @@ import org.snakeyaml.engine.v2.schema.FailsafeSchema;
 public final class Yaml {
   private static final int DEPTH_MAX = 20;
   private static final Set<String> NULL = Set.of("", "~", "null", "Null", "NULL");
+
+  /** After a key or a dash, as text from a web page has it. It looks like a space, but is none. */
+  private static final Pattern NO_BREAK_SPACE = Pattern.compile("(?m)^ *([\\w-]+:|-)\u00A0");
+
+  private static final String PASTED = "a no-break space in place of a space";
 
   private Yaml() {}
 
@@ -87,6 +94,10 @@ public final class Yaml {
     }
     if (!(failure instanceof MarkedYamlEngineException marked)) {
       return error("invalid YAML", Optional.empty());
+    }
+    final Matcher pasted = NO_BREAK_SPACE.matcher(text);
+    if (pasted.find()) {
+      return error(PASTED, text, pasted.end() - 1);
     }
     // For a line without a colon or an open quote, the problem shows only further down.
     final boolean isEarlier =
@@ -172,7 +183,7 @@ public final class Yaml {
   public static String key(NodeTuple entry) {
     final String key = entry.getKeyNode() instanceof ScalarNode scalar ? scalar.getValue() : "";
     if (key.startsWith("\u00A0")) {
-      throw error("a no-break space in place of a space", entry.getKeyNode());
+      throw error(PASTED, entry.getKeyNode());
     }
     return key;
   }
