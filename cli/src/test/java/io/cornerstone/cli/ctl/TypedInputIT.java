@@ -214,7 +214,7 @@ class TypedInputIT {
         "--endpoints=, endpoint status",
         "--endpoints=a endpoint status",
         "--endpoints=b defrag",
-        "--cacert=/none --endpoints=https://127.0.0.1:1 endpoint health"
+        "--cacert=no-such-ca.pem --endpoints=https://127.0.0.1:1 endpoint health"
       })
   void badInputEndsWithAMessage(String line) {
     Map<String, String> variables =
