@@ -83,8 +83,11 @@ class ObserverIT {
       recording.dump(file);
     }
     List<RecordedEvent> events = RecordingFile.readAllEvents(file);
-    RecordedEvent put = named(events, "Call").findFirst().orElseThrow();
-    assertThat(put.getString("method")).isEqualTo(PUT);
+    RecordedEvent put =
+        named(events, "Call")
+            .filter(call -> call.getString("method").equals(PUT))
+            .findFirst()
+            .orElseThrow();
     assertThat(put.getString("outcome")).isEqualTo("ok");
     assertThat(put.getString("endpoint")).isEqualTo(server.endpoint());
     assertThat(put.getInt("attempts")).isEqualTo(1);

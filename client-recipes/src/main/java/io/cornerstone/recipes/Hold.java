@@ -6,6 +6,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Guard;
 import io.cornerstone.recipes.internal.HeldWork;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -35,6 +36,9 @@ public interface Hold extends Guard, AutoCloseable {
   /**
    * A number that is greater for each later hold of the same name. A resource outside the cluster
    * that remembers the greatest token it has seen can refuse a former holder.
+   *
+   * <p>Tokens are revisions. They repeat after a restore from a backup that does not raise the
+   * revision, and after the cluster has lost its data.
    */
   long fencingToken();
 
@@ -55,6 +59,14 @@ public interface Hold extends Guard, AutoCloseable {
    * {@link #onLost} for a listener that can be removed.
    */
   CompletableFuture<LossCause> lost();
+
+  /**
+   * What is known about a loss beyond its {@link LossCause}, as a text for people. Present if the
+   * cluster has another history, as after a restore from a backup.
+   */
+  default Optional<String> lossDetail() {
+    return Optional.empty();
+  }
 
   /**
    * Calls a listener once, on the client's callback executor, when the hold is lost, or immediately

@@ -4,6 +4,7 @@ package io.cornerstone.recipes;
 public enum LossCause {
   /**
    * The session ended, and its lease with it: it expired, was revoked, or the client was closed.
+   * Also reported if the cluster has another history; see {@link Hold#lossDetail}.
    */
   SESSION_ENDED,
 

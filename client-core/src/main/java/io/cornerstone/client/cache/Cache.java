@@ -42,7 +42,8 @@ import org.slf4j.LoggerFactory;
  * on. All changes of a revision become visible together. While the connection is lost, the cache is
  * {@link CacheState.Stale}; then it continues at the next revision. If that revision is compacted
  * meanwhile, the cache reads the range again and reports the difference to its listeners, marked as
- * {@link CacheChange#resynced()}.
+ * {@link CacheChange#resynced()}. It does the same if the cluster was restored from a backup or has
+ * lost its data; its revision, and those of its entries, may then go back.
  *
  * <p><b>Freshness</b> is chosen for each read: see {@link Freshness}. A read that waits fails with
  * {@code DEADLINE_EXCEEDED} after {@link CacheOptions#readTimeout()}.
@@ -84,7 +85,7 @@ public final class Cache<V> implements AutoCloseable {
     this.content = new CacheContent<>(codec);
     this.ready = new ClientFuture<>(executor);
     this.feed = new Feed(keyspace, range, options, new Updates());
-    this.reads = new FreshReads<>(keyspace, range, options.readTimeout(), this::await);
+    this.reads = new FreshReads<>(keyspace, range, options.readTimeout(), new ReadContent());
   }
 
   /** Opens a cache of the keys that begin with a prefix. */
@@ -220,7 +221,7 @@ public final class Cache<V> implements AutoCloseable {
         new EtcdException(StatusCode.CANCELLED, null, "the cache is closed"));
   }
 
-  /** Implements {@link FreshReads.Content}. */
+  /** See {@link FreshReads.Content#await}. */
   private <R> boolean await(
       Predicate<CacheContent<V>> isSatisfied,
       Function<CacheContent<V>, R> answer,
@@ -331,8 +332,40 @@ public final class Cache<V> implements AutoCloseable {
     all.forEach(ListenerQueue::flush);
   }
 
+  /** Gives reads access to the content. */
+  private final class ReadContent implements FreshReads.Content<V> {
+    @Override
+    public CacheContent.Position position() {
+      synchronized (lock) {
+        return content.position();
+      }
+    }
+
+    @Override
+    public boolean isHistoryOver() {
+      return feed.isHistoryOver();
+    }
+
+    @Override
+    public <R> boolean await(
+        Predicate<CacheContent<V>> isSatisfied,
+        Function<CacheContent<V>, R> answer,
+        ClientFuture<R> result,
+        boolean mayWait) {
+      return Cache.this.await(isSatisfied, answer, result, mayWait);
+    }
+  }
+
   /** Applies the updates of the feed. */
   private final class Updates implements Feed.Sink {
+    @Override
+    public void gap(Throwable cause) {
+      synchronized (lock) {
+        content.gap();
+      }
+      stale(cause);
+    }
+
     @Override
     public void listed(List<KeyValue> kvs, long revision) {
       List<CacheContent.Undecodable> undecodable;

@@ -5,17 +5,17 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.internal.history.KeyVersion;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEvent;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * the highest modRevision is at most c, each key that exists at r has the version that it had at c,
  * so the keys at r are a subset of the keys here. If their number is equal too, the content at c
  * and at r is the same. Otherwise events are still to arrive, and the digest is compared again
- * after each of them.
+ * after each of them. The highest modRevisions must be equal too: after a restore from a backup,
+ * the cluster may have older versions than the cache.
  *
  * <p>A digest of the whole range advances the cache to r. The events of keys that were created and
  * deleted again between c and r can arrive after that. The cache holds them back until each key's
@@ -37,9 +38,8 @@ import org.jspecify.annotations.Nullable;
 final class CacheContent<V> {
   private final Codec<V> codec;
   private final TreeMap<Bytes, CacheEntry<V>> entries = new TreeMap<>();
-  // Existing keys without a version that could be decoded. They count in the comparison with a
-  // digest.
-  private final TreeSet<Bytes> withoutValue = new TreeSet<>();
+  // The versions of all existing keys, including those that could not be decoded.
+  private final TreeMap<Bytes, KeyVersion> versions = new TreeMap<>();
   private final List<Undecodable> undecodable = new ArrayList<>();
   private final List<WatchEvent> heldBack = new ArrayList<>();
   // The keys that the held events have created and not yet deleted.
@@ -48,7 +48,17 @@ final class CacheContent<V> {
   private long applied;
   // The content equals that of the cluster at this revision.
   private long revision;
+  private long gaps;
+  private boolean awaitsList;
   private @Nullable CacheSnapshot<V> snapshot;
+
+  /**
+   * The state of the content when a read begins.
+   *
+   * @param gaps how often events were missing
+   * @param revision the cluster has reached it, unless it is restored; 0 if that is unknown
+   */
+  record Position(long gaps, long revision) {}
 
   /** A version for whose value the codec threw. */
   record Undecodable(Bytes key, long modRevision, RuntimeException cause) {}
@@ -59,6 +69,30 @@ final class CacheContent<V> {
 
   long revision() {
     return revision;
+  }
+
+  Position position() {
+    return new Position(gaps, awaitsList ? 0 : revision);
+  }
+
+  /** Events are missing, or the cluster was restored. A list is requested next. */
+  void gap() {
+    gaps++;
+    awaitsList = true;
+  }
+
+  /** Whether the revision may belong to another history, until the next list has arrived. */
+  boolean awaitsList() {
+    return awaitsList;
+  }
+
+  /** Whether the content includes all writes that a read must see, which has got this digest. */
+  boolean isCurrent(Position atStart, RangeDigest digest, boolean isWhole) {
+    if (awaitsList) {
+      return false;
+    }
+    boolean isListedSince = gaps != atStart.gaps();
+    return isListedSince || (digest.revision() >= atStart.revision() && covers(digest, isWhole));
   }
 
   Optional<CacheEntry<V>> get(Bytes key) {
@@ -110,7 +144,7 @@ final class CacheContent<V> {
       if (event instanceof WatchEvent.Put put) {
         put(put.kv(), false, changes);
       } else {
-        withoutValue.remove(event.key());
+        versions.remove(event.key());
         change(event.key(), Optional.empty(), event.modRevision(), false, changes);
       }
     }
@@ -123,17 +157,16 @@ final class CacheContent<V> {
     moveTo(applied);
   }
 
-  /** Replaces the content by a list of all keys, and returns the changes in order of revisions. */
+  /**
+   * Replaces the content by a list of all keys, and returns the changes in order of revisions.
+   * After a restore, the list may have a lower revision and older versions than the content.
+   */
   List<CacheChange<V>> replace(List<KeyValue> listed, long listRevision) {
     heldBack.clear();
     awaitingDeletion.clear();
-    if (listRevision < revision) { // A digest has shown that the content is newer than the list.
-      progress(listRevision);
-      return List.of();
-    }
     Set<Bytes> existing = new HashSet<>();
     listed.forEach(kv -> existing.add(kv.key()));
-    withoutValue.retainAll(existing);
+    versions.keySet().retainAll(existing);
     List<CacheChange<V>> changes = new ArrayList<>();
     for (Bytes key : List.copyOf(entries.keySet())) {
       if (!existing.contains(key)) {
@@ -141,19 +174,20 @@ final class CacheContent<V> {
       }
     }
     for (KeyValue kv : listed) {
-      CacheEntry<V> before = entries.get(kv.key());
-      if (before == null || before.modRevision() != kv.modRevision()) {
+      if (!KeyVersion.of(kv).equals(versions.get(kv.key()))) {
         put(kv, true, changes);
       }
       CacheEntry<V> after = entries.get(kv.key());
       if (after != null && after.createRevision() != kv.createRevision()) {
         // Deleted and created again with a value that cannot be decoded.
         change(kv.key(), Optional.empty(), listRevision, true, changes);
-        withoutValue.add(kv.key());
       }
     }
     changes.sort((a, b) -> Long.compare(a.revision(), b.revision()));
-    progress(listRevision);
+    applied = listRevision;
+    revision = listRevision;
+    snapshot = null;
+    awaitsList = false;
     return changes;
   }
 
@@ -162,27 +196,28 @@ final class CacheContent<V> {
     if (revision >= digest.revision()) {
       return true;
     }
-    boolean same = digest.lastModRevision() <= revision && digest.count() == count(digest.scope());
+    Collection<KeyVersion> own = versionsIn(digest.scope());
+    boolean same =
+        digest.lastModRevision() <= revision
+            && digest.count() == own.size()
+            && digest.lastModRevision()
+                == own.stream().mapToLong(KeyVersion::modRevision).max().orElse(0);
     if (same && isWhole) {
       moveTo(digest.revision());
     }
     return same;
   }
 
-  private int count(KeyRange scope) {
-    return count(scope, entries.navigableKeySet()) + count(scope, withoutValue);
-  }
-
-  private static int count(KeyRange scope, NavigableSet<Bytes> keys) {
+  private Collection<KeyVersion> versionsIn(KeyRange scope) {
     if (scope.isSingle()) {
-      return keys.contains(scope.key()) ? 1 : 0;
+      return versions.subMap(scope.key(), true, scope.key(), true).values();
     }
     Bytes rangeEnd = scope.rangeEnd();
     if (rangeEnd.equals(KeyRange.all().rangeEnd())) {
-      return keys.tailSet(scope.key(), true).size();
+      return versions.tailMap(scope.key(), true).values();
     }
     boolean isEmpty = rangeEnd.compareTo(scope.key()) <= 0;
-    return isEmpty ? 0 : keys.subSet(scope.key(), true, rangeEnd, false).size();
+    return isEmpty ? List.of() : versions.subMap(scope.key(), true, rangeEnd, false).values();
   }
 
   private void moveTo(long to) {
@@ -209,17 +244,14 @@ final class CacheContent<V> {
 
   /** Applies a version. If it cannot be decoded, the previous version stays. */
   private void put(KeyValue kv, boolean resynced, List<CacheChange<V>> changes) {
+    versions.put(kv.key(), KeyVersion.of(kv));
     V value;
     try {
       value = requireNonNull(codec.decode(kv.value()), "the codec returned null");
     } catch (RuntimeException e) {
       undecodable.add(new Undecodable(kv.key(), kv.modRevision(), e));
-      if (!entries.containsKey(kv.key())) {
-        withoutValue.add(kv.key());
-      }
       return;
     }
-    withoutValue.remove(kv.key());
     CacheEntry<V> entry = new CacheEntry<>(kv.key(), value, kv.createRevision(), kv.modRevision());
     change(kv.key(), Optional.of(entry), kv.modRevision(), resynced, changes);
   }

@@ -6,6 +6,7 @@ import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Keyspace;
 import io.cornerstone.client.internal.callback.Delays;
+import io.cornerstone.client.internal.history.HistoryBound;
 import io.cornerstone.client.internal.retry.TransientCodes;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
@@ -14,6 +15,7 @@ import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
+import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Supplies a cache with content: lists the range in pages at one revision, watches from the next
- * revision on, and lists again if that revision is compacted. Runs on the callback executor, one
- * step at a time.
+ * revision on, and lists again if that revision is compacted or the cluster has another history.
+ * Runs on the callback executor, one step at a time.
  */
 final class Feed {
   private static final Bytes ZERO = KeyRange.all().rangeEnd();
@@ -50,6 +52,9 @@ final class Feed {
     /** No changes arrive until {@link #resumed} or {@link #listed}. */
     void stale(Throwable cause);
 
+    /** Changes are missing. A list is requested after this call. */
+    void gap(Throwable cause);
+
     /** Changes arrive again, without a gap. */
     void resumed();
 
@@ -73,6 +78,11 @@ final class Feed {
   /** Lists the range at the newest revision. */
   void list() {
     page(range, 0, new ArrayList<>());
+  }
+
+  /** Whether the watcher follows a history that has ended, and is about to report that. */
+  boolean isHistoryOver() {
+    return watcher instanceof HistoryBound bound && bound.isHistoryOver();
   }
 
   void close() {
@@ -119,14 +129,21 @@ final class Feed {
     }
     if (cause instanceof EtcdException e && e.code() == StatusCode.CANCELLED) {
       sink.closed(); // The client was closed.
-    } else if (cause instanceof CompactedException) {
-      retries.execute(this::list); // Compacted between two pages.
+    } else if (cause instanceof CompactedException
+        || (cause instanceof EtcdException e && e.error().orElse(null) == EtcdError.FUTURE_REV)) {
+      retries.execute(this::list); // Compacted or restored between two pages.
     } else if (cause instanceof EtcdException e && TransientCodes.contains(e.code())) {
       sink.stale(cause);
       retries.execute(this::list);
     } else {
       sink.failed(cause);
     }
+  }
+
+  private void listAgain(Throwable cause) {
+    sink.gap(cause);
+    watcher = null;
+    list();
   }
 
   private void watch(long revision) {
@@ -183,12 +200,13 @@ final class Feed {
         return;
       }
       if (end instanceof WatchEnd.Compacted gap) {
-        sink.stale(
+        listAgain(
             new CompactedException(
                 StatusCode.OUT_OF_RANGE,
                 gap.nextRevision(),
                 "revision " + gap.nextRevision() + " is compacted"));
-        list();
+      } else if (end instanceof WatchEnd.Refused refused && refused.isHistoryChange()) {
+        listAgain(new EtcdException(StatusCode.DATA_LOSS, null, refused.reason()));
       } else if (end instanceof WatchEnd.Closed) {
         sink.closed();
       } else {

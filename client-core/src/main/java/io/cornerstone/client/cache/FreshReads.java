@@ -10,7 +10,7 @@ import io.cornerstone.protocol.StatusCode;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -25,8 +25,13 @@ final class FreshReads<V> {
   private final Content<V> content;
 
   /** Completes reads from the content of the cache. */
-  @FunctionalInterface
   interface Content<V> {
+    /** The state of the content now. */
+    CacheContent.Position position();
+
+    /** Whether the client has noticed another history, even if the cache is not told yet. */
+    boolean isHistoryOver();
+
     /**
      * Completes a read when the content satisfies it.
      *
@@ -60,30 +65,33 @@ final class FreshReads<V> {
       content.await(c -> true, answer, result, true);
     } else if (freshness instanceof Freshness.AtLeast atLeast) {
       long least = atLeast.revision();
-      Predicate<CacheContent<V>> isReached = c -> c.revision() >= least;
+      Predicate<CacheContent<V>> isReached =
+          c -> c.revision() >= least && !c.awaitsList() && !content.isHistoryOver();
       if (!content.await(isReached, answer, result, false)) {
         requestDigest(
             scope,
             result,
-            digest ->
+            (digest, isCurrent) ->
                 content.await(
-                    c -> isReached.test(c) || (digest.revision() >= least && covers(c, digest)),
+                    c -> isReached.test(c) || (digest.revision() >= least && isCurrent.test(c)),
                     answer,
                     result,
                     true));
       }
     } else {
       requestDigest(
-          scope, result, digest -> content.await(c -> covers(c, digest), answer, result, true));
+          scope, result, (digest, isCurrent) -> content.await(isCurrent, answer, result, true));
     }
     return limited(result);
   }
 
-  private boolean covers(CacheContent<V> content, RangeDigest digest) {
-    return content.covers(digest, digest.scope().equals(range));
-  }
-
-  private void requestDigest(KeyRange scope, ClientFuture<?> result, Consumer<RangeDigest> then) {
+  /** Passes on a digest, and the test whether the content is as new as that. */
+  private void requestDigest(
+      KeyRange scope,
+      ClientFuture<?> result,
+      BiConsumer<RangeDigest, Predicate<CacheContent<V>>> then) {
+    CacheContent.Position atStart = content.position();
+    boolean isWhole = scope.equals(range);
     keyspace
         .kv()
         .get(scope, RangeDigest.REQUEST)
@@ -92,7 +100,9 @@ final class FreshReads<V> {
               if (failure != null) {
                 result.completeExceptionally(failure);
               } else {
-                then.accept(RangeDigest.of(scope, found));
+                RangeDigest digest = RangeDigest.of(scope, found);
+                then.accept(
+                    digest, c -> !content.isHistoryOver() && c.isCurrent(atStart, digest, isWhole));
               }
             });
   }

@@ -1,6 +1,7 @@
 package io.cornerstone.client.lease;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -29,6 +30,15 @@ public interface KeepAlive extends AutoCloseable {
 
   /** Completes with the final state, {@link LeaseState.Lost} or {@link LeaseState.Closed}. */
   CompletableFuture<LeaseState> ended();
+
+  /**
+   * What is known about a loss beyond its {@link LeaseState.LostCause}, as a text for people.
+   * Present if the lease was lost because the cluster has another history, as after a restore from
+   * a backup.
+   */
+  default Optional<String> lossDetail() {
+    return Optional.empty();
+  }
 
   /**
    * Stops renewing the lease. The lease is not revoked; it expires. Does nothing when repeated or

@@ -31,7 +31,10 @@ public sealed interface LeaseState {
 
   /** The reason why a lease was lost. */
   enum LostCause {
-    /** The server reported that the lease does not exist: it expired or was revoked. */
+    /**
+     * The server reported that the lease does not exist: it expired or was revoked. Also used if
+     * the cluster has another history; see {@link KeepAlive#lossDetail}.
+     */
     GONE_AT_SERVER,
     /** No server confirmed a renewal before the lease expired. */
     NOT_CONFIRMED_IN_TIME

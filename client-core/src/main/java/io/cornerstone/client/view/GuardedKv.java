@@ -26,7 +26,7 @@ record GuardedKv(Kv kv, RevisionGuard guard) implements Kv {
   public CompletableFuture<GetResult> get(KeyRange range, GetOptions options) {
     return requireNonNull(options, "options").revision() > 0
         ? kv.get(range, options)
-        : guard.read(() -> kv.get(range, options), GetResult::revision);
+        : guard.read(() -> kv.get(range, options), GetResult::revision, range);
   }
 
   /** Reads in pages. The first goes through the guard; the others read at its revision. */
@@ -38,12 +38,12 @@ record GuardedKv(Kv kv, RevisionGuard guard) implements Kv {
 
   @Override
   public CompletableFuture<PutResult> put(Bytes key, Bytes value, PutOptions options) {
-    return guard.write(kv.put(key, value, options), PutResult::revision);
+    return guard.write(() -> kv.put(key, value, options), PutResult::revision);
   }
 
   @Override
   public CompletableFuture<DeleteResult> delete(KeyRange range, DeleteOptions options) {
-    return guard.write(kv.delete(range, options), DeleteResult::revision);
+    return guard.write(() -> kv.delete(range, options), DeleteResult::revision);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.cornerstone.client.view;
 
+import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.internal.callback.ClientFuture;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -9,8 +10,11 @@ final class GuardedRead<T> {
   private final RevisionGuard guard;
   private final RevisionGuard.Read<T> read;
   private final RevisionGuard.Revisioned<T> revision;
-  private final long least;
+  private final @Nullable KeyRange range;
   private final ClientFuture<T> result;
+  // Revisions that are seen after the start of the read do not apply to it.
+  private long least;
+  private long received;
   private int sent;
   private volatile @Nullable CompletableFuture<T> call;
 
@@ -18,11 +22,11 @@ final class GuardedRead<T> {
       RevisionGuard guard,
       RevisionGuard.Read<T> read,
       RevisionGuard.Revisioned<T> revision,
-      long least) {
+      @Nullable KeyRange range) {
     this.guard = guard;
     this.read = read;
     this.revision = revision;
-    this.least = least;
+    this.range = range;
     this.result = new ClientFuture<>(guard.callbackExecutor());
   }
 
@@ -34,8 +38,15 @@ final class GuardedRead<T> {
             running.cancel(false);
           }
         });
-    send();
+    begin();
     return result;
+  }
+
+  private void begin() {
+    least = guard.seenRevision();
+    received = guard.receivedRevision();
+    sent = 0;
+    send();
   }
 
   private void send() {
@@ -59,6 +70,17 @@ final class GuardedRead<T> {
       result.complete(answer);
     } else if (sent < guard.attemptsMax()) {
       guard.pausing().execute(this::send);
+    } else if (range != null && at < received) {
+      CompletableFuture<Void> unused =
+          guard.isRestored(range, received).thenAccept(isRestored -> confirmed(isRestored, at));
+    } else {
+      confirmed(false, at);
+    }
+  }
+
+  private void confirmed(boolean isRestored, long at) {
+    if (isRestored) {
+      begin();
     } else {
       result.completeExceptionally(new StaleReadException(least, at));
     }

@@ -2,16 +2,20 @@ package io.cornerstone.client.view;
 
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Keyspace;
 import io.cornerstone.client.internal.callback.Delays;
+import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.Kv;
 import io.cornerstone.client.lease.Leases;
+import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.watch.Watch;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A key space with monotonic serializable reads: no read returns an older state than a previous
@@ -32,24 +36,30 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>Writes, and reads at a given revision, are not affected. A write of unknown outcome has no
  * revision, so later reads may or may not see it. Watches and leases are those of the underlying
  * key space. Thread-safe.
+ *
+ * <p>If the cluster was restored from a backup, no member reaches the seen revision. So a read that
+ * has used all attempts asks the cluster once with a linearizable request. If the cluster is behind
+ * a revision that it has reported to this guard, the guard starts again from there.
  */
 @SuppressWarnings("InlineMeSuggester")
 public final class RevisionGuard implements Keyspace {
   private static final int ATTEMPTS_DEFAULT = 8;
   private static final Duration PAUSE_DEFAULT = Duration.ofMillis(20);
 
+  private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(2);
+
   private final Keyspace keyspace;
   private final boolean learnsFromReads;
   private final int attemptsMax;
   private final Duration pause;
-  private final AtomicLong seen;
+  private final SeenRevision seen;
 
   private RevisionGuard(
       Keyspace keyspace,
       boolean learnsFromReads,
       int attemptsMax,
       Duration pause,
-      AtomicLong seen) {
+      SeenRevision seen) {
     this.keyspace = keyspace;
     this.learnsFromReads = learnsFromReads;
     this.attemptsMax = attemptsMax;
@@ -64,7 +74,7 @@ public final class RevisionGuard implements Keyspace {
         true,
         ATTEMPTS_DEFAULT,
         PAUSE_DEFAULT,
-        new AtomicLong());
+        new SeenRevision());
   }
 
   /** Each read sees at least all earlier writes. A read may return less than an earlier read. */
@@ -74,7 +84,7 @@ public final class RevisionGuard implements Keyspace {
         false,
         ATTEMPTS_DEFAULT,
         PAUSE_DEFAULT,
-        new AtomicLong());
+        new SeenRevision());
   }
 
   /**
@@ -102,12 +112,12 @@ public final class RevisionGuard implements Keyspace {
 
   /** The highest revision that was seen; 0 if there is none. */
   public long seenRevision() {
-    return seen.get();
+    return seen.highest();
   }
 
   /** Adds a revision from another source, for example from another process. */
   public void sawRevision(long revision) {
-    seen.accumulateAndGet(revision, Math::max);
+    seen.add(revision);
   }
 
   @Override
@@ -117,7 +127,7 @@ public final class RevisionGuard implements Keyspace {
 
   @Override
   public Txn txn() {
-    return new GuardedTxn(keyspace.txn(), this, true);
+    return new GuardedTxn(keyspace.txn(), this, true, null);
   }
 
   @Override
@@ -135,19 +145,45 @@ public final class RevisionGuard implements Keyspace {
     return keyspace.callbackExecutor();
   }
 
-  <T> CompletableFuture<T> write(CompletableFuture<T> call, Revisioned<T> revision) {
+  <T> CompletableFuture<T> write(Supplier<CompletableFuture<T>> call, Revisioned<T> revision) {
+    long floor = seen.received();
     return MappedFuture.of(
-        call,
+        call.get(),
         answer -> {
-          sawRevision(revision.of(answer));
+          seen.addCurrent(revision.of(answer), floor);
           return answer;
         });
   }
 
-  <T> CompletableFuture<T> read(Read<T> read, Revisioned<T> revision) {
-    long least =
-        seen.get(); // Revisions that are seen after the start of the read do not apply to it.
-    return new GuardedRead<>(this, read, revision, least).start();
+  /**
+   * Sends a read until its revision is high enough.
+   *
+   * @param range keys that it reads; null if there are none
+   */
+  <T> CompletableFuture<T> read(Read<T> read, Revisioned<T> revision, @Nullable KeyRange range) {
+    return new GuardedRead<>(this, read, revision, range).start();
+  }
+
+  /** The highest revision in a response. */
+  long receivedRevision() {
+    return seen.received();
+  }
+
+  /** Whether the cluster is behind a revision that it has reported. If so, drops that revision. */
+  CompletableFuture<Boolean> isRestored(KeyRange readable, long received) {
+    return keyspace
+        .txn()
+        .withTimeout(CONFIRMATION_TIMEOUT)
+        .then(Op.get(readable, GetOptions.DEFAULT.withCountOnly()))
+        .commit()
+        .handle(
+            (current, failure) -> {
+              boolean isBehind = failure == null && current.revision() < received;
+              if (isBehind) {
+                seen.addCurrent(current.revision(), received);
+              }
+              return isBehind;
+            });
   }
 
   int attemptsMax() {
@@ -160,7 +196,7 @@ public final class RevisionGuard implements Keyspace {
 
   void sawRead(long revision) {
     if (learnsFromReads) {
-      sawRevision(revision);
+      seen.addReceived(revision);
     }
   }
 

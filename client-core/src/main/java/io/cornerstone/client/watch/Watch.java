@@ -96,7 +96,9 @@ public interface Watch {
   /**
    * Continues after a compaction that removed the next revision, instead of ending with {@link
    * WatchEnd.Compacted}. The watcher lists its range at a revision R, reports the difference to
-   * what it has reported before, and watches on from R + 1.
+   * what it has reported before, and watches on from R + 1. It does the same if the cluster has
+   * {@linkplain WatchEnd.Refused#isHistoryChange another history}; R and the reported versions may
+   * then be older than earlier ones, and keys without an event so far are reported too.
    *
    * <pre>{@code
    * client.watch().prefix("config/").resyncAfterCompaction().listen(event -> {
@@ -117,7 +119,7 @@ public interface Watch {
    * have no previous version. They arrive in one batch in order of revisions, deletes after puts.
    * {@link WatchListener#onProgress} with R follows, then the events after R. Filters apply.
    *
-   * <p><b>Memory.</b> The watcher keeps each known key: its bytes and about 100 more. During a
+   * <p><b>Memory.</b> The watcher keeps each known key: its bytes and about 130 more. During a
    * resync it also keeps the changed versions. If there are more than {@link
    * ResyncOptions#keysMax()} keys, the watcher stops tracking them, and the next such compaction
    * ends it.

@@ -12,7 +12,8 @@ public sealed interface WatchEnd {
 
   /**
    * The next revision is compacted, so events may be missing. Read the current state and start a
-   * new watcher after its revision, or use {@link Watch#resyncAfterCompaction()}.
+   * new watcher after its revision, or use {@link Watch#resyncAfterCompaction()}. A restore from a
+   * backup that raises the revision has this effect too; keys may then have older versions again.
    *
    * @param nextRevision the revision at which the watcher would have continued
    * @param compactRevision the revision of the compaction; 0 if the server did not report it
@@ -20,9 +21,10 @@ public sealed interface WatchEnd {
   record Compacted(long nextRevision, long compactRevision) implements WatchEnd {}
 
   /**
-   * The server refused the watcher.
+   * The server refused the watcher, or the cluster has {@linkplain #isHistoryChange another
+   * history}.
    *
-   * @param reason the server's message
+   * @param reason the server's message, or what has shown the other history
    * @param error the etcd error with this message, if there is one
    */
   record Refused(String reason, Optional<EtcdError> error) implements WatchEnd {
@@ -35,6 +37,15 @@ public sealed interface WatchEnd {
     /** Whether the range was empty: its end is at or below its key. */
     public boolean isEmptyRange() {
       return reason.equals("mvcc: watcher range is empty");
+    }
+
+    /**
+     * Whether the cluster has another history than the one that the watcher has followed: it was
+     * restored from a backup, has lost its data, or was replaced. Drop all state and revisions that
+     * came from it, read the current state, and start a new watcher.
+     */
+    public boolean isHistoryChange() {
+      return reason.startsWith("the cluster has another history");
     }
   }
 }

@@ -138,7 +138,9 @@ final class WatchSubscription implements Flow.Subscription {
         return;
       }
       pending.add(batch);
-      onProgress(batch.revision());
+      // Synthetic events may have old revisions. Their header has that of the list.
+      boolean isResync = batch.events().get(0).isSynthetic();
+      onProgress(isResync ? batch.header().revision() : batch.revision());
       if (waiting.incrementAndGet() >= pendingMax && !full) {
         full = true;
         close();
@@ -148,7 +150,7 @@ final class WatchSubscription implements Flow.Subscription {
 
     @Override
     public void onProgress(long revision) {
-      next = Math.max(next, revision + 1);
+      next = revision + 1; // Lower than before if the cluster was restored.
     }
 
     @Override

@@ -117,14 +117,40 @@ class CacheContentTest {
   }
 
   @Test
-  void ignoresAListThatIsOlderThanADigest() {
+  void aDigestDoesNotOvertakeAListThatIsUnderWay() {
     mirror.replace(List.of(), 5);
-    assertThat(mirror.covers(new RangeDigest(ALL, 9, 0, 0), true)).isTrue();
+    mirror.gap();
 
-    assertThat(mirror.replace(List.of(kv("x", "1", 6)), 7)).isEmpty();
+    assertThat(mirror.isCurrent(mirror.position(), new RangeDigest(ALL, 9, 0, 0), true)).isFalse();
 
-    assertThat(mirror.get(Bytes.of("x"))).isEmpty();
-    assertThat(mirror.apply(batch(delete("x", 8)))).isEmpty();
+    assertThat(mirror.revision()).isEqualTo(5);
+  }
+
+  @Test
+  void takesAListFromARestoredCluster() {
+    mirror.replace(List.of(kv("a", "2", 7), kv("b", "2", 3), kv("c", "1", 2), kv("d", "1", 8)), 9);
+    mirror.gap();
+
+    assertThat(mirror.replace(List.of(kv("a", "1", 4), kv("b", "3", 3), kv("c", "1", 2)), 4))
+        .extracting(change -> change.key().utf8() + change.after().map(CacheEntry::value))
+        .containsExactlyInAnyOrder("aOptional[1]", "bOptional[3]", "dOptional.empty");
+
+    assertThat(mirror.snapshot().revision()).isEqualTo(4);
+    assertThat(mirror.apply(batch(put("a", "5", 5)))).hasSize(1);
+  }
+
+  @Test
+  void isNotCurrentIfADigestShowsOlderVersionsOrALowerRevision() {
+    mirror.replace(List.of(kv("a", "2", 7)), 9);
+    CacheContent.Position atStart = mirror.position();
+    RangeDigest lower = new RangeDigest(ALL, 4, 1, 4);
+
+    assertThat(mirror.isCurrent(atStart, new RangeDigest(ALL, 1004, 1, 4), true)).isFalse();
+    assertThat(mirror.isCurrent(atStart, lower, true)).isFalse();
+
+    mirror.gap();
+    mirror.replace(List.of(kv("a", "1", 4)), 4);
+    assertThat(mirror.isCurrent(atStart, lower, true)).isTrue();
   }
 
   private static WatchEvent delete(String key, long revision) {

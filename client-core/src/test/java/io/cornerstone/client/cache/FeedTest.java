@@ -42,7 +42,7 @@ class FeedTest {
     store.kv.write("a", "x");
     store.watchers.get(0).listener().onClosed(new WatchEnd.Compacted(2, 5));
     store.steps.run();
-    assertThat(calls).containsExactly("listed 0 at 1", "stale", "listed 1 at 2");
+    assertThat(calls).containsExactly("listed 0 at 1", "gap", "listed 1 at 2");
     assertThat(store.watchers.get(1).watch().startRevision()).isEqualTo(3);
   }
 
@@ -133,6 +133,11 @@ class FeedTest {
     @Override
     public void stale(Throwable cause) {
       calls.add("stale");
+    }
+
+    @Override
+    public void gap(Throwable cause) {
+      calls.add("gap");
     }
 
     @Override

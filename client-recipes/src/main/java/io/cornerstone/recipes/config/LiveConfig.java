@@ -67,7 +67,7 @@ public final class LiveConfig<T> implements AutoCloseable {
   private final CompletableFuture<LiveConfig<T>> ready = new CompletableFuture<>();
   private final Slot follower = new Slot();
   private volatile @Nullable T value; // Null before the first valid value.
-  private long modRevision; // Of the last value that was received.
+  private @Nullable KeyValue version; // The last one that was received.
 
   private LiveConfig(String name, Codec<T> codec, @Nullable Path lastGood) {
     this.key = Bytes.of(QueueRule.requireName(name));
@@ -199,10 +199,10 @@ public final class LiveConfig<T> implements AutoCloseable {
     @Override
     public void onKeys(Map<Bytes, KeyValue> keys) {
       Optional.ofNullable(keys.get(key))
-          .filter(kv -> kv.modRevision() != modRevision)
+          .filter(kv -> !kv.equals(version)) // A restored cluster uses revisions again.
           .ifPresent(
               kv -> {
-                modRevision = kv.modRevision();
+                version = kv;
                 changed(kv);
               });
     }

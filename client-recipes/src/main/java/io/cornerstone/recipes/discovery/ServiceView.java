@@ -97,7 +97,7 @@ public final class ServiceView<T> implements AutoCloseable {
   }
 
   /** A description, decoded once; empty if that failed. */
-  private record Decoded<T>(long modRevision, Optional<T> instance) {}
+  private record Decoded<T>(Bytes encoded, Optional<T> instance) {}
 
   private final class Keys implements RangeFollower.Listener {
     private Map<Bytes, Decoded<T>> known = Map.of(); // Calls come one after the other.
@@ -107,8 +107,7 @@ public final class ServiceView<T> implements AutoCloseable {
       Map<Bytes, Decoded<T>> now = new LinkedHashMap<>();
       for (KeyValue kv : keys.values()) {
         Decoded<T> last = known.get(kv.key());
-        now.put(
-            kv.key(), last != null && last.modRevision() == kv.modRevision() ? last : decode(kv));
+        now.put(kv.key(), last != null && last.encoded().equals(kv.value()) ? last : decode(kv));
       }
       known = now;
       List<T> before = instances;
@@ -126,7 +125,7 @@ public final class ServiceView<T> implements AutoCloseable {
       } catch (RuntimeException e) {
         LOG.warn("an instance of a service cannot be decoded; it is left out: {}", kv.key(), e);
       }
-      return new Decoded<>(kv.modRevision(), instance);
+      return new Decoded<>(kv.value(), instance);
     }
 
     private void tell(Consumer<? super List<T>> listener) {

@@ -11,6 +11,7 @@ import io.cornerstone.recipes.ReleaseRequest;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -65,6 +66,11 @@ public final class JointHold implements Hold {
     CompletableFuture<LossCause> lost = new CompletableFuture<>();
     onLost(lost::complete);
     return lost;
+  }
+
+  @Override
+  public Optional<String> lossDetail() {
+    return keys.stream().flatMap(key -> key.lossDetail().stream()).findFirst();
   }
 
   @Override

@@ -25,7 +25,7 @@ final class KeyWatch implements Registration {
   /** Receives at most one call, on the callback executor. */
   interface Listener {
     /**
-     * A key has changed, or may have changed while the history was compacted. The listener must
+     * A key has changed, or may have changed in a compacted or replaced history. The listener must
      * read the current state.
      *
      * @param isDeleted whether a key was certainly deleted
@@ -107,7 +107,7 @@ final class KeyWatch implements Registration {
       if (end instanceof WatchEnd.Closed || isOver.getAndSet(true)) {
         return;
       }
-      if (end instanceof WatchEnd.Refused refused) {
+      if (end instanceof WatchEnd.Refused refused && !refused.isHistoryChange()) {
         listener.onRefused(
             new EtcdException(
                 StatusCode.FAILED_PRECONDITION, refused.error().orElse(null), refused.reason()));

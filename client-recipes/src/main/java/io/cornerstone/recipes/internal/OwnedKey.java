@@ -19,6 +19,7 @@ import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -95,6 +96,11 @@ public class OwnedKey implements Hold {
   public final CompletableFuture<LossCause> lost() {
     watchOnce();
     return lost.copy();
+  }
+
+  @Override
+  public final Optional<String> lossDetail() {
+    return session.lossDetail();
   }
 
   @Override

@@ -7,7 +7,6 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
-import io.cornerstone.client.watch.ResyncOptions;
 import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
@@ -24,8 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a local copy of the keys in a range: lists them at one revision, and watches from the next
- * one. Continues after lost connections and compactions. Ends if the client is closed, and by
- * default if the cluster refuses a request.
+ * one. Continues after lost connections, and lists the keys again after a compaction or a restore.
+ * Ends if the client is closed, and by default if the cluster refuses a request.
  */
 public final class RangeFollower implements Registration {
   private static final Logger LOG = LoggerFactory.getLogger(RangeFollower.class);
@@ -146,14 +145,7 @@ public final class RangeFollower implements Registration {
     if (isClosed) {
       return;
     }
-    watcher.put(
-        client
-                .watch()
-                .range(range)
-                .from(found.revision() + 1)
-                .resyncAfterCompaction(ResyncOptions.DEFAULT.withKnownKeys(keys.keySet()))
-                .listen(new Events())
-            ::close);
+    watcher.put(client.watch().range(range).from(found.revision() + 1).listen(new Events())::close);
   }
 
   private void report() {
@@ -207,12 +199,9 @@ public final class RangeFollower implements Registration {
       report();
     }
 
-    /**
-     * Whether the event starts a new revision, so that all changes of the previous one are known.
-     * Events of a resync do not, because the keys are only complete at its end.
-     */
+    /** Whether the event starts a new revision: all changes of the previous one are known. */
     private boolean isNext(WatchEvent event, long revision) {
-      return revision > 0 && event.modRevision() > revision && !event.isSynthetic();
+      return revision > 0 && event.modRevision() > revision;
     }
 
     @Override
@@ -220,14 +209,14 @@ public final class RangeFollower implements Registration {
       if (isClosed) {
         return;
       }
-      if (end instanceof WatchEnd.Refused refused) {
+      if (end instanceof WatchEnd.Refused refused && !refused.isHistoryChange()) {
         end(
             new EtcdException(
                 StatusCode.FAILED_PRECONDITION, refused.error().orElse(null), refused.reason()));
       } else if (end instanceof WatchEnd.Closed) {
         end(new EtcdException(StatusCode.CANCELLED, null, "the client is closed"));
       } else {
-        list(); // Too many keys for a resync: lists them again.
+        list();
       }
     }
   }

@@ -58,7 +58,8 @@ public final class Topic<T> {
 
     /**
      * The last call: the required history was {@linkplain WatchEnd.Compacted compacted}, the
-     * cluster refuses to return the messages, or the subscription was closed.
+     * cluster has {@linkplain WatchEnd.Refused#isHistoryChange another history} or refuses to
+     * return the messages, or the subscription was closed.
      */
     default void onEnded(WatchEnd end) {}
   }

@@ -250,7 +250,8 @@ final class Outbox implements WorkLoop.Work {
       return;
     }
     Optional<KeyValue> key = answer.get(0).first();
-    if (key.isEmpty()) { // With the session, or by another client.
+    // Deleted with the session or by another client, or restored from a backup.
+    if (key.isEmpty() || key.get().modRevision() < own.modRevision()) {
       writer = null;
       retryOrFail(batch, doubt);
     } else if (key.get().modRevision() == own.modRevision()) {

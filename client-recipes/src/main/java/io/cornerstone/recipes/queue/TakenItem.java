@@ -22,6 +22,7 @@ import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -152,6 +153,11 @@ final class TakenItem<T> implements Delivery<T> {
     Registration listener = onLost(lost::complete);
     var unused = lost.whenComplete((cause, failure) -> listener.close());
     return lost;
+  }
+
+  @Override
+  public Optional<String> lossDetail() {
+    return hold.lossDetail();
   }
 
   @Override

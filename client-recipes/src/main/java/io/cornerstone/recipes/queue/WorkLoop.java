@@ -277,12 +277,12 @@ final class WorkLoop {
 
     @Override
     public void onClosed(WatchEnd end) {
-      if (end instanceof WatchEnd.Refused refused) {
+      if (end instanceof WatchEnd.Refused refused && !refused.isHistoryChange()) {
         changed.completeExceptionally(
             new EtcdException(
                 StatusCode.FAILED_PRECONDITION, refused.error().orElse(null), refused.reason()));
       } else {
-        changed.complete(null); // The history was compacted, or the client was closed.
+        changed.complete(null); // Events are missing, or the client was closed.
       }
     }
   }

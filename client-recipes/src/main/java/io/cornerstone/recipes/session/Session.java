@@ -18,6 +18,7 @@ import io.cornerstone.recipes.internal.Listeners;
 import io.cornerstone.recipes.internal.Retry;
 import java.time.Duration;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -34,8 +35,9 @@ import java.util.function.Consumer;
  * }</pre>
  *
  * <p>A session is lost when the cluster has ended its lease, when the lease was not renewed in time
- * by the monotonic clock of this process, or when the client is closed. A lost session cannot be
- * restored; open another one, or use a {@link SessionKeeper}. Thread-safe.
+ * by the monotonic clock of this process, when the cluster was restored from a backup or has lost
+ * its data, or when the client is closed. A lost session cannot be restored; open another one, or
+ * use a {@link SessionKeeper}. Thread-safe.
  */
 public final class Session implements AutoCloseable {
   /** The default TTL, as in etcd's Go client. */
@@ -196,6 +198,14 @@ public final class Session implements AutoCloseable {
     return ended.getNow(keepAlive.state());
   }
 
+  /**
+   * What is known about a loss beyond the {@link #state}, as a text for people. Present if the
+   * session was lost because the cluster has another history, as after a restore from a backup.
+   */
+  public Optional<String> lossDetail() {
+    return keepAlive.lossDetail();
+  }
+
   /** The guaranteed remaining lifetime; zero if the session may have expired or has ended. */
   public Duration remaining() {
     return ended.isDone() ? Duration.ZERO : keepAlive.remaining();
@@ -291,7 +301,8 @@ public final class Session implements AutoCloseable {
 
   /** Creates the exception for operations that need this session after it has ended. */
   public SessionExpiredException expired() {
-    return new SessionExpiredException("session " + leaseId() + " is over: " + state());
+    String detail = lossDetail().map(reason -> ": " + reason).orElse("");
+    return new SessionExpiredException("session " + leaseId() + " is over: " + state() + detail);
   }
 
   /**

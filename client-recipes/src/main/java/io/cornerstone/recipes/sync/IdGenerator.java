@@ -17,6 +17,9 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>A generator reserves a block of numbers with one request, and returns them without further
  * requests. The rest of a block is lost when the process ends. Thread-safe.
+ *
+ * <p>After a restore of the cluster from a backup, a generator continues above its own numbers, but
+ * may return those that others have returned since the backup.
  */
 public final class IdGenerator {
   private final Client client;
@@ -55,15 +58,15 @@ public final class IdGenerator {
         return number; // A reservation is in progress.
       }
     }
-    reserve();
+    reserve(blockSize);
     return number;
   }
 
-  private void reserve() {
+  private void reserve(long count) {
     var unused =
         Retry.untilAnswered(
                 client,
-                () -> reserved.add(blockSize),
+                () -> reserved.add(count),
                 // After an unknown outcome, a block remains unused at worst.
                 failure -> !(failure instanceof IndeterminateException))
             .whenComplete(
@@ -79,9 +82,11 @@ public final class IdGenerator {
   private void reserved(long end) {
     List<Runnable> answers = new ArrayList<>();
     boolean isShort;
+    long behind; // Positive if the counter went back.
     synchronized (lock) {
-      next = end - blockSize + 1;
-      last = end;
+      behind = Math.max(0, last - end);
+      next = Math.max(last, end - blockSize) + 1;
+      last = Math.max(last, end);
       while (next <= last && !waiting.isEmpty()) {
         CompletableFuture<Long> first = waiting.remove();
         long number = next++;
@@ -90,7 +95,7 @@ public final class IdGenerator {
       isShort = !waiting.isEmpty();
     }
     if (isShort) {
-      reserve(); // First, since the callers' callbacks may block.
+      reserve(behind + blockSize); // First, since the callers' callbacks may block.
     }
     answers.forEach(Runnable::run);
   }

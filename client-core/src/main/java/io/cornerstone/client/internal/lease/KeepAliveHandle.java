@@ -8,10 +8,12 @@ import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.client.lease.LeaseState.LostCause;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +29,7 @@ final class KeepAliveHandle implements KeepAlive {
   private final SerialTasks tasks;
   private final ClientFuture<LeaseState> ended;
   private final AtomicReference<LeaseState> state;
+  private volatile @Nullable String lossDetail;
 
   KeepAliveHandle(
       LeaseId id,
@@ -82,6 +85,20 @@ final class KeepAliveHandle implements KeepAlive {
   @Override
   public CompletableFuture<LeaseState> ended() {
     return ended.copy();
+  }
+
+  @Override
+  public Optional<String> lossDetail() {
+    return current() instanceof LeaseState.Lost
+        ? Optional.ofNullable(lossDetail)
+        : Optional.empty();
+  }
+
+  /** Sets the detail of the loss that follows. */
+  void explainLoss(String detail) {
+    if (!current().isFinal()) {
+      lossDetail = detail;
+    }
   }
 
   @Override

@@ -3,6 +3,8 @@ package io.cornerstone.client.internal.lease;
 import io.cornerstone.client.Diagnosis;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.internal.env.Loop;
+import io.cornerstone.client.internal.history.HistoryChange;
+import io.cornerstone.client.internal.history.HistoryGate;
 import io.cornerstone.client.internal.transport.CallSpec;
 import io.cornerstone.client.internal.transport.MessageStream;
 import io.cornerstone.client.internal.transport.StreamKeeper;
@@ -13,6 +15,7 @@ import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.protocol.LeaseGrpc;
 import io.cornerstone.protocol.LeaseKeepAliveRequest;
 import io.cornerstone.protocol.LeaseKeepAliveResponse;
+import io.cornerstone.protocol.ResponseHeader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -50,8 +53,10 @@ public final class LeaseKeeper {
 
   // The fields below are accessed on the client loop only.
   private final Map<Long, KeptLease> leases = new HashMap<>();
-  private final KeepAliveSchedule schedule = new KeepAliveSchedule(new ScheduleOutput());
+  private final ScheduleOutput output = new ScheduleOutput();
+  private final KeepAliveSchedule schedule = new KeepAliveSchedule(output);
   private final MessageStream<LeaseKeepAliveRequest> stream;
+  private final HistoryGate<LeaseKeepAliveResponse> gate;
   private Loop.Timer timer = Loop.Timer.NONE;
   private long timerAt;
   private long suspensions; // The number of suspensions that the schedule was notified of.
@@ -99,6 +104,7 @@ public final class LeaseKeeper {
     this.loop = transport.env().loop();
     this.clock = new SuspendDetector(transport.env(), () -> loop.execute(this::tick));
     this.stream = streams.apply(new StreamHandler());
+    this.gate = new HistoryGate<>(transport.history(), loop, new GatedAnswers());
   }
 
   /** The send time for {@link #keepGranted}, if a grant is sent now. */
@@ -183,6 +189,9 @@ public final class LeaseKeeper {
       known.handles.add(handle);
       handle.share(known.validity, known.state);
     } else {
+      if (leases.isEmpty()) {
+        gate.firstUserAdded();
+      }
       KeptLease fresh = new KeptLease(handle);
       fresh.handles.add(handle);
       leases.put(lease, fresh);
@@ -298,18 +307,19 @@ public final class LeaseKeeper {
   private final class StreamHandler implements StreamKeeper.Handler<LeaseKeepAliveResponse> {
     @Override
     public void onOpened() {
+      gate.streamOpened();
       schedule.streamOpened(stepTime());
       afterStep();
     }
 
     @Override
     public void onMessage(LeaseKeepAliveResponse answer) {
-      schedule.onAnswer(stepTime(), answer.getID(), TimeUnit.SECONDS.toNanos(answer.getTTL()));
-      afterStep();
+      gate.pass(answer);
     }
 
     @Override
     public void onLost() {
+      gate.streamEnded();
       schedule.streamLost(stepTime());
       afterStep();
     }
@@ -322,6 +332,51 @@ public final class LeaseKeeper {
     @Override
     public int users() {
       return leases.size();
+    }
+  }
+
+  /** Passes answers to the schedule, and loses all leases when the history changes. */
+  private final class GatedAnswers implements HistoryGate.Owner<LeaseKeepAliveResponse> {
+    @Override
+    public ResponseHeader header(LeaseKeepAliveResponse answer) {
+      return answer.getHeader();
+    }
+
+    @Override
+    public boolean isUrgent(LeaseKeepAliveResponse answer) {
+      return answer.getTTL() > 0; // A late renewal could cost the lease.
+    }
+
+    @Override
+    public boolean hasOrderedHeaders() {
+      return true;
+    }
+
+    @Override
+    public void deliver(LeaseKeepAliveResponse answer) {
+      schedule.onAnswer(stepTime(), answer.getID(), TimeUnit.SECONDS.toNanos(answer.getTTL()));
+      afterStep();
+    }
+
+    /** A restored lease has the keys that it had in the backup, so it must expire too. */
+    @Override
+    public void historyChanged(HistoryChange change) {
+      LeaseState gone = new LeaseState.Lost(LeaseState.LostCause.GONE_AT_SERVER);
+      for (KeptLease kept : List.copyOf(leases.values())) {
+        kept.handles.forEach(handle -> handle.explainLoss(change.reason()));
+        schedule.remove(kept.id.value());
+        output.state(kept.id.value(), gone);
+      }
+    }
+
+    @Override
+    public Optional<String> endpoint() {
+      return stream.diagnose().endpoint();
+    }
+
+    @Override
+    public void restart(String reason) {
+      stream.restart(reason);
     }
   }
 

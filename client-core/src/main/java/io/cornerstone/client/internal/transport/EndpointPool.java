@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
@@ -62,6 +63,7 @@ final class EndpointPool {
   private final AtomicInteger next = new AtomicInteger();
   private final ReentrantLock lock = new ReentrantLock();
   private volatile List<Endpoint> endpoints = List.of();
+  private volatile Set<String> excluded = Set.of();
   private volatile Listener listener = NOBODY;
 
   /** False for the endpoint of a single call, which would log with each call. */
@@ -214,11 +216,26 @@ final class EndpointPool {
 
   /** Chooses the endpoint for the next attempt. The pool must not be empty. */
   Endpoint pick() {
-    List<Endpoint> all = endpoints;
+    List<Endpoint> all = usable();
     long now = clock.nanos();
     Endpoint picked = all.size() == 1 ? all.get(0) : pickHealthy(all, now);
     picked.wake(now);
     return picked;
+  }
+
+  /** Sets the endpoints that belong to another cluster. They are used only if no other is left. */
+  void exclude(Set<String> foreign) {
+    excluded = foreign;
+  }
+
+  private List<Endpoint> usable() {
+    List<Endpoint> all = endpoints;
+    Set<String> foreign = excluded;
+    if (foreign.isEmpty()) {
+      return all;
+    }
+    List<Endpoint> own = all.stream().filter(one -> !foreign.contains(one.toString())).toList();
+    return own.isEmpty() ? all : own;
   }
 
   private Endpoint pickHealthy(List<Endpoint> all, long now) {
@@ -241,7 +258,7 @@ final class EndpointPool {
   }
 
   boolean hasHealthy() {
-    return endpoints.stream().anyMatch(endpoint -> !endpoint.isAvoided());
+    return usable().stream().anyMatch(endpoint -> !endpoint.isAvoided());
   }
 
   void failed(Endpoint endpoint, Failure failure) {

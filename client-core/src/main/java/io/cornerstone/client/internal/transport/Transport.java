@@ -8,6 +8,7 @@ import io.cornerstone.client.internal.address.DnsNames;
 import io.cornerstone.client.internal.address.EndpointSpec;
 import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.env.Env;
+import io.cornerstone.client.internal.history.HistoryTracker;
 import io.cornerstone.client.internal.observe.Observers;
 import io.cornerstone.client.internal.retry.BackoffPolicy;
 import io.grpc.MethodDescriptor;
@@ -32,6 +33,7 @@ public final class Transport {
   private final MemberSync memberSync;
   private final Tokens tokens;
   private final Pauses pauses;
+  private final HistoryTracker history;
 
   private volatile boolean closed;
 
@@ -49,6 +51,7 @@ public final class Transport {
         config.endpoints().stream().map(text -> EndpointSpec.parse(text, config.tls())).toList();
     this.discovery = new Discovery(env, backoff, pool, specs, new DnsNames());
     this.tokens = new Tokens(this);
+    this.history = new HistoryTracker(env.loop(), new HistoryProbes(this));
     this.memberSync = new MemberSync(this, specs);
   }
 
@@ -195,6 +198,10 @@ public final class Transport {
 
   public Observers observers() {
     return observers;
+  }
+
+  public HistoryTracker history() {
+    return history;
   }
 
   Tokens tokens() {

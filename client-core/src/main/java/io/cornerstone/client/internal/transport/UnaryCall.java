@@ -2,6 +2,7 @@ package io.cornerstone.client.internal.transport;
 
 import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.env.Loop;
+import io.cornerstone.client.internal.history.History;
 import io.cornerstone.client.internal.retry.Failure;
 import io.cornerstone.client.internal.retry.FailureKind;
 import io.cornerstone.client.observe.CallObserver;
@@ -158,7 +159,13 @@ final class UnaryCall<Q, P, R> {
   private void closed(Attempt attempt, Status status, @Nullable P answer) {
     if (status.isOk() && answer != null) {
       attempt.endpoint.succeeded();
-      succeed(answer, attempt.endpoint);
+      // Calls to one endpoint are not checked: it may be that of another cluster on purpose.
+      if (pool != transport.pool()
+          || transport.history().accepts(attempt.history, attempt.floor, request, answer)) {
+        succeed(answer, attempt.endpoint);
+      } else {
+        transport.env().loop().execute(() -> checkHistory(attempt, answer));
+      }
       return;
     }
     if (abandoned) {
@@ -203,6 +210,34 @@ final class UnaryCall<Q, P, R> {
     } else {
       transport.pauses().begin(pause, () -> prepared(null));
     }
+  }
+
+  /** Holds back an answer that contradicts the known history. Runs on the client loop. */
+  private void checkHistory(Attempt attempt, P answer) {
+    String late = "the answer contradicts earlier ones, and was not verified in time";
+    Loop.Timer limit =
+        transport
+            .pauses()
+            .begin(
+                Math.max(0, deadline - now()),
+                () -> {
+                  abandoned = true;
+                  fail(Failure.of(true, StatusCode.DEADLINE_EXCEEDED, late), attempt.endpoint);
+                });
+    transport
+        .history()
+        .check(
+            attempt.endpoint.toString(),
+            answer,
+            isOwn -> {
+              limit.cancel();
+              if (isOwn && !abandoned) {
+                succeed(answer, attempt.endpoint);
+              } else {
+                String foreign = "the endpoint belongs to another cluster";
+                closed(attempt, Status.UNAVAILABLE.withDescription(foreign), null);
+              }
+            });
   }
 
   /** Completes a repeated write that is refused because an earlier attempt was applied. */
@@ -271,6 +306,8 @@ final class UnaryCall<Q, P, R> {
     private final Endpoint endpoint;
     private final SentMark mark = new SentMark();
     private final @Nullable String token = withoutToken ? null : transport.tokens().current();
+    private final History history = transport.history().current();
+    private final long floor = history.revision(); // From before the request is sent.
     private final long timeoutNanos;
     private final long due;
     private final Deadlines.Deadline deadline;

@@ -1,8 +1,10 @@
 package io.cornerstone.client.internal.watch;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.internal.history.History;
 import io.cornerstone.client.internal.wire.WatchOptions;
 import io.cornerstone.client.watch.ResyncOptions;
 import io.cornerstone.client.watch.Watch;
@@ -11,7 +13,9 @@ import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,32 +25,36 @@ import org.slf4j.LoggerFactory;
  * {@link Watch} over gRPC.
  *
  * @param resync the settings of a resync after a compaction; null for none
+ * @param subscription null unless this watch starts the successive watchers of one subscriber
  */
 public record GrpcWatch(
     WatchService service,
     KeyRange watched,
     WatchOptions options,
     long startRevision,
-    @Nullable Resync resync)
+    @Nullable ResyncOptions resync,
+    @Nullable Subscription subscription)
     implements OptionedWatch {
   private static final Logger LOG = LoggerFactory.getLogger(GrpcWatch.class);
 
   /**
-   * The settings of a resync.
+   * What the successive watchers of a slow subscriber share.
    *
-   * @param shared the known keys, shared by the successive watchers of one subscriber; null if each
-   *     watcher has its own
+   * @param known the keys that they have reported; null without resyncs
+   * @param history the one that they follow; empty until the first watcher has a revision
    */
-  public record Resync(ResyncOptions options, @Nullable KnownKeys shared) {}
+  public record Subscription(
+      @Nullable KnownKeys known, AtomicReference<@Nullable History> history) {}
 
   /** A watch of all keys, from the current revision on. */
   public static Watch all(WatchService service) {
-    return new GrpcWatch(service, KeyRange.all(), WatchOptions.DEFAULT, 0, null);
+    return new GrpcWatch(service, KeyRange.all(), WatchOptions.DEFAULT, 0, null, null);
   }
 
   @Override
   public Watch range(KeyRange range) {
-    return new GrpcWatch(service, requireNonNull(range, "range"), options, startRevision, resync);
+    return new GrpcWatch(
+        service, requireNonNull(range, "range"), options, startRevision, resync, subscription);
   }
 
   @Override
@@ -54,21 +62,18 @@ public record GrpcWatch(
     if (revision < 1) {
       throw new IllegalArgumentException("revision must be positive: " + revision);
     }
-    return new GrpcWatch(service, watched, options, revision, resync);
+    return new GrpcWatch(service, watched, options, revision, resync, subscription);
   }
 
   @Override
   public Watch withOptions(WatchOptions options) {
-    return new GrpcWatch(service, watched, options, startRevision, resync);
+    return new GrpcWatch(service, watched, options, startRevision, resync, subscription);
   }
 
   @Override
   public Watch resyncAfterCompaction(ResyncOptions options) {
-    return with(new Resync(requireNonNull(options, "options"), null));
-  }
-
-  private GrpcWatch with(Resync resync) {
-    return new GrpcWatch(service, watched, this.options, startRevision, resync);
+    requireNonNull(options, "options");
+    return new GrpcWatch(service, watched, this.options, startRevision, options, null);
   }
 
   @Override
@@ -79,27 +84,41 @@ public record GrpcWatch(
   @Override
   public Watcher listen(WatchListener listener) {
     requireNonNull(listener, "listener");
-    Resync resync = this.resync;
-    if (resync == null) {
-      return service.start(watched, options, startRevision, listener);
+    KnownKeys known = subscription == null ? knownKeys() : subscription.known();
+    if (known != null) {
+      return service.startResyncing(watched, options, startRevision, known, listener);
     }
-    KnownKeys shared = resync.shared();
-    KnownKeys known = shared == null ? new KnownKeys(resync.options()) : shared;
-    return service.startResyncing(watched, options, startRevision, known, listener);
+    return subscription == null
+        ? service.start(watched, options, startRevision, service.history(), listener)
+        : continueIn(subscription.history(), listener);
+  }
+
+  private @Nullable KnownKeys knownKeys() {
+    return resync == null ? null : new KnownKeys(resync, service.history());
+  }
+
+  /** Starts a watcher of a subscriber. It ends if the history has changed since the last one. */
+  private Watcher continueIn(AtomicReference<@Nullable History> followed, WatchListener listener) {
+    History history = requireNonNullElse(followed.get(), service.history());
+    Watcher watcher = service.start(watched, options, startRevision, history, listener);
+    CompletableFuture<Void> unused =
+        watcher.created().thenRun(() -> followed.compareAndSet(null, service.history()));
+    return watcher;
   }
 
   @Override
   public Flow.Publisher<WatchBatch> publish(int pendingBatchesMax) {
-    Resync resync = this.resync;
-    if (resync == null || resync.shared() != null) {
-      return OptionedWatch.super.publish(pendingBatchesMax);
+    // Also checks the argument.
+    Flow.Publisher<WatchBatch> publisher = OptionedWatch.super.publish(pendingBatchesMax);
+    if (subscription != null) {
+      return publisher;
     }
-    // A slow subscriber has several watchers in succession. Each must know the keys that the
-    // previous ones have reported.
-    return subscriber ->
-        with(new Resync(resync.options(), new KnownKeys(resync.options())))
-            .publish(pendingBatchesMax)
-            .subscribe(subscriber);
+    return subscriber -> {
+      Subscription own = new Subscription(knownKeys(), new AtomicReference<>());
+      new GrpcWatch(service, watched, options, startRevision, resync, own)
+          .publish(pendingBatchesMax)
+          .subscribe(subscriber);
+    };
   }
 
   /** Passes events one by one. An exception of the consumer does not affect later events. */
@@ -118,7 +137,9 @@ public record GrpcWatch(
 
     @Override
     public void onClosed(WatchEnd end) {
-      if (!(end instanceof WatchEnd.Closed)) {
+      // A change of the history is logged once for all watchers.
+      boolean isLogged = end instanceof WatchEnd.Refused refused && refused.isHistoryChange();
+      if (!isLogged && !(end instanceof WatchEnd.Closed)) {
         LOG.warn("a watcher ended: {}", end);
       }
     }

@@ -7,6 +7,7 @@ import io.cornerstone.client.Header;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.callback.SerialTasks;
+import io.cornerstone.client.internal.history.History;
 import io.cornerstone.client.internal.retry.TransientCodes;
 import io.cornerstone.client.internal.wire.WatchOptions;
 import io.cornerstone.client.kv.GetOptions;
@@ -19,6 +20,7 @@ import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
+import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import java.util.List;
 import java.util.Optional;
@@ -33,8 +35,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A watcher that continues after compactions. When its plain watcher ends because of a compaction,
- * it lists the range and starts another plain watcher at the revision after the list.
+ * A watcher that continues after compactions and restores. When its plain watcher ends because of
+ * one, it lists the range and starts another plain watcher at the revision after the list.
  *
  * <p>All steps run one after the other: the calls of a plain watcher, those of the list, and those
  * of the next plain watcher. So the user's listener receives one call at a time, and {@link
@@ -47,7 +49,10 @@ final class ResyncingWatcher implements Watcher {
   /** The functions of the client that a resyncing watcher uses. */
   interface Source {
     /** Starts a plain watcher. Start revision 0 means the current revision. */
-    Watcher watch(long startRevision, WatchListener listener);
+    Watcher watch(long startRevision, History history, WatchListener listener);
+
+    /** The current history of the cluster. */
+    History history();
 
     /** Reads the list. */
     Kv kv();
@@ -80,6 +85,7 @@ final class ResyncingWatcher implements Watcher {
   private volatile boolean resyncing;
   private volatile boolean closed;
   private volatile long next;
+  private volatile boolean mayBeRestored; // The last plain watcher ended for that reason.
 
   ResyncingWatcher(
       Source source,
@@ -137,7 +143,10 @@ final class ResyncingWatcher implements Watcher {
     Turn fresh = new Turn();
     turn = fresh;
     resyncing = false;
-    Watcher watcher = source.watch(from, fresh);
+    if (from > 0) {
+      known.startAt(from);
+    }
+    Watcher watcher = source.watch(from, known.history(), fresh);
     fresh.watcher.complete(watcher);
     CompletableFuture<Void> unused = watcher.created().thenAccept(created::complete);
     if (closed) {
@@ -145,8 +154,12 @@ final class ResyncingWatcher implements Watcher {
     }
   }
 
-  private void resync(WatchEnd.Compacted gap) {
-    next = gap.nextRevision();
+  /**
+   * Lists the range.
+   *
+   * @param gap the end of the plain watcher
+   */
+  private void resync(WatchEnd gap) {
     resyncing = true;
     if (closed) {
       finish(new WatchEnd.Closed());
@@ -170,9 +183,13 @@ final class ResyncingWatcher implements Watcher {
     }
   }
 
-  private void list(WatchEnd.Compacted gap, Header header) {
+  private void list(WatchEnd gap, Header header) {
+    History history = source.history();
     long revision = header.revision();
-    KnownKeys.Comparison comparison = known.compare(gap.nextRevision(), revision);
+    if (mayBeRestored || history != known.history()) {
+      known.restoredAs(history);
+    }
+    KnownKeys.Comparison comparison = known.compare(next, revision);
     ScanOptions scan = ScanOptions.DEFAULT.withRevision(revision);
     Listing subscriber = new Listing(comparison);
     listing = subscriber.isComplete;
@@ -198,7 +215,7 @@ final class ResyncingWatcher implements Watcher {
     long revision = header.revision();
     List<WatchEvent> events = comparison.finish(!options.noPut(), !options.noDelete());
     source.resynced(revision, events.size());
-    LOG.info("a watcher resynced at revision {} after a compaction", revision);
+    LOG.info("a watcher resynced at revision {}", revision);
     if (!events.isEmpty()) {
       deliver(() -> listener.onEvents(new WatchBatch(header, events)));
     }
@@ -212,11 +229,13 @@ final class ResyncingWatcher implements Watcher {
         });
   }
 
-  private void listFailed(WatchEnd.Compacted gap, Throwable failure) {
+  private void listFailed(WatchEnd gap, Throwable failure) {
     Throwable cause = failure instanceof CompletionException e ? e.getCause() : failure;
     if (closed || (cause instanceof EtcdException e && e.code() == StatusCode.CANCELLED)) {
       finish(new WatchEnd.Closed());
     } else if (cause instanceof CompactedException
+        // The cluster was restored during the list.
+        || (cause instanceof EtcdException e && e.error().orElse(null) == EtcdError.FUTURE_REV)
         || (cause instanceof EtcdException e && TransientCodes.contains(e.code()))) {
       source.later().execute(() -> resync(gap));
     } else if (cause instanceof EtcdException e) {
@@ -278,8 +297,10 @@ final class ResyncingWatcher implements Watcher {
 
     @Override
     public void onClosed(WatchEnd end) {
-      if (end instanceof WatchEnd.Compacted gap && known.isComplete() && !closed) {
-        resync(gap);
+      mayBeRestored = end instanceof WatchEnd.Refused refused && refused.isHistoryChange();
+      if ((mayBeRestored || end instanceof WatchEnd.Compacted) && known.isComplete() && !closed) {
+        next = end instanceof WatchEnd.Compacted gap ? gap.nextRevision() : nextRevision();
+        resync(end);
       } else {
         finish(closed ? new WatchEnd.Closed() : end);
       }

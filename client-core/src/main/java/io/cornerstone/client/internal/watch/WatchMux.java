@@ -1,6 +1,7 @@
 package io.cornerstone.client.internal.watch;
 
 import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.internal.history.HistoryChange;
 import io.cornerstone.client.internal.wire.WatchOptions;
 import io.cornerstone.client.internal.wire.WatchWire;
 import io.cornerstone.client.watch.WatchEnd;
@@ -167,6 +168,18 @@ final class WatchMux {
 
   void closeAll() {
     watchers.values().forEach(entry -> end(entry, new WatchEnd.Closed()));
+  }
+
+  /**
+   * Ends a watcher whose next revision belongs to a history that the cluster no longer has. One
+   * without a revision yet continues in the new history.
+   */
+  void endOutdated(long id, HistoryChange change) {
+    Entry entry = watchers.get(id);
+    if (entry != null && entry.next > 0) {
+      leaveStream(entry);
+      end(entry, change.end(entry.next));
+    }
   }
 
   /** Ends the watchers that no server has accepted yet. Called while there is no stream. */

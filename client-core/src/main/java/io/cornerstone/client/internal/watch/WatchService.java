@@ -3,6 +3,7 @@ package io.cornerstone.client.internal.watch;
 import io.cornerstone.client.Diagnosis;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.internal.callback.Delays;
+import io.cornerstone.client.internal.history.History;
 import io.cornerstone.client.internal.transport.Transport;
 import io.cornerstone.client.internal.wire.WatchOptions;
 import io.cornerstone.client.kv.Kv;
@@ -42,10 +43,23 @@ public final class WatchService {
             .toList();
   }
 
-  /** Starts a watcher. Start revision 0 means the current revision. */
-  public Watcher start(
-      KeyRange range, WatchOptions options, long startRevision, WatchListener listener) {
-    return streamForOneMore().start(range, options, startRevision, listener);
+  /** The current history of the cluster. */
+  History history() {
+    return transport.history().current();
+  }
+
+  /**
+   * Starts a watcher. Start revision 0 means the current revision.
+   *
+   * @param history the one that the start revision belongs to
+   */
+  Watcher start(
+      KeyRange range,
+      WatchOptions options,
+      long startRevision,
+      History history,
+      WatchListener listener) {
+    return streamForOneMore().start(range, options, startRevision, history, listener);
   }
 
   /** The first stream with room; if there is none, the one with the fewest watchers. */
@@ -116,8 +130,13 @@ public final class WatchService {
     }
 
     @Override
-    public Watcher watch(long startRevision, WatchListener listener) {
-      return start(range, options, startRevision, listener);
+    public Watcher watch(long startRevision, History history, WatchListener listener) {
+      return start(range, options, startRevision, history, listener);
+    }
+
+    @Override
+    public History history() {
+      return WatchService.this.history();
     }
 
     @Override

@@ -3,9 +3,13 @@ package io.cornerstone.client.internal.watch;
 import io.cornerstone.client.Diagnosis;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.internal.env.Loop;
+import io.cornerstone.client.internal.history.History;
+import io.cornerstone.client.internal.history.HistoryChange;
+import io.cornerstone.client.internal.history.HistoryGate;
 import io.cornerstone.client.internal.transport.MessageStream;
 import io.cornerstone.client.internal.transport.StreamKeeper;
 import io.cornerstone.client.internal.transport.Transport;
+import io.cornerstone.client.internal.wire.ByteStrings;
 import io.cornerstone.client.internal.wire.WatchOptions;
 import io.cornerstone.client.observe.ClientObserver;
 import io.cornerstone.client.watch.WatchEnd;
@@ -40,6 +44,7 @@ final class WatchStream {
   private final WatchMux mux;
   private final VersionQuestion version;
   private final MessageStream<WatchRequest> stream;
+  private final HistoryGate<WatchResponse> gate;
   private Loop.Timer answerTimer = Loop.Timer.NONE;
   private boolean answerTimed;
   private long failed;
@@ -74,6 +79,7 @@ final class WatchStream {
     this.mux = new WatchMux(new MuxOutput(), rule);
     this.version = new VersionQuestion(transport, this::versionAnswered);
     this.stream = streams.apply(new StreamHandler());
+    this.gate = new HistoryGate<>(transport.history(), loop, new GatedResponses());
   }
 
   /** The number of watchers that have not ended. Thread-safe. */
@@ -81,9 +87,19 @@ final class WatchStream {
     return load.get();
   }
 
-  /** Starts a watcher. Start revision 0 means the current revision. Thread-safe. */
-  Watcher start(KeyRange range, WatchOptions options, long startRevision, WatchListener listener) {
-    WatcherHandle handle = new WatcherHandle(lastId.incrementAndGet(), options, listener, users);
+  /**
+   * Starts a watcher. Start revision 0 means the current revision. Thread-safe.
+   *
+   * @param history the one that the start revision belongs to
+   */
+  Watcher start(
+      KeyRange range,
+      WatchOptions options,
+      long startRevision,
+      History history,
+      WatchListener listener) {
+    WatcherHandle handle =
+        new WatcherHandle(lastId.incrementAndGet(), history, options, listener, users);
     handle.movedTo(startRevision);
     load.incrementAndGet();
     loop.execute(() -> add(handle, range, options, startRevision));
@@ -118,11 +134,30 @@ final class WatchStream {
       handle.onEnded(new WatchEnd.Closed());
       return;
     }
+    if (handles.size() == 0) {
+      gate.firstUserAdded();
+    }
     handles.put(handle.id(), handle);
     transport.observers().report(ClientObserver::watcherStarted);
     mux.add(handle.id(), range, options, start);
     stream.ensureOpen();
     timeAnswer();
+    transport.history().mayRead(ByteStrings.of(range.key()));
+    checkStart(handle, start);
+  }
+
+  /** Ends a new watcher if its start revision comes from before a restore. */
+  private void checkStart(WatcherHandle handle, long start) {
+    long id = handle.id();
+    HistoryChange missed = handle.history().end();
+    if (missed != null) {
+      mux.endOutdated(id, missed);
+    } else {
+      transport
+          .history()
+          .checkAbandoned(
+              start - 1, () -> handles.get(id) != null, change -> mux.endOutdated(id, change));
+    }
   }
 
   /**
@@ -172,6 +207,7 @@ final class WatchStream {
   private final class StreamHandler implements StreamKeeper.Handler<WatchResponse> {
     @Override
     public void onOpened() {
+      gate.streamOpened();
       mux.streamOpened();
       askVersionIfNeeded();
       timeAnswer();
@@ -179,18 +215,13 @@ final class WatchStream {
 
     @Override
     public void onMessage(WatchResponse message) {
-      mux.onResponse(message);
-      String reason = restartReason;
-      if (reason != null) {
-        restartReason = null;
-        stream.restart(reason); // At once, because a later restart could affect the next stream.
-      }
-      answered();
+      gate.pass(message);
     }
 
     @Override
     public void onLost() {
       version.cancel();
+      gate.streamEnded();
       mux.streamLost();
       answered();
     }
@@ -198,6 +229,7 @@ final class WatchStream {
     @Override
     public void onReplaced() {
       version.cancel();
+      gate.streamEnded();
       mux.streamReplaced();
       answered();
     }
@@ -217,6 +249,51 @@ final class WatchStream {
     @Override
     public int users() {
       return handles.size();
+    }
+  }
+
+  /** Passes responses to the multiplexer, and ends the watchers when the history changes. */
+  private final class GatedResponses implements HistoryGate.Owner<WatchResponse> {
+    /** A proxy makes up the header of a cancellation from what it has seen earlier. */
+    @Override
+    public ResponseHeader header(WatchResponse response) {
+      return response.getCanceled() ? ResponseHeader.getDefaultInstance() : response.getHeader();
+    }
+
+    @Override
+    public boolean isUrgent(WatchResponse response) {
+      return false;
+    }
+
+    @Override
+    public boolean hasOrderedHeaders() {
+      return false; // Some watchers may be catching up.
+    }
+
+    @Override
+    public void deliver(WatchResponse response) {
+      mux.onResponse(response);
+      String reason = restartReason;
+      if (reason != null) {
+        restartReason = null;
+        stream.restart(reason); // At once, because a later restart could affect the next stream.
+      }
+      answered();
+    }
+
+    @Override
+    public void historyChanged(HistoryChange change) {
+      handles.values().forEach(handle -> mux.endOutdated(handle.id(), change));
+    }
+
+    @Override
+    public Optional<String> endpoint() {
+      return stream.diagnose().endpoint();
+    }
+
+    @Override
+    public void restart(String reason) {
+      stream.restart(reason);
     }
   }
 

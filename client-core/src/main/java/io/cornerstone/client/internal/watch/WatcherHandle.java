@@ -3,6 +3,8 @@ package io.cornerstone.client.internal.watch;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.callback.SerialTasks;
+import io.cornerstone.client.internal.history.History;
+import io.cornerstone.client.internal.history.HistoryBound;
 import io.cornerstone.client.internal.wire.KvWire;
 import io.cornerstone.client.internal.wire.WatchOptions;
 import io.cornerstone.client.internal.wire.WatchWire;
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * queue. This class only signals that the length has crossed one of the two marks, so the order of
  * the signals does not matter.
  */
-final class WatcherHandle implements Watcher {
+final class WatcherHandle implements Watcher, HistoryBound {
   private static final AtomicIntegerFieldUpdater<WatcherHandle> PENDING =
       AtomicIntegerFieldUpdater.newUpdater(WatcherHandle.class, "pending");
 
@@ -47,6 +49,7 @@ final class WatcherHandle implements Watcher {
   }
 
   private final long id;
+  private final History history;
   private final WatchListener listener;
   private final Owner owner;
   private final int pendingMax;
@@ -75,8 +78,10 @@ final class WatcherHandle implements Watcher {
   private volatile boolean closed;
   private volatile long nextRevision;
 
-  WatcherHandle(long id, WatchOptions options, WatchListener listener, Owner owner) {
+  WatcherHandle(
+      long id, History history, WatchOptions options, WatchListener listener, Owner owner) {
     this.id = id;
+    this.history = history;
     this.listener = listener;
     this.owner = owner;
     this.pendingMax = options.pendingEventsMax();
@@ -85,6 +90,16 @@ final class WatcherHandle implements Watcher {
 
   long id() {
     return id;
+  }
+
+  /** The history that its start revision belongs to. */
+  History history() {
+    return history;
+  }
+
+  @Override
+  public boolean isHistoryOver() {
+    return history.end() != null;
   }
 
   @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Header;
+import io.cornerstone.client.internal.history.History;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.watch.ResyncOptions;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class KnownKeysTest {
   @Test
   void reportsNewPutsAndMissingKeys() {
-    KnownKeys known = new KnownKeys(ResyncOptions.DEFAULT.withKnownKeys(Set.of(key("old"))));
+    KnownKeys known = knownKeys(ResyncOptions.DEFAULT.withKnownKeys(Set.of(key("old"))));
     known.apply(batch(put("a", 3), put("b", 4), put("c", 5), delete("c", 6)));
     KnownKeys.Comparison comparison = known.compare(7, 20);
     assertThat(comparison.add(kv("a", 15))).isTrue();
@@ -37,8 +38,43 @@ class KnownKeysTest {
   }
 
   @Test
+  void reportsVersionsThatWentBackAndKeysThatCameBack() {
+    KnownKeys known = knownKeys(ResyncOptions.DEFAULT);
+    known.startAt(1);
+    known.apply(batch(put("a", 2), put("b", 3), put("same", 4), put("a", 5), delete("b", 6)));
+    KnownKeys.Comparison comparison = known.compare(7, 1004);
+    List.of(kv("a", 2), kv("b", 3), kv("same", 4)).forEach(comparison::add);
+    assertThat(comparison.finish(true, true))
+        .containsExactly(
+            new WatchEvent.Put(kv("a", 2), Optional.empty(), true),
+            new WatchEvent.Put(kv("b", 3), Optional.empty(), true));
+  }
+
+  /** The backup may be older than the list that the user has made before the watcher started. */
+  @Test
+  void reportsVersionsFromBeforeItsStartOnlyAfterARestore() {
+    ResyncOptions options = ResyncOptions.DEFAULT.withKnownKeys(Set.of(key("a"), key("b")));
+    KnownKeys compacted = knownKeys(options);
+    KnownKeys noticed = knownKeys(options);
+    noticed.restoredAs(new History());
+    KnownKeys cameBack = knownKeys(options);
+    cameBack.apply(batch(delete("b", 8)));
+
+    assertThat(keysReportedBy(compacted)).isEmpty();
+    assertThat(keysReportedBy(noticed)).containsExactly(key("a"), key("b"));
+    assertThat(keysReportedBy(cameBack)).containsExactly(key("a"), key("b"));
+    assertThat(keysReportedBy(noticed)).as("in the next resync").isEmpty();
+  }
+
+  private static List<Bytes> keysReportedBy(KnownKeys known) {
+    KnownKeys.Comparison comparison = known.compare(9, 1004);
+    List.of(kv("a", 2), kv("b", 3)).forEach(comparison::add);
+    return comparison.finish(true, true).stream().map(WatchEvent::key).toList();
+  }
+
+  @Test
   void knowsTheListedKeysAfterAComparison() {
-    KnownKeys known = new KnownKeys(ResyncOptions.DEFAULT);
+    KnownKeys known = knownKeys(ResyncOptions.DEFAULT);
     KnownKeys.Comparison first = known.compare(5, 10);
     first.add(kv("a", 2));
     assertThat(first.finish(true, true)).isEmpty();
@@ -48,11 +84,11 @@ class KnownKeysTest {
 
   @Test
   void appliesTheFiltersOfTheWatcher() {
-    KnownKeys known = new KnownKeys(ResyncOptions.DEFAULT.withKnownKeys(Set.of(key("gone"))));
+    KnownKeys known = knownKeys(ResyncOptions.DEFAULT.withKnownKeys(Set.of(key("gone"))));
     KnownKeys.Comparison comparison = known.compare(1, 10);
     comparison.add(kv("a", 2));
     assertThat(comparison.finish(false, true)).hasOnlyElementsOfType(WatchEvent.Delete.class);
-    KnownKeys again = new KnownKeys(ResyncOptions.DEFAULT.withKnownKeys(Set.of(key("gone"))));
+    KnownKeys again = knownKeys(ResyncOptions.DEFAULT.withKnownKeys(Set.of(key("gone"))));
     KnownKeys.Comparison putsOnly = again.compare(1, 10);
     putsOnly.add(kv("a", 2));
     assertThat(putsOnly.finish(true, false)).hasOnlyElementsOfType(WatchEvent.Put.class);
@@ -60,7 +96,7 @@ class KnownKeysTest {
 
   @Test
   void stopsTrackingTooManyKeysPermanently() {
-    KnownKeys known = new KnownKeys(ResyncOptions.DEFAULT.withKeysMax(2));
+    KnownKeys known = knownKeys(ResyncOptions.DEFAULT.withKeysMax(2));
     known.apply(batch(put("a", 1), put("b", 2)));
     assertThat(known.isComplete()).isTrue();
     KnownKeys.Comparison comparison = known.compare(3, 10);
@@ -72,7 +108,7 @@ class KnownKeysTest {
     known.apply(batch(delete("c", 4), delete("b", 5), delete("a", 6)));
     assertThat(known.isComplete()).isFalse();
     assertThat(
-            new KnownKeys(
+            knownKeys(
                     ResyncOptions.DEFAULT.withKnownKeys(Set.of(key("a"), key("b"))).withKeysMax(1))
                 .isComplete())
         .isFalse();
@@ -85,7 +121,7 @@ class KnownKeysTest {
       Random random = new Random(seed);
       Map<Bytes, KeyValue> store = new TreeMap<>();
       Map<Bytes, Bytes> mirror = new HashMap<>();
-      KnownKeys known = new KnownKeys(ResyncOptions.DEFAULT);
+      KnownKeys known = knownKeys(ResyncOptions.DEFAULT);
       long revision = 1;
       long next = 2;
       for (int round = 0; round < 5; round++) {
@@ -108,6 +144,10 @@ class KnownKeysTest {
         assertThat(mirror).as("seed %d, round %d", seed, round).isEqualTo(expected);
       }
     }
+  }
+
+  private static KnownKeys knownKeys(ResyncOptions options) {
+    return new KnownKeys(options, new History());
   }
 
   private static WatchEvent step(Random random, Map<Bytes, KeyValue> store, long revision) {

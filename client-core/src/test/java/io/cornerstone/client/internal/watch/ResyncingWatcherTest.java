@@ -9,6 +9,7 @@ import io.cornerstone.client.Header;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.fake.FakeKv;
 import io.cornerstone.client.fake.Steps;
+import io.cornerstone.client.internal.history.History;
 import io.cornerstone.client.internal.wire.WatchOptions;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.Kv;
@@ -33,6 +34,7 @@ class ResyncingWatcherTest {
   private final Steps later = new Steps();
   private final FakeKv kv = new FakeKv(steps);
   private final List<Plain> plain = new ArrayList<>();
+  private final History history = new History();
   private final List<String> calls = new ArrayList<>();
 
   @Test
@@ -159,7 +161,7 @@ class ResyncingWatcherTest {
             source,
             KeyRange.all(),
             WatchOptions.DEFAULT,
-            new KnownKeys(ResyncOptions.DEFAULT),
+            new KnownKeys(ResyncOptions.DEFAULT, history),
             throwing)
         .start(1);
     plain.get(0).listener.onClosed(new WatchEnd.Compacted(1, 2));
@@ -173,7 +175,7 @@ class ResyncingWatcherTest {
             new Source(),
             KeyRange.all(),
             WatchOptions.DEFAULT,
-            new KnownKeys(options),
+            new KnownKeys(options, history),
             new Recorder())
         .start(from);
   }
@@ -186,10 +188,15 @@ class ResyncingWatcherTest {
 
   private final class Source implements ResyncingWatcher.Source {
     @Override
-    public Watcher watch(long startRevision, WatchListener listener) {
+    public Watcher watch(long startRevision, History history, WatchListener listener) {
       Plain started = new Plain(startRevision, listener);
       plain.add(started);
       return started;
+    }
+
+    @Override
+    public History history() {
+      return history;
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.fake.FakeEnv;
 import io.cornerstone.client.fake.FakeStream;
 import io.cornerstone.client.fake.Interleaving;
+import io.cornerstone.client.internal.history.History;
 import io.cornerstone.client.internal.wire.WatchOptions;
 import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEnd;
@@ -116,7 +117,7 @@ public class WatchStreamSimulationTest {
         WatchOptions options =
             WatchOptions.DEFAULT.withFragment().withPendingEventsMax(2 + random.nextInt(3));
         KeyRange range = KeyRange.single(Bytes.of(KEY));
-        listener.watcher = watches.start(range, options, first, listener);
+        listener.watcher = watches.start(range, options, first, new History(), listener);
         listeners.add(listener);
         if (random.nextInt(4) == 0) {
           close(listener);
