@@ -23,6 +23,8 @@ module io.cornerstone.server {
   // For members whose environment the test kit simulates or disturbs.
   exports io.cornerstone.server.auth to
       io.cornerstone.testkit;
+  exports io.cornerstone.server.backup to
+      io.cornerstone.testkit;
   exports io.cornerstone.server.boot to
       io.cornerstone.testkit;
   exports io.cornerstone.server.datadir to
@@ -32,6 +34,8 @@ module io.cornerstone.server {
   exports io.cornerstone.server.member to
       io.cornerstone.testkit;
   exports io.cornerstone.server.membership to
+      io.cornerstone.testkit;
+  exports io.cornerstone.server.mvcc to
       io.cornerstone.testkit;
   exports io.cornerstone.server.peer to
       io.cornerstone.testkit;

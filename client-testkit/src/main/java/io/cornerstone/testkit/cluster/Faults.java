@@ -48,12 +48,14 @@ public final class Faults implements Timeline.Source {
   private final EventLog log;
   private final Membership membership;
   private final ActiveFaults active = new ActiveFaults();
+  private final Restores restores;
 
   Faults(TestCluster cluster, Lanes lanes, EventLog log) {
     this.cluster = cluster;
     this.lanes = lanes;
     this.log = log;
     this.membership = new Membership(cluster, lanes);
+    this.restores = new Restores(cluster, active);
   }
 
   /**
@@ -157,6 +159,38 @@ public final class Faults implements Timeline.Source {
     member.deleteData();
     note(member.name() + " has lost its data");
     return fault;
+  }
+
+  /**
+   * Kills all members, deletes their data, and starts them as an empty cluster with the same id and
+   * ports. Needs {@link Capability#DATA_DIR}.
+   */
+  public void wipeAll() {
+    note("all members lose their data");
+    restores.wipe();
+  }
+
+  /**
+   * Saves the data of the cluster for {@link #restore}. Members that are processes are killed for
+   * that, and restarted. Needs {@link Capability#DATA_DIR}.
+   */
+  public Backup backup() {
+    note("a backup is taken");
+    return restores.backup();
+  }
+
+  /** Kills all members, and starts them with the data and the revision of a backup. */
+  public void restore(Backup backup) {
+    restore(backup, 0);
+  }
+
+  /**
+   * Like {@link #restore(Backup)}, but raises the revision, and marks all lower ones as compacted.
+   * A positive increase needs {@link Capability#IN_JVM}.
+   */
+  public void restore(Backup backup, long revisionIncrease) {
+    note("a backup is restored, with a revision increase of " + revisionIncrease);
+    restores.restore(backup, revisionIncrease);
   }
 
   /** Makes each sync of a member's disk take longer by this time. Needs {@link Capability#DISK}. */
@@ -416,7 +450,11 @@ public final class Faults implements Timeline.Source {
 
   /** Ends all faults of a cluster that is about to stop: no member is restarted. */
   void close() {
-    active.close();
+    try {
+      active.close();
+    } finally {
+      restores.close();
+    }
   }
 
   /** Returns all faults so far in lines for people, with their times. */

@@ -2,6 +2,7 @@ package io.cornerstone.testkit.cluster;
 
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.ServerConfig;
+import io.cornerstone.server.SnapshotRestore;
 import io.cornerstone.server.boot.ServerAccess;
 import io.cornerstone.server.boot.ServerRun;
 import io.cornerstone.testkit.seam.MemberFaults;
@@ -117,6 +118,11 @@ final class JvmMember extends TestMember {
     Map<String, List<URI>> members = new TreeMap<>();
     peerUrls.forEach((name, url) -> members.put(name, List.of(URI.create(url))));
     start(config.withCluster(config.cluster().withInitialMembers(members).withJoinsExisting(true)));
+  }
+
+  /** Creates the data of a member that has none from a snapshot file. */
+  void restore(Path snapshot, long revisionIncrease) {
+    SnapshotRestore.from(snapshot).withRevisionIncrease(revisionIncrease).run(config);
   }
 
   private void start(ServerConfig config) {

@@ -1,5 +1,7 @@
 package io.cornerstone.testkit.simulation;
 
+import static java.util.Objects.requireNonNull;
+
 import io.cornerstone.client.Client;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.testkit.simulation.internal.env.SimNetwork;
@@ -7,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** A cluster of real members on simulated machines. */
 public final class SimulatedCluster {
@@ -72,6 +75,48 @@ public final class SimulatedCluster {
     final SimulatedMember leader = awaitLeader();
     world.await("a follower", () -> members.stream().anyMatch(m -> m.isRunning() && m != leader));
     return members.stream().filter(m -> m.isRunning() && m != leader).findFirst().orElseThrow();
+  }
+
+  /**
+   * Saves the data of the cluster for {@link #restore}. Lets time pass, and needs a leader that
+   * keeps running meanwhile.
+   */
+  public SimulatedBackup backup() {
+    final SimulatedBackup backup = awaitLeader().backup();
+    world.log("a backup is taken");
+    return backup;
+  }
+
+  /** Kills all members, and starts them with the data and the revision of a backup. */
+  public void restore(SimulatedBackup backup) {
+    restore(backup, 0);
+  }
+
+  /**
+   * Like {@link #restore(SimulatedBackup)}, but raises the revision, and marks all lower ones as
+   * compacted.
+   *
+   * @throws IllegalArgumentException if the increase is negative
+   */
+  public void restore(SimulatedBackup backup, long revisionIncrease) {
+    requireNonNull(backup, "backup");
+    if (revisionIncrease < 0) {
+      throw new IllegalArgumentException("revisionIncrease is negative: " + revisionIncrease);
+    }
+    world.log("a backup is restored, with a revision increase of %d", revisionIncrease);
+    replaceDisks(member -> member.restore(backup, revisionIncrease));
+  }
+
+  /** Kills all members, and starts them as an empty cluster with the same id and addresses. */
+  public void wipeAll() {
+    world.log("all members lose their data");
+    replaceDisks(SimulatedMember::wipe);
+  }
+
+  private void replaceDisks(Consumer<SimulatedMember> replace) {
+    members.forEach(SimulatedMember::kill);
+    members.forEach(replace);
+    members.forEach(SimulatedMember::restart);
   }
 
   /** Waits until all running members serve clients. */

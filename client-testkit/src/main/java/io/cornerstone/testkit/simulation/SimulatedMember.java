@@ -1,5 +1,7 @@
 package io.cornerstone.testkit.simulation;
 
+import static java.util.Objects.requireNonNull;
+
 import io.cornerstone.server.datadir.FileSizes;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.env.Meter;
@@ -9,6 +11,7 @@ import io.cornerstone.server.member.MemberSeams;
 import io.cornerstone.server.member.MemberStart;
 import io.cornerstone.server.member.RunningMember;
 import io.cornerstone.server.membership.MemberRemovedException;
+import io.cornerstone.server.mvcc.Engine;
 import io.cornerstone.server.raft.RaftStatus;
 import io.cornerstone.server.raft.Role;
 import io.cornerstone.server.rpc.LoginOptions;
@@ -184,6 +187,34 @@ public final class SimulatedMember extends SimulatedMachine {
 
   Host host() {
     return host;
+  }
+
+  /** Writes a backup of the store. Lets time pass. */
+  SimulatedBackup backup() {
+    final RunningMember member = requireNonNull(life, "the member is not running").member;
+    // A linearizable read first, so that the backup has all acknowledged writes.
+    final var view = member.read(true, () -> true).thenCompose(current -> member.view());
+    try (Engine.View store = world.await(view)) {
+      return SimulatedBackup.of(store);
+    } catch (IOException e) {
+      throw world.failure("no backup of " + name(), e);
+    }
+  }
+
+  /** Gives a member that is not running an empty disk. */
+  void wipe() {
+    disk = new SimDisk();
+    ledTerm = 0;
+  }
+
+  /** Gives a member that is not running a disk with the data of a backup. */
+  void restore(SimulatedBackup backup, long revisionIncrease) {
+    wipe();
+    try {
+      backup.restore(disk, DIRECTORY, initial, revisionIncrease);
+    } catch (IOException e) {
+      throw world.failure(name() + " cannot be restored", e);
+    }
   }
 
   /** Starts the member with its data. Does nothing if it runs. */
