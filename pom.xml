@@ -76,8 +76,6 @@
     <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
     <gson.version>2.14.0</gson.version>
     <picocli.version>4.7.7</picocli.version>
-    <prometheus.version>1.10.0</prometheus.version>
-    <bcrypt.version>0.10.2</bcrypt.version>
     <jose4j.version>0.9.6</jose4j.version>
     <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>
     <build-helper-maven-plugin.version>3.6.1</build-helper-maven-plugin.version>
@@ -115,21 +113,6 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.prometheus</groupId>
-        <artifactId>prometheus-metrics-core</artifactId>
-        <version>${prometheus.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.prometheus</groupId>
-        <artifactId>prometheus-metrics-exposition-textformats</artifactId>
-        <version>${prometheus.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>at.favre.lib</groupId>
-        <artifactId>bcrypt</artifactId>
-        <version>${bcrypt.version}</version>
       </dependency>
       <dependency>
         <groupId>org.bitbucket.b_c</groupId>
@@ -170,7 +153,7 @@
       </dependency>
       <dependency>
         <groupId>io.github.resilience4j</groupId>
-        <artifactId>resilience4j-retry</artifactId>
+        <artifactId>resilience4j-core</artifactId>
         <version>${resilience4j.version}</version>
       </dependency>
       <dependency>

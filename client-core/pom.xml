@@ -44,7 +44,6 @@
     <dependency>
       <groupId>io.github.resilience4j</groupId>
       <artifactId>resilience4j-core</artifactId>
-      <version>${resilience4j.version}</version>
       <exclusions>
         <!-- Declared by it, used by none of its classes: two megabytes of Kotlin's library. -->
         <exclusion>
