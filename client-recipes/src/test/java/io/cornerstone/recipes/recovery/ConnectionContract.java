@@ -123,7 +123,7 @@ abstract class ConnectionContract {
         .contains("threads: []")
         .contains("before: unknown host: the name member.test cannot be resolved")
         .contains("followed after a refused connection", "followed after silence")
-        .doesNotContain("Failed to resolve name");
+        .doesNotContain("Failed to resolve name", "io.grpc");
   }
 
   private String endpoint() {

@@ -82,7 +82,7 @@ final class OwnJvmChecks {
 
     isSilent = true;
     old.close();
-    Client refused = Client.connect(config);
+    Client refused = Client.connect("http://member_1:" + port);
     CompletableFuture<?> moved = refused.kv().withTimeout(PATIENCE).get("k");
     while (!moved.isDone() && !lastFailure(refused).contains("refused")) {
       LockSupport.parkNanos(POLL_NANOS);
@@ -112,7 +112,7 @@ final class OwnJvmChecks {
 
   private static void resolveTo(String address) throws IOException {
     Files.writeString(
-        Path.of(System.getProperty("jdk.net.hosts.file")), address + " member.test\n");
+        Path.of(System.getProperty("jdk.net.hosts.file")), address + " member.test member_1\n");
   }
 
   private static Void relay(ServerSocket old) throws IOException {
