@@ -38,7 +38,7 @@ final class UnaryCall<Q, P, R> {
   private final CallSpec<Q, P, R> spec;
   private final Q request;
   private final long revision;
-  private final ClientFuture<R> future;
+  private ClientFuture<R> future; // Not replaced after the start.
 
   private volatile @Nullable Attempt current;
   private volatile boolean abandoned;
@@ -57,7 +57,7 @@ final class UnaryCall<Q, P, R> {
     this.spec = spec;
     this.request = request;
     this.revision = revision;
-    this.future = new ClientFuture<>(this::complete);
+    this.future = new ClientFuture<>(transport.callbacks());
   }
 
   ClientFuture<R> start(Duration timeout) {
@@ -71,11 +71,8 @@ final class UnaryCall<Q, P, R> {
   /** Lets the future complete on the client loop. Called before the start. */
   UnaryCall<Q, P, R> onLoop() {
     isOnLoop = true;
+    future = new ClientFuture<>(transport.env().loop());
     return this;
-  }
-
-  private void complete(Runnable completion) {
-    (isOnLoop ? transport.env().loop() : transport.callbacks()).execute(completion);
   }
 
   private void observe() {
