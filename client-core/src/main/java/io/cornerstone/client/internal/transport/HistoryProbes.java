@@ -122,7 +122,7 @@ final class HistoryProbes implements Members {
     return result;
   }
 
-  /** The response does not wait for the callback executor, which user code may block. */
+  /** The result does not wait for the callback executor, which user code may block. */
   private <Q, P> void send(
       String endpoint,
       MethodDescriptor<Q, P> method,
@@ -141,6 +141,7 @@ final class HistoryProbes implements Members {
     CallSpec<Q, P, Boolean> spec = CallSpec.read(method, onResponse);
     CompletableFuture<Boolean> unused =
         new UnaryCall<>(transport, pool.only(member.get()), spec, request, 0)
+            .onLoop()
             .start(timeout())
             .whenComplete(
                 (done, failure) -> {
