@@ -46,9 +46,10 @@ class RestoreMutationTest {
           new Mutation("a raised revision is not noticed", TRACKER, "entries(status) > 0", "false"),
           new Mutation(
               "a lagging member counts as a restore",
-              CLIENT + "internal/transport/HistoryProbes.java",
-              "result.complete(response.getHeader()),",
-              "result.complete(response.getHeader().toBuilder().setRevision(1).build()),"),
+              TRACKER,
+              "read(this::askOthers);",
+              "members.read(endpoint, readableKey,"
+                  + " h -> { if (h == null) end(Verdict.UNKNOWN); else changed(h); });"),
           new Mutation(
               "a watcher starts from a lost revision",
               TRACKER,

@@ -3,8 +3,12 @@ package io.cornerstone.recipes.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.client.ClientConfig;
+import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.cache.Cache;
 import io.cornerstone.client.cache.CacheEntry;
+import io.cornerstone.client.cache.CacheOptions;
+import io.cornerstone.client.cache.Freshness;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.lease.LeaseId;
@@ -177,6 +181,38 @@ class RestoreSimulationTest {
               "the cache",
               () -> cache.get("svc/a").map(CacheEntry::value).orElse("").equals("new"));
         });
+  }
+
+  /** The connection of the watcher is half-open, so only the read reaches the restored cluster. */
+  @Test
+  void aLinearizableReadOfACacheNeverReturnsALostValue() {
+    for (Disaster disaster : List.of(Disaster.RESTORE, Disaster.RAISED_RESTORE)) {
+      Simulation.run(
+          1,
+          world -> {
+            SimulatedCluster cluster = world.cluster(3);
+            SimulatedProcess process = world.process("app");
+            Client app = process.connect(cluster, ClientConfig.DEFAULT.withCallTimeout(TTL));
+            world.await(app.kv().put("k", "saved"));
+            Runnable strike = prepare(cluster, disaster);
+            write(world, app, 3);
+            CacheOptions patient = CacheOptions.DEFAULT.withReadTimeout(Duration.ofMinutes(2));
+            Cache<String> cache =
+                world.await(Cache.open(app, KeyRange.all(), Codec.UTF8, patient).ready());
+            world.advance(Duration.ofSeconds(1));
+            String watched = world.await(app.diagnose()).watches().endpoint().orElseThrow();
+            world.cut(cluster.members().get(cluster.endpoints().indexOf(watched)), process);
+            strike.run();
+            cluster.awaitReady();
+            for (int i = 0; i < 3; i++) { // The next call avoids the member that does not answer.
+              var unused = app.maintenance().withTimeout(Duration.ofSeconds(1)).alarms();
+            }
+            world.advance(Duration.ofSeconds(2));
+
+            assertThat(world.await(cache.get("k", Freshness.linearizable())).map(CacheEntry::value))
+                .contains("saved");
+          });
+    }
   }
 
   /** The key of the producer is older than it should be, which no lost response explains. */
