@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.cornerstone.client.fake.Eventually;
+import io.cornerstone.client.fake.FakeDns;
+import io.cornerstone.client.fake.TcpTap;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -64,6 +68,37 @@ class RealEtcdTlsIT {
     }
   }
 
+  /** Before it resumes, a watcher asks its member for the version. */
+  @Test
+  void aWatcherResumesAtAMemberWhoseCertificateHasOnlyItsDnsName() throws Exception {
+    assumeTrue(EtcdProcess.isInstalled(), "no etcd on the PATH");
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/openssl")), "no openssl");
+    makeCa("ca");
+    makeCertificate("server", "ca", "DNS:etcd.test");
+    List<String> flags =
+        List.of("--cert-file=" + file("server.pem"), "--key-file=" + file("server.key"));
+    try (EtcdProcess etcd = new EtcdProcess(Files.createDirectory(file("etcd")), "https", flags);
+        TcpTap tap = new TcpTap(URI.create(etcd.endpoint()).getPort());
+        FakeDns dns = new FakeDns()) {
+      etcd.start();
+      dns.host("etcd.test", "127.0.0.1");
+      try (Client ready = connectByName(dns, etcd.endpoint())) {
+        answer(ready.kv().get(KEY));
+      }
+      try (Client client = connectByName(dns, tap.endpoint())) {
+        Events events = new Events();
+        answer(client.watch().key(KEY).listen(events).created());
+
+        tap.cut();
+        Eventually.holds(() -> events.wasDisconnected);
+        answer(client.kv().get(KEY)); // Unlike a put, it is repeated on a new connection.
+        answer(client.kv().put(KEY, Bytes.of("1")));
+
+        events.awaitCount(1);
+      }
+    }
+  }
+
   @Test
   void reportsUnusableFiles() throws Exception {
     Path file = Files.writeString(file("empty"), "");
@@ -75,6 +110,15 @@ class RealEtcdTlsIT {
 
   private static void connect(ClientConfig config) {
     Client.connect(config).close();
+  }
+
+  private Client connectByName(FakeDns dns, String endpoint) {
+    int port = URI.create(endpoint).getPort();
+    return Client.connect(
+        ClientConfig.DEFAULT
+            .withEndpoints(List.of("dns+https://" + dns.address() + "/etcd.test:" + port))
+            .withTls(TlsFiles.DEFAULT.withTrustedCa(file("ca.pem")))
+            .withCallTimeout(Duration.ofSeconds(20)));
   }
 
   private TlsFiles good() {
@@ -106,7 +150,11 @@ class RealEtcdTlsIT {
   }
 
   private void makeCertificate(String name, String ca) throws Exception {
-    Files.writeString(file(name + ".ext"), "subjectAltName=IP:127.0.0.1\n");
+    makeCertificate(name, ca, "IP:127.0.0.1");
+  }
+
+  private void makeCertificate(String name, String ca, String validFor) throws Exception {
+    Files.writeString(file(name + ".ext"), "subjectAltName=" + validFor + "\n");
     openssl(
         "req -nodes -newkey rsa:2048 -subj /CN=%1$s -keyout %1$s.key -out %1$s.csr"
             .formatted(name));

@@ -117,7 +117,7 @@ public final class Transport {
 
   /** Calls one endpoint. If it is not in the pool, it is opened for this call. */
   private <R> ClientFuture<R> at(String endpoint, Function<EndpointPool, ClientFuture<R>> call) {
-    Address address = EndpointSpec.parseAddress(EndpointSpec.withScheme(endpoint, config.tls()));
+    Address address = addressOf(endpoint);
     Optional<Endpoint> known = pool.find(address);
     if (known.isPresent()) {
       return call.apply(pool.only(known.get()));
@@ -126,6 +126,18 @@ public final class Transport {
     ClientFuture<R> future = call.apply(pool.only(own));
     CompletableFuture<R> unused = future.whenComplete((result, failure) -> pool.close(own));
     return future;
+  }
+
+  /**
+   * Prefers an address of the pool: the text of one that DNS has resolved lacks the name that the
+   * member's certificate is valid for.
+   */
+  private Address addressOf(String endpoint) {
+    return pool.addresses().stream()
+        .filter(address -> address.toString().equals(endpoint))
+        .findFirst()
+        .orElseGet(
+            () -> EndpointSpec.parseAddress(EndpointSpec.withScheme(endpoint, config.tls())));
   }
 
   /** Reacts to changes of health. */
