@@ -53,6 +53,9 @@ final class OtherResolvers {
         }
       };
 
+  /** Set while this thread asks another extension, which may delegate to ours. */
+  private static final ThreadLocal<Boolean> IS_ASKING = new ThreadLocal<>();
+
   private final Parameter parameter;
   private final ExtensionContext context;
 
@@ -61,8 +64,14 @@ final class OtherResolvers {
     this.context = context;
   }
 
-  /** Returns whether another extension resolves a parameter of a test in or below the context. */
+  /**
+   * Returns whether another extension resolves a parameter of a test in or below the context. Ours
+   * declines while the others are asked, so that one that only delegates to it does not count.
+   */
   static boolean claim(Parameter parameter, ExtensionContext context) {
+    if (IS_ASKING.get() != null) {
+      return true;
+    }
     return (isMarked(parameter) || parameter.getDeclaringExecutable() instanceof Constructor)
         && new OtherResolvers(parameter, context).isClaimed();
   }
@@ -153,10 +162,13 @@ final class OtherResolvers {
 
   /** If the extension cannot answer, an annotation is taken to be meant for it. */
   private boolean supports(Supplier<Object> resolver) {
+    IS_ASKING.set(true);
     try {
       return ((ParameterResolver) resolver.get()).supportsParameter(new Asked(parameter), context);
     } catch (Exception e) { // JUnit rethrows the checked exceptions of a constructor.
       return isMarked(parameter);
+    } finally {
+      IS_ASKING.remove();
     }
   }
 

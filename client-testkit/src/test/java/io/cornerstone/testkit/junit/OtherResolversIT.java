@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.testkit.cluster.TestCluster;
+import io.cornerstone.testkit.cluster.TestClusterConfig;
 import io.cornerstone.testkit.history.client.ClientHistory;
 import io.cornerstone.testkit.namespace.TestNamespace;
 import java.lang.annotation.Retention;
@@ -189,6 +190,35 @@ class OtherResolversIT {
       assertThat(fake).isSameAs(FAKE);
       assertThat(real).isNotSameAs(FAKE);
     }
+  }
+
+  /** An application's own extension around ours, which cannot be subclassed. */
+  static class Wrapper implements ParameterResolver {
+    private final ClusterExtension cluster = ClusterExtension.of(TestClusterConfig.DEFAULT);
+
+    @Override
+    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+      return cluster.supportsParameter(parameter, context);
+    }
+
+    @Override
+    public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+      return cluster.resolveParameter(parameter, context);
+    }
+  }
+
+  @ExtendWith({Wrapper.class, Fakes.class})
+  static class WrappedCase {
+    @Test
+    void annotated(@Remark Client real, @Fake Client fake) {
+      assertReal(real);
+      assertThat(fake).isSameAs(FAKE);
+    }
+  }
+
+  @Test
+  void anExtensionThatDelegatesToOursIsNoOtherOne() {
+    Cases.assertPass(WrappedCase.class, 1);
   }
 
   @Test
