@@ -55,6 +55,18 @@
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
     </dependency>
+    <!-- Hashes of passwords. Unlike other libraries for bcrypt, it brings no signed jar, which would break a merged one. -->
+    <dependency>
+      <groupId>org.springframework.security</groupId>
+      <artifactId>spring-security-crypto</artifactId>
+      <version>6.5.9</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Signed tokens (JWT) of logged-in users. -->
     <dependency>
       <groupId>org.bitbucket.b_c</groupId>

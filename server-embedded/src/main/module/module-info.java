@@ -15,6 +15,7 @@ module io.cornerstone.server {
   requires jdk.management;
   requires org.jose4j;
   requires org.slf4j;
+  requires spring.security.crypto;
   requires static com.google.errorprone.annotations;
   requires static transitive org.jspecify;
 
