@@ -53,6 +53,7 @@ final class Holders {
   private final SessionKeeper keeper;
   private final List<LeaseId> leases = new ArrayList<>();
   private final List<Hold> holds = new ArrayList<>();
+  private final List<Hold> lateHolds = new ArrayList<>(); // Not in the backup.
   private final List<CompletableFuture<?>> waits = new ArrayList<>();
   private final Hold releasedLater;
   private final WorkQueue<String> jobs;
@@ -90,26 +91,28 @@ final class Holders {
   /** Makes the changes that the disaster undoes. */
   void afterBackup() {
     stage.await("a release", releasedLater.release());
-    holds.add(stage.await("a lock", new Mutex(holder, "late").acquire()));
+    lateHolds.add(stage.await("a lock", new Mutex(holder, "late").acquire()));
     stage.await("an acknowledgement", stage.await("a job", jobs.take()).ack());
     stage.await("a job", jobs.put("lost"));
-    holds.add(stage.await("a job", jobs.take()));
+    lateHolds.add(stage.await("a job", jobs.take()));
     taking = jobs.take();
     // A client that has seen nothing since the backup could continue as if nothing had happened.
     stage.await("a read", waiter.client().kv().get("filler"));
     stage.await("a read", observer.kv().get("filler"));
     assertThat(holds).allMatch(Hold::isHeld);
+    assertThat(lateHolds).allMatch(Hold::isHeld);
     assertThat(waits).noneMatch(CompletableFuture::isDone);
   }
 
   void check(Disaster disaster) {
     for (Hold hold : holds) {
       assertThat(stage.await("the loss of " + hold.key(), hold.lost()))
+          .as("%s", hold.key())
           .isEqualTo(LossCause.SESSION_ENDED);
-      if (!(hold instanceof Delivery)) { // The queue may find its lease gone before that.
-        assertThat(hold.lossDetail()).get().asString().startsWith(REASON);
-      }
+      assertThat(hold.lossDetail()).get().asString().startsWith(REASON);
     }
+    // A request may find their keys or leases gone before the client has noticed the restore.
+    lateHolds.forEach(hold -> stage.await("the loss of " + hold.key(), hold.lost()));
     for (CompletableFuture<?> wait : waits) {
       stage.await("the end of a wait", wait::isDone);
       assertThatThrownBy(wait::join)
