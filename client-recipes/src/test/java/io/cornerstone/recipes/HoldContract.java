@@ -253,6 +253,24 @@ abstract class HoldContract {
     assertThat(get(holder.lost())).isEqualTo(LossCause.KEY_DELETED);
   }
 
+  /**
+   * etcd serves a watcher of the past up to 100 ms after accepting it; some rounds hit that gap.
+   */
+  @Test
+  void aHolderLearnsOfADeletionThatIsCompactedWhileItsWatcherCatchesUp() throws Exception {
+    for (int round = 0; round < 8; round++) {
+      Hold holder = get(Recipe.MUTEX.acquire(first, "name"));
+      long deletedAt = get(client.kv().delete(holder.key())).revision();
+      CompletableFuture<LossCause> lost = holder.lost();
+      for (int roundTrip = 0; roundTrip < 5; roundTrip++) {
+        get(client.kv().get("any"));
+      }
+      get(client.kv().compact(deletedAt));
+
+      assertThat(get(lost)).isEqualTo(LossCause.KEY_DELETED);
+    }
+  }
+
   private void compactAll() throws Exception {
     long revision = get(client.kv().get("any")).revision();
     get(client.kv().compact(revision, CompactOptions.DEFAULT.withPhysical()));

@@ -1,11 +1,10 @@
 package io.cornerstone.recipes.internal;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
-import io.cornerstone.client.CompactedException;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Registration;
-import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.watch.Watch;
 import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEnd;
@@ -13,6 +12,7 @@ import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.protocol.StatusCode;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Waits for the first change of one or several keys, and then closes itself. */
@@ -45,42 +45,37 @@ final class KeyWatch implements Registration {
    * Starts with the events of this revision. Call it once. Has no effect if this watch is closed.
    */
   void start(Bytes key, long from) {
-    start(client.watch().key(key), key, from);
+    start(client.watch().key(key), from);
   }
 
   /** As {@link #start(Bytes, long)}, but waits for the deletion of any key with a prefix. */
   void startForDeletions(Bytes prefix, long from) {
-    start(client.watch().prefix(prefix).withoutPuts(), prefix, from);
-  }
-
-  private void start(Watch watch, Bytes firstKey, long from) {
-    Watcher started = watch.from(from).listen(new Events());
-    watcher.put(started::close);
-    var unused =
-        started
-            .created()
-            .thenAccept(
-                revision -> {
-                  if (revision >= from) {
-                    checkHistory(firstKey, from);
-                  }
-                });
+    start(client.watch().prefix(prefix).withoutPuts(), from);
   }
 
   /**
-   * Reports a possible change if a watcher that starts in the past starts at the compacted
-   * revision: etcd before 3.4.36 and 3.5.18 accepts it, but omits the deletions of that revision.
+   * etcd before 3.4.36 and 3.5.18 omits the deletions of the compacted revision, also if it
+   * compacts while a watcher catches up. So a watcher that turns out to start in the past is
+   * replaced by one that starts a revision earlier, which ends as compacted instead. Starting all
+   * there would delay them: etcd serves the past only every 100 ms.
    */
-  private void checkHistory(Bytes key, long from) {
-    GetOptions before = GetOptions.DEFAULT.withRevision(from - 1).withCountOnly();
+  private void start(Watch watch, long from) {
     var unused =
-        Retry.untilAnswered(client, () -> client.kv().get(key, before), failure -> isOver.get())
-            .whenComplete(
-                (read, failure) -> {
-                  if (failure instanceof CompactedException) {
-                    changed(false);
+        listen(watch.from(from), from)
+            .created()
+            .thenAccept(
+                revision -> {
+                  if (revision >= from && !isOver.get()) {
+                    listen(watch.from(from - 1), from);
                   }
                 });
+  }
+
+  @CanIgnoreReturnValue
+  private Watcher listen(Watch watch, long from) {
+    Watcher started = watch.listen(new Events(from));
+    watcher.put(started::close);
+    return started;
   }
 
   private void changed(boolean isDeleted) {
@@ -97,9 +92,19 @@ final class KeyWatch implements Registration {
   }
 
   private final class Events implements WatchListener {
+    private final long from;
+
+    Events(long from) {
+      this.from = from;
+    }
+
     @Override
     public void onEvents(WatchBatch batch) {
-      changed(batch.events().stream().anyMatch(WatchEvent.Delete.class::isInstance));
+      List<WatchEvent> changes =
+          batch.events().stream().filter(event -> event.modRevision() >= from).toList();
+      if (!changes.isEmpty()) {
+        changed(changes.stream().anyMatch(WatchEvent.Delete.class::isInstance));
+      }
     }
 
     @Override
