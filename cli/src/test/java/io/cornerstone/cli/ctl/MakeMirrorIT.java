@@ -7,12 +7,15 @@ import io.cornerstone.cli.ctl.run.Console;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.auth.Auth;
+import io.cornerstone.client.auth.Permission;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.ServerConfig;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -51,5 +54,52 @@ class MakeMirrorIT {
           .extracting(kv -> kv.key().utf8() + "=" + kv.value().utf8())
           .containsExactly("to/kept=2");
     }
+  }
+
+  @Test
+  void theDestinationNeverGetsThePasswordOfTheSource() {
+    try (EmbeddedServer server = EmbeddedServer.start(ServerConfig.DEFAULT);
+        Client client =
+            Client.connect(
+                ClientConfig.DEFAULT
+                    .withEndpoints(List.of(server.clientUrls().get(0).toString()))
+                    .withCallTimeout(Duration.ofSeconds(60)))) {
+      client.kv().put("from/k", "1").join();
+      Auth auth = client.auth();
+      auth.roleAdd("reader").join();
+      auth.roleGrant("reader", Permission.read(KeyRange.all())).join();
+      for (String name : List.of("root", "reader")) {
+        auth.userAdd(name, "secret").join();
+        auth.userGrantRole(name, name).join();
+      }
+      auth.enable().join();
+      String url = server.clientUrls().get(0).toString();
+
+      // After a login as the reader, the write would be refused for lack of permission.
+      assertThat(mirror("--endpoints=" + url, "--user=reader:secret", url))
+          .contains("user name is empty");
+    }
+  }
+
+  @Test
+  void eachEndpointOfTheDestinationGetsTheSchemeOfTls() {
+    assertThat(
+            mirror(
+                "--endpoints=127.0.0.1:1",
+                "--dest-insecure-transport=false",
+                "127.0.0.1:1,127.0.0.1:0"))
+        .contains("malformed endpoint \"https://127.0.0.1:0\"");
+  }
+
+  /** Returns the output of a command that fails. */
+  private static String mirror(String... arguments) {
+    List<String> words =
+        new ArrayList<>(List.of("make-mirror", "--command-timeout=60s", "--dial-timeout=60s"));
+    words.addAll(List.of(arguments));
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
+    PrintStream out = new PrintStream(output, true, UTF_8);
+    assertThat(Ctl.run(words, Console.of(InputStream.nullInputStream(), out, out, Map.of())))
+        .isNotZero();
+    return output.toString(UTF_8);
   }
 }

@@ -9,8 +9,8 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Credentials;
 import io.cornerstone.client.watch.WatchEnd;
+import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.protocol.EtcdError;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -89,12 +89,7 @@ final class MakeMirrorCommand extends CtlCommand {
     Console console = context().console();
     GlobalOptions.Server server =
         new GlobalOptions.Server(destCacert, destCert, destKey, destInsecureTransport);
-    ClientConfig config =
-        context()
-            .options()
-            .config(console)
-            .withEndpoints(List.of(server.withScheme(destination)))
-            .withTls(server.tls());
+    ClientConfig config = context().options().anonymousConfig(server, Endpoints.split(destination));
     Credentials credentials = GlobalOptions.credentials(destUser, destPassword, console);
     return credentials == null ? config : config.withCredentials(credentials);
   }

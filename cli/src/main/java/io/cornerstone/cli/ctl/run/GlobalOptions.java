@@ -154,18 +154,22 @@ public final class GlobalOptions {
   /** Returns the configuration of the client; may prompt for a password. */
   public ClientConfig config(Console console) {
     try {
-      ClientConfig config =
-          ClientConfig.DEFAULT
-              .withEndpoints(endpoints().stream().map(this::withScheme).toList())
-              .withCallTimeout(commandTimeout)
-              .withConnectTimeout(dialTimeout)
-              .withPing(longer(keepaliveTime, PING_INTERVAL_MIN), keepaliveTimeout)
-              .withTls(server().tls());
+      ClientConfig config = anonymousConfig(server(), endpoints());
       Credentials credentials = credentials(user, password, console);
       return credentials == null ? config : config.withCredentials(credentials);
     } catch (IllegalArgumentException e) {
       throw Failure.arguments(String.valueOf(e.getMessage()));
     }
+  }
+
+  /** Returns the configuration for any cluster: with the timeouts, but without the credentials. */
+  public ClientConfig anonymousConfig(Server server, List<String> endpoints) {
+    return ClientConfig.DEFAULT
+        .withEndpoints(endpoints.stream().map(server::withScheme).toList())
+        .withCallTimeout(commandTimeout)
+        .withConnectTimeout(dialTimeout)
+        .withPing(longer(keepaliveTime, PING_INTERVAL_MIN), keepaliveTimeout)
+        .withTls(server.tls());
   }
 
   /** Returns an endpoint with its scheme; see {@link Server#withScheme}. */
