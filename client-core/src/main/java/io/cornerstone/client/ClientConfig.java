@@ -172,7 +172,7 @@ public final class ClientConfig {
    *       each as an endpoint of its own. Certificates must be valid for the name. The default port
    *       is 2379;
    *   <li>{@code srv://domain}: the SRV records of {@code _etcd-client-ssl._tcp} in the domain or,
-   *       if there are none, of {@code _etcd-client._tcp}.
+   *       if there are none and no TLS files are set, of {@code _etcd-client._tcp}.
    * </ul>
    *
    * <p>Names of the last two forms are resolved when the client starts, every minute, and when a
@@ -269,8 +269,8 @@ public final class ClientConfig {
   }
 
   /**
-   * Sets the files for TLS connections. With a CA or a certificate, endpoints without a scheme use
-   * TLS too. {@code http} and {@code dns} endpoints never do.
+   * Sets the files for TLS connections. With a CA or a certificate, endpoints without a scheme and
+   * {@code srv} endpoints always use TLS. {@code http} and {@code dns} endpoints never do.
    */
   public ClientConfig withTls(TlsFiles tls) {
     Draft draft = draft();

@@ -26,6 +26,9 @@ final class ConfigReader {
           .sorted()
           .toList();
 
+  /** The default endpoint of a client with TLS files, as in etcdctl. */
+  private static final List<String> LOCAL_WITH_TLS = List.of("https://127.0.0.1:2379");
+
   private final ConfigSource source;
 
   private ConfigReader(ConfigSource source) {
@@ -71,7 +74,7 @@ final class ConfigReader {
   private ClientConfig withEndpoints(ClientConfig config) {
     String text = source.values().get("endpoints");
     if (text == null) {
-      return config;
+      return tls().equals(TlsFiles.DEFAULT) ? config : config.withEndpoints(LOCAL_WITH_TLS);
     }
     try {
       return config.withEndpoints(List.of(text));

@@ -132,6 +132,29 @@ class SavedConfigTest {
         .satisfies(e -> assertThat(Throwables.getStackTraceAsString(e)).doesNotContain("hunter2"));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "https://root:hunter2@a",
+        "root:hunter2@etcd_1:2379",
+        "https://root:hunter2 x@a:1",
+        "https://root:x@hunter2/y@a:1",
+        "dns:///root:hunter2 x@a:1"
+      })
+  void aMalformedEndpointIsQuotedWithoutItsPassword(String endpoint) {
+    assertThatThrownBy(() -> ClientConfig.fromProperties(Map.of("endpoints", endpoint)))
+        .hasMessageContainingAll("malformed endpoint", "...@")
+        .satisfies(e -> assertThat(Throwables.getStackTraceAsString(e)).doesNotContain("hunter2"));
+  }
+
+  @Test
+  void theDefaultEndpointUsesTlsIfFilesAreSet() {
+    ClientConfig config = ClientConfig.fromEnvironment(Map.of("ETCDCTL_CACERT", "ca.pem"));
+    assertThat(config.endpoints()).containsExactly("https://127.0.0.1:2379");
+    assertThat(ClientConfig.fromEnvironment(Map.of()).endpoints())
+        .containsExactly("http://127.0.0.1:2379");
+  }
+
   @Test
   void anUnknownSettingListsTheKnownOnes() {
     assertThatThrownBy(() -> ClientConfig.fromProperties(Map.of("username", "a", "password", "b")))

@@ -70,6 +70,12 @@ public final class DnsNames implements Names {
    */
   private static List<Address> members(ServiceName service) throws IOException {
     List<Address> encrypted = members(service, TLS_SERVICE, true);
+    if (encrypted.isEmpty() && service.needsTls()) {
+      throw new UnknownHostException(
+          TLS_SERVICE
+              + service.domain()
+              + " has no record, and a client with TLS files uses no other");
+    }
     return encrypted.isEmpty() ? members(service, SERVICE, false) : encrypted;
   }
 

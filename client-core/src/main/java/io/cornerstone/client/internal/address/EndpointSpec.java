@@ -29,8 +29,12 @@ public sealed interface EndpointSpec {
     }
   }
 
-  /** The members that the SRV records of a domain list. */
-  record ServiceName(NameServer server, String domain) implements EndpointSpec {
+  /**
+   * The members that the SRV records of a domain list.
+   *
+   * @param needsTls whether the records of ports without encryption are ignored
+   */
+  record ServiceName(NameServer server, String domain, boolean needsTls) implements EndpointSpec {
     @Override
     public String toString() {
       return "srv://" + server + "/" + domain;
@@ -51,12 +55,16 @@ public sealed interface EndpointSpec {
 
   /**
    * Parses an endpoint of a client with these TLS files. If it has any, {@code host:port} is
-   * encrypted, as with etcdctl: it must not send its password in plain text.
+   * encrypted, as with etcdctl, and so are the members of a domain: it must not send its password
+   * in plain text.
    *
    * @throws IllegalArgumentException if it is malformed
    */
   static EndpointSpec parse(String endpoint, TlsFiles tls) {
-    return parse(withScheme(endpoint, tls));
+    EndpointSpec spec = parse(withScheme(endpoint, tls));
+    return spec instanceof ServiceName service && !tls.equals(TlsFiles.DEFAULT)
+        ? new ServiceName(service.server, service.domain, true)
+        : spec;
   }
 
   /** Adds the scheme that a client with these TLS files uses for an endpoint without one. */
@@ -133,7 +141,7 @@ public sealed interface EndpointSpec {
     if (domain == null || domain.isEmpty() || domain.contains("/")) {
       throw malformed(endpoint, "a domain is needed, as in srv://example.com");
     }
-    return new ServiceName(server(path.isEmpty() ? null : uri.getAuthority()), domain);
+    return new ServiceName(server(path.isEmpty() ? null : uri.getAuthority()), domain, false);
   }
 
   private static NameServer server(@Nullable String authority) {
@@ -149,6 +157,8 @@ public sealed interface EndpointSpec {
   }
 
   private static IllegalArgumentException malformed(String endpoint, String why) {
-    return new IllegalArgumentException("malformed endpoint \"" + endpoint + "\": " + why);
+    // What precedes an at sign may be a password.
+    String shown = endpoint.replaceFirst("(?s)^([\\w+]+://+)?.*@", "$1...@");
+    return new IllegalArgumentException("malformed endpoint \"" + shown + "\": " + why);
   }
 }

@@ -34,21 +34,25 @@ final class MemberSync {
       CallSpec.read(ClusterGrpc.getMemberListMethod(), Function.identity());
 
   private final Transport transport;
-  private final boolean privateOnly;
+  private final List<EndpointSpec> specs;
   private final long intervalNanos;
   private Loop.Timer timer = Loop.Timer.NONE;
 
   MemberSync(Transport transport, List<EndpointSpec> specs) {
     this.transport = transport;
-    this.privateOnly = specs.stream().allMatch(MemberSync::isPrivate);
+    this.specs = specs;
     this.intervalNanos = transport.config().memberSyncInterval().toNanos();
   }
 
-  private static boolean isPrivate(EndpointSpec spec) {
+  private boolean isPrivate(EndpointSpec spec) {
     if (spec instanceof EndpointSpec.HostName name) {
       return name.isTls();
     }
-    return spec instanceof EndpointSpec.Fixed fixed && fixed.address().isPrivate();
+    if (spec instanceof EndpointSpec.Fixed fixed) {
+      return fixed.address().isPrivate();
+    }
+    // Only its records say whether a domain is encrypted.
+    return transport.pool().addresses().stream().allMatch(Address::isPrivate);
   }
 
   /** Schedules the next read, unless the interval is zero. */
@@ -109,7 +113,7 @@ final class MemberSync {
   private void addUsable(List<Address> addresses, String url) {
     try {
       Address address = EndpointSpec.parseAddress(url);
-      if (address.isPrivate() || !privateOnly) {
+      if (address.isPrivate() || !specs.stream().allMatch(this::isPrivate)) {
         addresses.add(address);
       }
     } catch (IllegalArgumentException e) {

@@ -3,8 +3,10 @@ package io.cornerstone.client.internal.address;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.client.TlsFiles;
 import io.cornerstone.client.fake.FakeDns;
 import java.io.IOException;
+import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +41,20 @@ class DnsNamesTest {
     assertThat(names.lookUp(spec))
         .containsExactlyInAnyOrder(
             new Address.Tcp("m1.etcd.test", 7, false), new Address.Tcp("m1.etcd.test", 8, false));
+    dns.service("_etcd-client-ssl._tcp.etcd.test", "m2.etcd.test", 9);
+    assertThat(names.lookUp(spec)).containsExactly(new Address.Tcp("m2.etcd.test", 9, true));
+  }
+
+  @Test
+  void aClientWithTlsFilesNeverFallsBackToPlainSrvRecords() throws IOException {
+    dns.service("_etcd-client._tcp.etcd.test", "m1.etcd.test", 7);
+    EndpointSpec spec =
+        EndpointSpec.parse(
+            "srv://" + dns.address() + "/etcd.test",
+            TlsFiles.DEFAULT.withTrustedCa(Path.of("ca.pem")));
+    assertThatThrownBy(() -> names.lookUp(spec))
+        .isInstanceOf(IOException.class)
+        .hasMessageContainingAll("_etcd-client-ssl._tcp.etcd.test", "TLS files");
     dns.service("_etcd-client-ssl._tcp.etcd.test", "m2.etcd.test", 9);
     assertThat(names.lookUp(spec)).containsExactly(new Address.Tcp("m2.etcd.test", 9, true));
   }
