@@ -127,7 +127,6 @@ public final class GrpcClient implements Client {
       transport.start();
     } catch (RuntimeException e) {
       transport.close();
-      env.loop().end();
       throw e;
     }
     return new GrpcClient(config, env, callbacks, transport, threads);
@@ -258,7 +257,6 @@ public final class GrpcClient implements Client {
               keeper.close();
             });
     transport.close();
-    env.loop().end();
     if (callbacks instanceof Callbacks own) {
       own.close();
     }

@@ -317,8 +317,10 @@ final class EndpointPool {
   /**
    * Closes all channels and ends their threads. Calls in progress fail, and later ones are
    * rejected. Waits for that for a limited time, except on one of these threads.
+   *
+   * @param endUsers runs before the threads end, after which a write to a call would throw
    */
-  void shutdownNow() {
+  void shutdownNow(Runnable endUsers) {
     lock.lock();
     try {
       closed = true;
@@ -329,6 +331,7 @@ final class EndpointPool {
     all().forEach(Endpoint::shutdownNow);
     NetworkThreads own = threads;
     boolean isTerminated = (own == null || !own.isCurrent()) && awaitTermination();
+    endUsers.run();
     if (own != null && isTerminated) {
       own.end();
     } else if (own != null) {

@@ -245,7 +245,9 @@ public final class Transport {
     return closed;
   }
 
-  /** Closes the connections. Calls in progress fail; no further request is sent. */
+  /**
+   * Closes the connections and ends the loop. Calls in progress fail; no further request is sent.
+   */
   public void close() {
     closed = true;
     env.loop()
@@ -256,6 +258,6 @@ public final class Transport {
               discovery.close();
               pauses.close();
             });
-    pool.shutdownNow();
+    pool.shutdownNow(env.loop()::end);
   }
 }

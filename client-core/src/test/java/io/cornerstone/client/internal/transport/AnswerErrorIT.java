@@ -37,7 +37,6 @@ class AnswerErrorIT {
   @AfterEach
   void close() {
     transport.close();
-    env.loop().end();
     callbacks.close();
     etcd.close();
   }

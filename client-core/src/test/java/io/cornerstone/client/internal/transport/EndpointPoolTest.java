@@ -46,7 +46,7 @@ class EndpointPoolTest {
     pool.set(List.of(EndpointSpec.parseAddress("http://127.0.0.1:1")));
     Eventually.holds(removed::isTerminated);
     pool.set(List.of(EndpointSpec.parseAddress("http://127.0.0.1:2")));
-    pool.shutdownNow();
+    pool.shutdownNow(() -> {});
     Eventually.nothingIsLeft(
         () -> networkThreads().stream().filter(thread -> !before.contains(thread)).toList());
   }
@@ -68,7 +68,7 @@ class EndpointPoolTest {
         mute.accept().close();
       }
     } finally {
-      pool.shutdownNow();
+      pool.shutdownNow(() -> {});
     }
   }
 
