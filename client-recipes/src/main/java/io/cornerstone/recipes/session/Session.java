@@ -176,7 +176,7 @@ public final class Session implements AutoCloseable {
     if (!ended.complete(last)) {
       return;
     }
-    log.ended(last);
+    log.ended(last, lossDetail());
     endListeners.tell(last);
     if (!closed.get()) {
       lost.complete(null);

@@ -2,6 +2,7 @@ package io.cornerstone.recipes.session;
 
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.lease.LeaseState;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,14 +28,14 @@ final class SessionLog {
   }
 
   /** Logs a loss. The end of a session with its client is not logged. */
-  void ended(LeaseState last) {
+  void ended(LeaseState last, Optional<String> detail) {
     if (last instanceof LeaseState.Lost lost) {
       String why =
           switch (lost.cause()) {
             case GONE_AT_SERVER -> "the cluster no longer has its lease";
             case NOT_CONFIRMED_IN_TIME -> "its lease was not renewed within its TTL";
           };
-      LOG.warn("session {} is lost: {}", lease, why);
+      LOG.warn("session {} is lost: {}", lease, detail.orElse(why));
     }
   }
 }

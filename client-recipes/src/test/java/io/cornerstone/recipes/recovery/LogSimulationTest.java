@@ -7,6 +7,7 @@ import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.recipes.election.Election;
 import io.cornerstone.recipes.election.Leadership;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.testkit.simulation.SimulatedBackup;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.SimulatedProcess;
 import io.cornerstone.testkit.simulation.Simulation;
@@ -22,6 +23,26 @@ class LogSimulationTest {
   @Test
   void logsOneLineForEachChange() {
     Simulation.run(1, LogSimulationTest::outages);
+  }
+
+  @Test
+  void namesTheRestoreThatEndsASessionWhoseLeaseIsInTheBackup() {
+    Simulation.run(1, LogSimulationTest::restore);
+  }
+
+  private static void restore(World world) {
+    SimulatedCluster cluster = world.cluster(1);
+    cluster.awaitReady();
+    Client client = cluster.newClient();
+    Session session = world.await(Session.open(client, Duration.ofSeconds(60)));
+    SimulatedBackup backup = cluster.backup();
+    world.await(client.kv().put("k", "lost"));
+    try (CapturedLog log = new CapturedLog()) {
+      cluster.restore(backup);
+      world.await("the loss", session.lost()::isDone);
+
+      assertLines(log.lines(" is lost: "), "the cluster has another history");
+    }
   }
 
   private static void outages(World world) {
