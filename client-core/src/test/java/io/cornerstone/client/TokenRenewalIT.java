@@ -1,11 +1,15 @@
 package io.cornerstone.client;
 
 import static io.cornerstone.client.LiveClientContract.await;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.fake.Eventually;
 import io.cornerstone.client.fake.FakeEtcd;
 import io.cornerstone.client.fake.FakeWatchStore;
+import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.kv.Kv;
+import io.cornerstone.client.kv.ScanOptions;
 import io.grpc.Metadata;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -13,10 +17,14 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tokens that are replaced before they expire. */
 @Timeout(60)
@@ -82,6 +90,73 @@ class TokenRenewalIT {
       assertThat(answers).hasSize(50);
       assertThat(etcd.logins).hasValue(1);
     }
+  }
+
+  /** After a restore, etcd waits for the log index in a simple token instead of rejecting it. */
+  @ParameterizedTest
+  @ValueSource(strings = {"late", "cancelled", "scan"})
+  void replacesATokenThatTheServerLeavesUnanswered(String call) {
+    etcd.tokens = number -> "token." + number;
+    try (Client client = Client.connect(config().withConnectTimeout(Duration.ofMillis(500)))) {
+      await(client.kv().get(KEY));
+      etcd.onGet = (request, responses) -> {};
+      etcd.onStream = (request, responses) -> {};
+      Kv hasty = client.kv().withTimeout(Duration.ofMillis(100));
+
+      Eventually.holds(
+          () -> {
+            CompletableFuture<?> unanswered =
+                switch (call) {
+                  case "late" -> hasty.get(KEY);
+                  case "cancelled" -> client.kv().get(KEY).orTimeout(100, MILLISECONDS);
+                  default -> scan(hasty);
+                };
+            await(unanswered.handle((result, failure) -> true));
+            return tokens().contains("token.2");
+          });
+    }
+  }
+
+  @Test
+  void keepsATokenIfOnlySomeCallsAreSlow() {
+    etcd.tokens = number -> "token." + number;
+    etcd.onPut = (request, responses) -> {};
+    try (Client client = Client.connect(config().withConnectTimeout(Duration.ofMinutes(1)))) {
+      await(client.kv().get(KEY));
+      Kv hasty = client.kv().withTimeout(Duration.ofMillis(50));
+
+      // The second check of the token begins after the first one has ended.
+      Eventually.holds(
+          () -> await(hasty.put(KEY, KEY).handle((result, failure) -> etcd.gets.get() >= 3)));
+
+      assertThat(etcd.logins).hasValue(1);
+    }
+  }
+
+  private static CompletableFuture<Void> scan(Kv kv) {
+    CompletableFuture<Void> over = new CompletableFuture<>();
+    kv.scan(KeyRange.all(), ScanOptions.DEFAULT)
+        .subscribe(
+            new Flow.Subscriber<KeyValue>() {
+              @Override
+              public void onSubscribe(Flow.Subscription subscription) {
+                subscription.request(1);
+              }
+
+              @Override
+              public void onNext(KeyValue item) {}
+
+              @Override
+              public void onError(Throwable failure) {
+                over.completeExceptionally(failure);
+              }
+
+              @Override
+              public void onComplete() {
+                over.complete(null);
+              }
+            });
+    return over;
   }
 
   /** A token that ends at a whole second. For the client, the last one may expire at once. */

@@ -4,14 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.client.ClientConfig;
+import io.cornerstone.client.kv.Kv;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.SnapshotRestore;
 import io.cornerstone.testkit.cluster.Backend;
+import io.cornerstone.testkit.cluster.Backup;
 import io.cornerstone.testkit.cluster.RealEtcd;
 import io.cornerstone.testkit.cluster.ServerBinary;
 import io.cornerstone.testkit.cluster.TestCluster;
+import io.cornerstone.testkit.cluster.TestClusterConfig;
 import io.cornerstone.testkit.cluster.TestMember;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,8 +23,11 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +39,33 @@ class RealEtcdRestoreIT extends RestoreContract {
   @Override
   Backend backend() {
     return new Backend.Program(ServerBinary.of(RealEtcd.find().orElseThrow()));
+  }
+
+  /** etcd answers no request whose token names a log index that it has not reached. */
+  @Test
+  void aClientWithoutStreamsReplacesItsTokenOfTheLostLog() {
+    TestClusterConfig config =
+        TestClusterConfig.DEFAULT
+            .withBackend(backend())
+            .withMembers(1)
+            .withAccessControl()
+            .withFlags("--heartbeat-interval=10", "--election-timeout=50");
+    try (TestCluster cluster = TestCluster.start(config)) {
+      Backup backup = cluster.faults().backup();
+      try (Client writer = cluster.newClient()) {
+        Kv kv = writer.kv().withTimeout(TestCluster.PATIENCE);
+        Stream.generate(() -> kv.put("k", "lost")).limit(50).toList().forEach(put -> put.join());
+      }
+      ClientConfig settings = config.clientConfig(cluster.endpoints());
+      try (Client client = Client.connect(settings.withConnectTimeout(Duration.ofMillis(500)))) {
+        client.kv().withTimeout(TestCluster.PATIENCE).get("k").join();
+
+        cluster.faults().restore(backup);
+
+        Kv kv = client.kv().withTimeout(Duration.ofMillis(300));
+        cluster.await("an answer", () -> kv.get("k").handle((r, e) -> e == null).join());
+      }
+    }
   }
 
   /** etcdctl cannot raise a revision, so our server does that, and etcdctl restores the result. */

@@ -116,6 +116,9 @@ final class Download<Q, P, R> {
       complete();
       return;
     }
+    if (!hasMessages && stream.mark.isSent() && (stream.silent || abandoned)) {
+      transport.tokens().unanswered(stream.token, stream.endpoint);
+    }
     Failure failure =
         stream.silent
             ? Failure.of(true, StatusCode.DEADLINE_EXCEEDED, "the server sent nothing for too long")

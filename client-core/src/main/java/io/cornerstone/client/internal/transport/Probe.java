@@ -53,7 +53,7 @@ final class Probe extends ClientCall.Listener<RangeResponse> {
   }
 
   /**
-   * Checks whether a member accepts a token. The deadline is the call timeout.
+   * Checks whether a member accepts a token.
    *
    * @param then called on the client loop, with the failure of the read or null
    */
@@ -61,9 +61,10 @@ final class Probe extends ClientCall.Listener<RangeResponse> {
       Transport transport,
       Endpoint endpoint,
       @Nullable String token,
+      Duration timeout,
       Consumer<@Nullable Failure> then) {
     new Probe(endpoint, failure -> transport.env().loop().execute(() -> then.accept(failure)))
-        .start(transport, LOCAL, token, transport.config().callTimeout());
+        .start(transport, LOCAL, token, timeout);
   }
 
   private void start(

@@ -3,6 +3,7 @@ package io.cornerstone.client.internal.transport;
 import io.cornerstone.client.internal.retry.Failure;
 import io.cornerstone.client.internal.retry.FailureKind;
 import io.cornerstone.protocol.EtcdError;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.Consumer;
@@ -61,7 +62,8 @@ final class TokenGate {
 
   private void check() {
     int covered = waiting.size();
-    Probe.checkToken(transport, endpoint, token, failure -> checked(covered, failure));
+    Duration timeout = transport.config().callTimeout();
+    Probe.checkToken(transport, endpoint, token, timeout, failure -> checked(covered, failure));
   }
 
   private void checked(int covered, @Nullable Failure failure) {

@@ -5,12 +5,15 @@ import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.env.Env;
 import io.cornerstone.client.internal.env.Loop;
+import io.cornerstone.client.internal.retry.Failure;
+import io.cornerstone.client.internal.retry.FailureKind;
 import io.cornerstone.protocol.AuthGrpc;
 import io.cornerstone.protocol.AuthenticateRequest;
 import io.cornerstone.protocol.AuthenticateResponse;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import io.grpc.Metadata;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -20,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +49,9 @@ final class Tokens {
   /** Stands for a server with authentication disabled, which issues and needs no token. */
   private static final String NONE = "";
 
+  /** A simple token of etcd ends with an index of the Raft log. */
+  private static final Pattern SIMPLE = Pattern.compile("[^.]+\\.\\d+");
+
   private static final double RENEWED_AT = 0.6;
 
   private static final long RENEWAL_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
@@ -56,6 +63,7 @@ final class Tokens {
   private volatile @Nullable String current;
   private Loop.Timer renewal = Loop.Timer.NONE;
   private boolean loggingIn;
+  private boolean isChecking;
   private boolean isRefusalLogged;
   private boolean ends;
   private long endsAt;
@@ -111,6 +119,33 @@ final class Tokens {
     String now = current;
     if (now != null && now.equals(token)) {
       current = null;
+    }
+  }
+
+  /**
+   * Checks the token of a request that got no answer, and renews it if a local read gets none
+   * either. etcd holds a request until its log has reached the index in the token. After a restore
+   * that may never happen, and the token is not rejected. Thread-safe.
+   */
+  void unanswered(@Nullable String token, Endpoint endpoint) {
+    if (token != null && SIMPLE.matcher(token).matches()) {
+      transport.env().loop().execute(() -> check(token, endpoint));
+    }
+  }
+
+  private void check(String token, Endpoint endpoint) {
+    if (!isChecking && !loggingIn && token.equals(current) && !transport.isClosed()) {
+      isChecking = true;
+      Duration timeout = transport.config().connectTimeout();
+      Probe.checkToken(transport, endpoint, token, timeout, failure -> checked(token, failure));
+    }
+  }
+
+  private void checked(String token, @Nullable Failure failure) {
+    isChecking = false;
+    if (failure != null
+        && (failure.kind() == FailureKind.UNKNOWN_OUTCOME || isRejected(token, failure.error()))) {
+      renew(token);
     }
   }
 

@@ -165,6 +165,9 @@ final class UnaryCall<Q, P, R> {
       }
       return;
     }
+    if (attempt.mark.isSent() && (abandoned || attempt.isLate())) {
+      transport.tokens().unanswered(attempt.token, attempt.endpoint);
+    }
     if (abandoned) {
       return; // The user has cancelled the call.
     }
