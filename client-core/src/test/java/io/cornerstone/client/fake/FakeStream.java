@@ -83,6 +83,11 @@ public final class FakeStream<Q, P> implements MessageStream<Q> {
   }
 
   @Override
+  public void replace(String reason) {
+    lose();
+  }
+
+  @Override
   public Diagnosis.Stream diagnose() {
     return new Diagnosis.Stream(Optional.empty(), handler().users(), 0, 0, 0, Optional.empty());
   }

@@ -53,8 +53,11 @@ public final class HistoryGate<P extends MessageLite> {
     /** The endpoint of the current stream. */
     Optional<String> endpoint();
 
-    /** Replaces the current stream. */
+    /** Replaces the current stream, and avoids its endpoint. */
     void restart(String reason);
+
+    /** Replaces the current stream, although its endpoint works. */
+    void replace(String reason);
   }
 
   private final HistoryTracker tracker;
@@ -199,7 +202,7 @@ public final class HistoryGate<P extends MessageLite> {
     owner.historyChanged(change);
     firstUserAdded();
     if (stream.hasHeader && !stream.isHolding) {
-      owner.restart(change.reason()); // It may still carry messages of the previous history.
+      owner.replace(change.reason()); // It may still carry messages of the previous history.
     } else {
       stream = new Stream();
       passAgain(stream);

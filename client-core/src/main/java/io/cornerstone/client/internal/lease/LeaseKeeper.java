@@ -378,6 +378,11 @@ public final class LeaseKeeper {
     public void restart(String reason) {
       stream.restart(reason);
     }
+
+    @Override
+    public void replace(String reason) {
+      stream.replace(reason);
+    }
   }
 
   /** Passes the output of the schedule to the stream and the handles. */

@@ -21,6 +21,9 @@ public interface MessageStream<Q> {
   /** Replaces the current stream, because its endpoint does not work properly. */
   void restart(String reason);
 
+  /** Replaces the current stream, although its endpoint works. */
+  void replace(String reason);
+
   /** The state of the stream. */
   Diagnosis.Stream diagnose();
 

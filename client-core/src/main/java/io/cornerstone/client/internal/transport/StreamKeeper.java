@@ -138,14 +138,22 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
     }
   }
 
+  @Override
+  public void replace(String reason) {
+    Stream stream = current;
+    if (stream != null) {
+      stream.cancel(reason);
+      over(stream, reason, handler::onReplaced);
+    }
+  }
+
   /**
    * Replaces the current stream if its token is older than the current one, before that expires.
    */
   void tokenRenewed() {
     Stream stream = current;
     if (stream != null && !Objects.equals(stream.token, transport.tokens().current())) {
-      stream.cancel(NEW_TOKEN);
-      over(stream, NEW_TOKEN, handler::onReplaced);
+      replace(NEW_TOKEN);
     }
   }
 

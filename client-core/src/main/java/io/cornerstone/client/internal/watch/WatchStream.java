@@ -295,6 +295,11 @@ final class WatchStream {
     public void restart(String reason) {
       stream.restart(reason);
     }
+
+    @Override
+    public void replace(String reason) {
+      stream.replace(reason);
+    }
   }
 
   /** Passes requests of the handles to the multiplexer. */

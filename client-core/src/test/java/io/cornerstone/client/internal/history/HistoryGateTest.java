@@ -74,7 +74,7 @@ class HistoryGateTest {
     loop.pass(TimeUnit.SECONDS.toNanos(1));
     members.answer();
 
-    assertThat(calls).containsExactly("3", "changed", "restart");
+    assertThat(calls).containsExactly("3", "changed", "replace");
   }
 
   @Test
@@ -133,6 +133,12 @@ class HistoryGateTest {
     @Override
     public void restart(String reason) {
       calls.add("restart");
+      gate.streamEnded();
+    }
+
+    @Override
+    public void replace(String reason) {
+      calls.add("replace");
       gate.streamEnded();
     }
   }
