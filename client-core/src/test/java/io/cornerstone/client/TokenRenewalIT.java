@@ -7,22 +7,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cornerstone.client.fake.Eventually;
 import io.cornerstone.client.fake.FakeEtcd;
 import io.cornerstone.client.fake.FakeWatchStore;
-import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.Kv;
-import io.cornerstone.client.kv.ScanOptions;
 import io.grpc.Metadata;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Flow;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -94,22 +93,22 @@ class TokenRenewalIT {
 
   /** After a restore, etcd waits for the log index in a simple token instead of rejecting it. */
   @ParameterizedTest
-  @ValueSource(strings = {"late", "cancelled", "scan"})
-  void replacesATokenThatTheServerLeavesUnanswered(String call) {
+  @ValueSource(strings = {"late", "cancelled", "snapshot"})
+  void replacesATokenThatTheServerLeavesUnanswered(String call, @TempDir Path directory) {
     etcd.tokens = number -> "token." + number;
     try (Client client = Client.connect(config().withConnectTimeout(Duration.ofMillis(500)))) {
       await(client.kv().get(KEY));
       etcd.onGet = (request, responses) -> {};
-      etcd.onStream = (request, responses) -> {};
-      Kv hasty = client.kv().withTimeout(Duration.ofMillis(100));
+      Duration brief = Duration.ofMillis(100);
 
       Eventually.holds(
           () -> {
             CompletableFuture<?> unanswered =
                 switch (call) {
-                  case "late" -> hasty.get(KEY);
+                  case "late" -> client.kv().withTimeout(brief).get(KEY);
                   case "cancelled" -> client.kv().get(KEY).orTimeout(100, MILLISECONDS);
-                  default -> scan(hasty);
+                  default ->
+                      client.maintenance().withTimeout(brief).snapshot(directory.resolve("s"));
                 };
             await(unanswered.handle((result, failure) -> true));
             return tokens().contains("token.2");
@@ -131,32 +130,6 @@ class TokenRenewalIT {
 
       assertThat(etcd.logins).hasValue(1);
     }
-  }
-
-  private static CompletableFuture<Void> scan(Kv kv) {
-    CompletableFuture<Void> over = new CompletableFuture<>();
-    kv.scan(KeyRange.all(), ScanOptions.DEFAULT)
-        .subscribe(
-            new Flow.Subscriber<KeyValue>() {
-              @Override
-              public void onSubscribe(Flow.Subscription subscription) {
-                subscription.request(1);
-              }
-
-              @Override
-              public void onNext(KeyValue item) {}
-
-              @Override
-              public void onError(Throwable failure) {
-                over.completeExceptionally(failure);
-              }
-
-              @Override
-              public void onComplete() {
-                over.complete(null);
-              }
-            });
-    return over;
   }
 
   /** A token that ends at a whole second. For the client, the last one may expire at once. */

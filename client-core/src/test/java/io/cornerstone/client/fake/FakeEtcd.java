@@ -12,6 +12,7 @@ import io.cornerstone.protocol.LeaseGrantResponse;
 import io.cornerstone.protocol.LeaseGrpc;
 import io.cornerstone.protocol.LeaseKeepAliveRequest;
 import io.cornerstone.protocol.LeaseKeepAliveResponse;
+import io.cornerstone.protocol.MaintenanceGrpc;
 import io.cornerstone.protocol.Member;
 import io.cornerstone.protocol.MemberListRequest;
 import io.cornerstone.protocol.MemberListResponse;
@@ -21,6 +22,8 @@ import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.protocol.RangeResponse;
 import io.cornerstone.protocol.RangeStreamResponse;
 import io.cornerstone.protocol.ResponseHeader;
+import io.cornerstone.protocol.SnapshotRequest;
+import io.cornerstone.protocol.SnapshotResponse;
 import io.cornerstone.protocol.WatchGrpc;
 import io.grpc.Metadata;
 import io.grpc.Server;
@@ -116,6 +119,7 @@ public final class FakeEtcd implements AutoCloseable {
             .addService(new Watch())
             .addService(new Auth())
             .addService(new Cluster())
+            .addService(new SilentSnapshots())
             .intercept(new Headers())
             .build();
     try {
@@ -298,6 +302,11 @@ public final class FakeEtcd implements AutoCloseable {
       responses.onNext(answer.build());
       responses.onCompleted();
     }
+  }
+
+  private static final class SilentSnapshots extends MaintenanceGrpc.MaintenanceImplBase {
+    @Override
+    public void snapshot(SnapshotRequest request, StreamObserver<SnapshotResponse> responses) {}
   }
 
   private final class Watch extends WatchGrpc.WatchImplBase {
