@@ -104,9 +104,10 @@ public final class ClientConfig {
    * {@code call-timeout}, {@code connect-timeout}, {@code ping-interval}, {@code ping-timeout},
    * {@code backoff-first}, {@code backoff-max}, {@code member-sync-interval}, {@code token-ttl},
    * {@code watch-streams-max}, {@code trusted-ca-file}, {@code cert-file} and {@code key-file}. A
-   * missing name or an empty value means the default. Spaces and quotes around a value are ignored,
-   * except in the password. A duration is written as {@code 500ms}, {@code 1.5s}, {@code 1h30m} or
-   * {@code 0}, or in the format of {@link Duration#parse}.
+   * missing name or an empty value means the default, but empty {@code endpoints} are an error.
+   * Spaces and quotes around a value are ignored, except in the password. A duration is written as
+   * {@code 500ms}, {@code 1.5s}, {@code 1h30m} or {@code 0}, or in the format of {@link
+   * Duration#parse}.
    *
    * @throws IllegalArgumentException if a name is unknown, or a value is malformed or out of
    *     bounds. The message has the name and the bounds
@@ -116,10 +117,11 @@ public final class ClientConfig {
   }
 
   /**
-   * Reads a configuration from a file in UTF-8 or UTF-16: YAML if its name ends with {@code .yaml},
-   * {@code .yml} or {@code .json} in any case, otherwise properties, which may also be in Latin-1.
-   * The names are those of {@link #fromProperties}; in YAML, {@code endpoints} may be a list. YAML
-   * needs the library {@code org.snakeyaml:snakeyaml-engine}, an optional dependency.
+   * Reads a configuration from a file in UTF-8 or UTF-16: YAML if its name ends with {@code .yaml}
+   * or {@code .yml}, otherwise properties, which may also be in Latin-1. For these endings in upper
+   * case and for {@code .json}, the first line tells whether the file has properties. The names are
+   * those of {@link #fromProperties}; in YAML, {@code endpoints} may be a list. YAML needs the
+   * library {@code org.snakeyaml:snakeyaml-engine}, an optional dependency.
    *
    * <p>Blocks while it reads the file.
    *
@@ -180,7 +182,7 @@ public final class ClientConfig {
    * name server.
    *
    * <p>An element may list several endpoints, separated by commas. Spaces and quotes around an
-   * endpoint are ignored.
+   * endpoint are ignored, and so is {@code user:password@} before the host.
    *
    * @throws IllegalArgumentException if there is no endpoint, or one is malformed
    */
@@ -393,6 +395,7 @@ public final class ClientConfig {
   /** The endpoints and the user name, without the password. */
   @Override
   public String toString() {
-    return "ClientConfig[endpoints=" + endpoints + ", credentials=" + credentials + "]";
+    List<String> shown = endpoints.stream().map(Endpoints::printable).toList();
+    return "ClientConfig[endpoints=" + shown + ", credentials=" + credentials + "]";
   }
 }

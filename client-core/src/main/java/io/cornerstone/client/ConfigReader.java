@@ -1,11 +1,13 @@
 package io.cornerstone.client;
 
+import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.internal.input.FileNames;
 import io.cornerstone.internal.input.GoDuration;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,12 @@ final class ConfigReader {
   /** The default endpoint of a client with TLS files, as in etcdctl. */
   private static final List<String> LOCAL_WITH_TLS = List.of("https://127.0.0.1:2379");
 
+  /** Settings that accept any text, and that logs and later errors print. */
+  private static final List<String> FREE_TEXTS =
+      List.of("user", "trusted-ca-file", "cert-file", "key-file");
+
+  private static final Pattern PASSWORD = Pattern.compile("password\\h*[:=]");
+
   private final ConfigSource source;
 
   private ConfigReader(ConfigSource source) {
@@ -45,6 +53,12 @@ final class ConfigReader {
     if (!unknown.isEmpty()) {
       throw new IllegalArgumentException(
           "unknown settings: " + unknown + "; the known ones are " + String.join(", ", NAMES));
+    }
+    for (String name : FREE_TEXTS) {
+      if (PASSWORD.matcher(source.values().getOrDefault(name, "")).find()) {
+        throw new IllegalArgumentException(
+            source.label(name) + " contains the setting password, which needs a line of its own");
+      }
     }
     return new ConfigReader(source).config();
   }
@@ -68,7 +82,10 @@ final class ConfigReader {
     return watchStreams == null
         ? config
         : config.withWatchStreamsMax(
-            WatchStreamBounds.parse(watchStreams.trim(), source.label("watch-streams-max")));
+            WatchStreamBounds.parse(
+                watchStreams.trim(),
+                source.label("watch-streams-max"),
+                source.shown("watch-streams-max")));
   }
 
   private ClientConfig withEndpoints(ClientConfig config) {
@@ -79,6 +96,13 @@ final class ConfigReader {
     try {
       return config.withEndpoints(List.of(text));
     } catch (IllegalArgumentException e) {
+      // A word without a scheme may be a password that has slipped into the list.
+      if (source.fromFile().contains("endpoints")
+          && Endpoints.split(text).stream().anyMatch(endpoint -> !endpoint.contains("://"))) {
+        throw new IllegalArgumentException(
+            source.label("endpoints")
+                + ": malformed endpoint: write host:2379 or https://host:2379, separated by commas");
+      }
       throw new IllegalArgumentException(source.label("endpoints") + ": " + e.getMessage(), e);
     }
   }
@@ -137,17 +161,17 @@ final class ConfigReader {
       return otherwise;
     }
     String label = source.label(bounds.key());
-    Duration value = parse(label, text.trim());
+    Duration value = parse(label, text.trim(), source.shown(bounds.key()));
     bounds.check(value, label);
     return value;
   }
 
-  private static Duration parse(String label, String text) {
+  private static Duration parse(String label, String text, String shownText) {
     try {
       return GoDuration.parse(text).orElseGet(() -> Duration.parse(text));
     } catch (DateTimeException e) {
       throw new IllegalArgumentException(
-          label + " is not a duration, such as 500ms, 1.5s or 2m: " + text, e);
+          label + " is not a duration: write 500ms, 1.5s or 2m, not " + shownText, e);
     }
   }
 }

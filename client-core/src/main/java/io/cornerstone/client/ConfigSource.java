@@ -1,22 +1,28 @@
 package io.cornerstone.client;
 
 import io.cornerstone.client.internal.config.ConfigFile;
+import io.cornerstone.client.internal.config.Setting;
 import io.cornerstone.internal.input.FileNames;
 import io.cornerstone.internal.input.Typed;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * The settings of a configuration before they are parsed.
  *
  * @param values by name, such as {@code call-timeout}
  * @param labels by name: the text that messages use for the setting, if it is not the name
+ * @param fromFile the names whose values come from a file, which messages do not quote
  */
-record ConfigSource(Map<String, String> values, Map<String, String> labels) {
+record ConfigSource(Map<String, String> values, Map<String, String> labels, Set<String> fromFile) {
   private static final String OURS = "CORNERSTONE_CLIENT_";
   private static final String FILE = OURS + "CONFIG";
+  private static final Pattern NUMBER = Pattern.compile("-?\\d{1,4}");
   private static final Map<String, String> ETCDCTL =
       Map.of(
           "ETCDCTL_ENDPOINTS", "endpoints",
@@ -29,18 +35,31 @@ record ConfigSource(Map<String, String> values, Map<String, String> labels) {
           "ETCDCTL_KEY", "key-file");
 
   private ConfigSource() {
-    this(new TreeMap<>(), new TreeMap<>());
+    this(new TreeMap<>(), new TreeMap<>(), new HashSet<>());
   }
 
   static ConfigSource of(Map<String, String> values) {
     ConfigSource source = new ConfigSource();
-    values.forEach((name, value) -> source.put(name, ConfigFile.clean(name, value), name));
+    values.forEach(
+        (name, value) -> {
+          boolean isQuotable = ConfigReader.NAMES.contains(name) || Setting.isPlain(name, value);
+          String label = isQuotable ? name : "one that may be a password";
+          source.put(name, ConfigFile.clean(name, value), label);
+        });
     return source;
   }
 
   static ConfigSource ofFile(Path file) {
     ConfigSource source = new ConfigSource();
-    ConfigFile.read(file).forEach((name, value) -> source.put(name, value, name + " in " + file));
+    Map<String, Setting> last = new TreeMap<>();
+    ConfigFile.read(file).forEach(setting -> last.put(setting.name(), setting));
+    last.forEach(
+        (name, setting) -> {
+          boolean isQuotable = ConfigReader.NAMES.contains(name) || setting.isQuotable();
+          String place = isQuotable ? name + " in " : "line " + setting.line() + " of ";
+          source.put(name, setting.value(), place + file);
+        });
+    source.fromFile.addAll(source.values.keySet());
     return source;
   }
 
@@ -58,7 +77,7 @@ record ConfigSource(Map<String, String> values, Map<String, String> labels) {
     ConfigSource source = new ConfigSource();
     environment.forEach(
         (variable, value) -> {
-          if (variable.startsWith(OURS) && !variable.equals(FILE) && !value.isEmpty()) {
+          if (variable.startsWith(OURS) && !variable.equals(FILE) && isSet(value)) {
             String name =
                 variable.substring(OURS.length()).toLowerCase(Locale.ROOT).replace('_', '-');
             source.put(name, ConfigFile.clean(name, Typed.withoutReturn(value)), variable);
@@ -74,7 +93,11 @@ record ConfigSource(Map<String, String> values, Map<String, String> labels) {
       source.put("endpoints", "srv://" + domain, "ETCDCTL_DISCOVERY_SRV");
     }
     ETCDCTL.forEach(
-        (variable, name) -> source.put(name, variable(environment, variable), variable));
+        (variable, name) -> {
+          if (isSet(environment.getOrDefault(variable, ""))) {
+            source.put(name, variable(environment, variable), variable);
+          }
+        });
     String user = Typed.login(environment.getOrDefault("ETCDCTL_USER", ""));
     String password = Typed.withoutReturn(environment.getOrDefault("ETCDCTL_PASSWORD", ""));
     int colon = user.indexOf(':');
@@ -90,8 +113,18 @@ record ConfigSource(Map<String, String> values, Map<String, String> labels) {
     return source;
   }
 
+  private static boolean isSet(String variableValue) {
+    return !Typed.withoutReturn(variableValue).isEmpty();
+  }
+
   private static String variable(Map<String, String> environment, String name) {
     return Typed.value(environment.getOrDefault(name, ""));
+  }
+
+  /** The text that messages use for a value. A typo in a file can join it with the password. */
+  String shown(String name) {
+    String value = values.getOrDefault(name, "").trim();
+    return fromFile.contains(name) && !NUMBER.matcher(value).matches() ? "this text" : value;
   }
 
   /** The text that messages use for a setting. */
@@ -99,9 +132,12 @@ record ConfigSource(Map<String, String> values, Map<String, String> labels) {
     return labels.getOrDefault(name, name);
   }
 
-  /** An empty value counts as not set. An unknown name is kept, so that it is reported. */
+  /**
+   * An empty value counts as not set. Unknown names and empty endpoints are kept, so that they are
+   * reported.
+   */
   private void put(String name, String value, String label) {
-    if (value.isEmpty() && ConfigReader.NAMES.contains(name)) {
+    if (value.isEmpty() && ConfigReader.NAMES.contains(name) && !name.equals("endpoints")) {
       return;
     }
     values.put(name, value);
@@ -115,5 +151,7 @@ record ConfigSource(Map<String, String> values, Map<String, String> labels) {
     }
     values.putAll(overrides.values);
     labels.putAll(overrides.labels);
+    fromFile.removeAll(overrides.values.keySet());
+    fromFile.addAll(overrides.fromFile);
   }
 }

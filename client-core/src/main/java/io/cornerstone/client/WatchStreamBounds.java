@@ -13,13 +13,13 @@ final class WatchStreamBounds {
     }
   }
 
-  static int parse(String text, String name) {
+  static int parse(String text, String name, String shownText) {
     try {
       int value = Integer.parseInt(text);
       check(value, name);
       return value;
     } catch (NumberFormatException e) {
-      throw outOfBounds(name, text);
+      throw outOfBounds(name, shownText);
     }
   }
 

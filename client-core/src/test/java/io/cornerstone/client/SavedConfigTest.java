@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.base.Throwables;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.internal.address.EndpointSpec;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -145,6 +147,81 @@ class SavedConfigTest {
     assertThatThrownBy(() -> ClientConfig.fromProperties(Map.of("endpoints", endpoint)))
         .hasMessageContainingAll("malformed endpoint", "...@")
         .satisfies(e -> assertThat(Throwables.getStackTraceAsString(e)).doesNotContain("hunter2"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "a.yml|call-timeout: 5s\n  password:hunter",
+        "a.yml|watch-streams-max: 5\n  pasword:hunter",
+        "a.yml|endpoints: http://a:1\n  password:hunter",
+        "a.yml|endpoints: |\n  a:1\n  hunter",
+        "a.yml|endpoints: https://root:hunter,x@a:1",
+        "a.yml|user: anna\n  pasword:hunter",
+        "a.yml|trusted-ca-file:\n  password:hunter",
+        "a.yml|{user: anna, password: abc,hunter}",
+        "a.yml|{user: anna, password: abc,hunter: x}",
+        "a.yml|{user: anna, password hunter}",
+        "a.conf|user=anna\npassword=\nhunter",
+        "a.conf|user=anna\npassword=\nhunter=x",
+        "a.conf|user=anna\nhunter and prey",
+        "a.conf|user=anna\nhunter==",
+        "a.conf|user=anna\npassword\u00A0hunter",
+        "a.conf|user=anna\npassword\u00A0hunter=x",
+        "a.conf|user=anna password=hunter",
+        "a.conf|call-timeout=5s\\\npassword=hunter"
+      })
+  void aTypoPutsNoPasswordIntoTheError(String nameAndText) {
+    String[] parts = nameAndText.split("\\|", 2);
+    assertThatThrownBy(() -> read(parts[0], parts[1]))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining(parts[0])
+        .satisfies(e -> assertThat(Throwables.getStackTraceAsString(e)).doesNotContain("hunter"));
+  }
+
+  @Test
+  void anUnknownSettingOfAFileHasItsNameOrItsLine() {
+    assertThatThrownBy(() -> read("a.conf", "# a\\\nendpoints=a:1,\\\r\n b:2\nusername=a\nx1\n"))
+        .hasMessageContainingAll("username in ", "line 5 of ", "the known ones are backoff-first");
+    assertThatThrownBy(() -> read("a.yml", "password: a\ncallTimeout: 1s\nx1:\n"))
+        .hasMessageContainingAll("callTimeout in ", "line 3 of ");
+    assertThatThrownBy(() -> ClientConfig.fromProperties(Map.of("hunter", "")))
+        .hasMessageContaining("unknown settings")
+        .hasMessageNotContaining("hunter");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"https://%sa:1", "%sa:1", "dns://%sa/b:1", "dns:///%sa:1", "srv://%sa"})
+  void aLoginInAnEndpointIsIgnoredAndNotPrinted(String form) {
+    String endpoint = form.formatted("root:hunter@");
+    ClientConfig config = ClientConfig.DEFAULT.withEndpoints(List.of(endpoint));
+    assertThat(config.credentials()).isEmpty();
+    assertThat(config.toString()).doesNotContain("hunter");
+    assertThat(EndpointSpec.parse(endpoint)).isEqualTo(EndpointSpec.parse(form.formatted("")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a.json", "a.JSON", "a.YAML"})
+  void propertiesMayHaveAnyNameButThoseOfYamlInLowerCase(String name) throws IOException {
+    assertThat(read(name, "# {\n\nendpoints = a:1\nuser=anna\n").endpoints())
+        .containsExactly("a:1");
+  }
+
+  @Test
+  void anEmptyListOfEndpointsIsAnError() {
+    List<ThrowingCallable> readers =
+        List.of(
+            () -> read("a.yml", "endpoints: []"),
+            () -> read("a.yml", "endpoints:"),
+            () -> read("a.conf", "endpoints="),
+            () -> ClientConfig.fromProperties(Map.of("endpoints", "")),
+            () -> ClientConfig.fromEnvironment(Map.of("ETCDCTL_ENDPOINTS", " ")),
+            () -> ClientConfig.fromEnvironment(Map.of("CORNERSTONE_CLIENT_ENDPOINTS", "''")));
+    readers.forEach(one -> assertThatThrownBy(one).hasMessageContaining("at least one endpoint"));
+    Map<String, String> unset =
+        Map.of("ETCDCTL_ENDPOINTS", "", "CORNERSTONE_CLIENT_ENDPOINTS", "\r");
+    assertThat(ClientConfig.fromEnvironment(unset).endpoints())
+        .isEqualTo(ClientConfig.DEFAULT.endpoints());
   }
 
   @Test

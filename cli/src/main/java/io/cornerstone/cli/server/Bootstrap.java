@@ -6,6 +6,7 @@ import io.cornerstone.cli.discovery.SrvDiscovery;
 import io.cornerstone.cli.discovery.SystemSrvLookup;
 import io.cornerstone.cli.v2.client.V2Client;
 import io.cornerstone.client.TlsFiles;
+import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.internal.input.FileNames;
 import io.cornerstone.server.ClusterConfig;
 import io.cornerstone.server.ServerConfig;
@@ -159,8 +160,12 @@ final class Bootstrap {
     final Proxy proxy =
         settings
             .proxy()
+            .map(url -> URI.create(Endpoints.withoutLogin(url.toString())))
             .map(
-                url -> new InetSocketAddress(url.getHost(), url.getPort() < 0 ? 80 : url.getPort()))
+                url ->
+                    new InetSocketAddress(
+                        Endpoints.requireHost(url),
+                        Endpoints.port(url) < 0 ? 80 : Endpoints.port(url)))
             .map(address -> new Proxy(Proxy.Type.HTTP, address))
             .orElse(Proxy.NO_PROXY);
     return new V2Client(settings.url().orElseThrow(), files, proxy, settings.requestTimeout());

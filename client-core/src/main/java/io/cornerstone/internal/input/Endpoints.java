@@ -21,6 +21,14 @@ public final class Endpoints {
   private static final Pattern AUTHORITY =
       Pattern.compile("(?=[^:]*[A-Za-z_])(?!.*\\.\\.)(\\w[\\w.-]*)(?::(\\d{1,5}))?");
 
+  private static final Pattern LOGIN = Pattern.compile("^(?!unix:/)([\\w+]+://+)?[^/?#]*@");
+
+  /** Scheme, host, port and a path: all of an endpoint that cannot be a password. */
+  private static final Pattern HARMLESS =
+      Pattern.compile(
+          "([\\w+]+://+)?(\\.\\.\\.@)?(\\[[\\w:.%]*]|[\\w.-]*)(:\\d{0,5}(?![^/\\s]))?"
+              + "(/[\\w./-]*(:\\d{1,5}$)?)?");
+
   private Endpoints() {}
 
   /** Splits at commas and line ends, {@linkplain #clean cleans} the parts, and drops empty ones. */
@@ -53,6 +61,23 @@ public final class Endpoints {
   /** Adds {@code https} or {@code http} to an endpoint without a scheme. */
   public static String withScheme(String endpoint, boolean usesTls) {
     return endpoint.contains("://") ? endpoint : (usesTls ? "https://" : "http://") + endpoint;
+  }
+
+  /** Removes {@code user:password@} before the host. */
+  public static String withoutLogin(String endpoint) {
+    return LOGIN.matcher(endpoint).replaceFirst("$1");
+  }
+
+  /** Returns an endpoint, which may be malformed, with dots for what may be a password. */
+  public static String printable(String endpoint) {
+    if (endpoint.startsWith("unix:///")) {
+      return endpoint.replaceFirst("(?s)\\s.*", "...");
+    }
+    final String masked = endpoint.replaceFirst("(?s)^([\\w+]+://+)?.*@", "$1...@");
+    final Matcher harmless = HARMLESS.matcher(masked);
+    return harmless.lookingAt() && harmless.end() < masked.length()
+        ? harmless.group() + "..."
+        : masked;
   }
 
   /** As {@link URI#getHost}, for all host names; null if the URL has none. */

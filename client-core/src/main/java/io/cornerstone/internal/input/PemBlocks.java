@@ -20,6 +20,9 @@ final class PemBlocks {
   /** A certificate that is commented out must not be trusted. */
   private static final Pattern COMMENT = Pattern.compile("(?m)^[ \\t]*(#|;|//)\\h*-----.*$");
 
+  /** The first or last line of a block that is not a key, possibly cut off. */
+  private static final Pattern BOUNDARY = Pattern.compile("-----(BEGIN|END)(?![A-Z0-9 ]*KEY-)");
+
   private final Path file;
   private final byte[] bytes;
   private final String text;
@@ -59,6 +62,11 @@ final class PemBlocks {
       blocks.add(new Block(file, matcher.group(1), matcher.group(2)));
     }
     return blocks;
+  }
+
+  /** Whether {@link #all} leaves out something that was a block, other than a key. */
+  boolean hasIncompleteBlock() {
+    return BOUNDARY.matcher(BLOCK.matcher(text).replaceAll("")).find();
   }
 
   /** The whole file, for formats other than PEM. */

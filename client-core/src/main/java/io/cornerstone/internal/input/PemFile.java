@@ -23,6 +23,8 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads certificates, keys and revocation lists. Messages name the file and never contain a key.
@@ -38,13 +40,34 @@ public final class PemFile {
   private PemFile() {}
 
   /**
-   * Reads all certificates of a file, in PEM, DER or PKCS #7.
+   * Reads all certificates of a file, in PEM, DER or PKCS #7. Logs a warning if it leaves out an
+   * incomplete block.
    *
    * @throws CertificateException if there is none, or one is malformed
    */
   public static List<X509Certificate> certificates(Path file)
       throws IOException, GeneralSecurityException {
+    return certificates(file, LoggerFactory.getLogger(PemFile.class)::warn);
+  }
+
+  /** As {@link #certificates(Path)}, with another receiver for the warning. */
+  public static List<X509Certificate> certificates(Path file, Consumer<String> warning)
+      throws IOException, GeneralSecurityException {
+    return certificates(file, PemBlocks.read(file), warning);
+  }
+
+  /** As {@link #certificates(Path)}, but refuses an incomplete block if the JDK's reader does. */
+  static List<X509Certificate> completeCertificates(Path file)
+      throws IOException, GeneralSecurityException {
     final PemBlocks blocks = PemBlocks.read(file);
+    if (blocks.hasIncompleteBlock() && anyCertificates(blocks.bytes()).isEmpty()) {
+      throw new CertificateException("a PEM block in " + file + " is incomplete or damaged");
+    }
+    return certificates(file, blocks, LoggerFactory.getLogger(PemFile.class)::warn);
+  }
+
+  private static List<X509Certificate> certificates(
+      Path file, PemBlocks blocks, Consumer<String> warning) throws GeneralSecurityException {
     final List<X509Certificate> found = new ArrayList<>();
     for (Block block : blocks.all()) {
       switch (block.type()) {
@@ -60,6 +83,9 @@ public final class PemFile {
     }
     if (found.isEmpty()) {
       throw new CertificateException("no certificate in " + file + blocks.hint());
+    }
+    if (blocks.hasIncompleteBlock()) {
+      warning.accept("an incomplete or damaged PEM block is ignored: file=" + file);
     }
     return found;
   }

@@ -10,6 +10,8 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -22,7 +24,7 @@ public final class TlsManagers {
   /** Trusts the certificates of a file; null for the JVM's default trust store. */
   public static X509ExtendedTrustManager trustFile(@Nullable Path file)
       throws IOException, GeneralSecurityException {
-    return trust(file == null ? null : PemFile.certificates(file));
+    return trust(file == null ? null : PemFile.completeCertificates(file));
   }
 
   /** Trusts these certificates; null for the JVM's default trust store. */
@@ -71,6 +73,17 @@ public final class TlsManagers {
     final HostNames names = HostNames.of(chain[0]);
     if (!names.matches(host)) {
       throw new CertificateException("certificate is valid for " + names + ", not " + host);
+    }
+  }
+
+  /** Checks a name such as {@code etcd_1} for an HTTPS connection, after the JDK has refused it. */
+  public static boolean isValidForIrregularHost(String host, SSLSession session) {
+    try {
+      return Endpoints.isIrregular(host)
+          && session.getPeerCertificates()[0] instanceof X509Certificate certificate
+          && HostNames.of(certificate).matches(host);
+    } catch (SSLPeerUnverifiedException e) {
+      return false;
     }
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.internal.input.Der;
 import io.cornerstone.internal.input.PemFile;
+import io.cornerstone.internal.input.TlsManagers;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -21,6 +22,7 @@ import java.security.cert.CertificateFactory;
 import java.security.interfaces.ECPrivateKey;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -148,6 +150,31 @@ class PemTest {
     assertThat(PemFile.certificates(write("ca", old + Pem.text(entry.getCertificate()))))
         .singleElement()
         .isEqualTo(entry.getCertificate());
+  }
+
+  @Test
+  void aClientRefusesABundleWithATruncatedBlock() throws Exception {
+    String whole = Pem.text(entry.getCertificate());
+    String cut = whole.substring(0, 150) + "\n";
+    for (String text : List.of(whole + cut, cut + whole)) {
+      Path file = write("ca", text);
+      assertThatThrownBy(() -> TlsManagers.trustFile(file))
+          .hasMessageContainingAll(file.toString(), "incomplete");
+    }
+  }
+
+  @Test
+  void aServerWarnsOfATruncatedBlock() throws Exception {
+    String whole = Pem.text(entry.getCertificate());
+    List<String> warnings = new ArrayList<>();
+    PemFile.certificates(write("ca", whole + whole), warnings::add);
+    assertThat(warnings).isEmpty();
+    for (String cut : List.of(whole.substring(0, 150), whole.substring(150))) {
+      Path file = write("ca", whole + cut);
+      assertThat(PemFile.certificates(file, warnings::add)).hasSize(1);
+      assertThat(warnings).singleElement().asString().contains(file.toString());
+      warnings.clear();
+    }
   }
 
   @Test

@@ -137,13 +137,15 @@ public final class GlobalOptions {
     return debug;
   }
 
-  /** Returns the endpoints as given by the user, without spaces and quotes; at least one. */
+  /**
+   * Returns the endpoints as given by the user, without spaces, quotes and logins; at least one.
+   */
   public List<String> endpoints() {
     List<String> all = Endpoints.split(String.join(",", endpoints));
     if (all.isEmpty()) {
       throw Failure.arguments("at least one endpoint is needed");
     }
-    return all;
+    return all.stream().map(Endpoints::withoutLogin).toList();
   }
 
   /** Returns the timeout of a request. */

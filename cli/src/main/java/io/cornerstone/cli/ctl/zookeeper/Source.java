@@ -1,6 +1,8 @@
 package io.cornerstone.cli.ctl.zookeeper;
 
 import io.cornerstone.cli.ctl.run.Failure;
+import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.input.Typed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -64,19 +66,22 @@ public final class Source implements AutoCloseable {
    * @throws IllegalArgumentException if the text is not a connection string
    */
   public static Source of(String text, String credentials) {
-    int slash = text.indexOf('/');
-    String root = slash < 0 ? "/" : text.substring(slash);
+    // Not stripped as a whole: the name of a node may end with a space.
+    String line = Typed.withoutReturn(text);
+    String bare = line.matches("\\s*[\"'].*") ? Typed.value(line) : line;
+    int slash = bare.indexOf('/');
+    String root = slash < 0 ? "/" : bare.substring(slash);
     if ((root.length() > 1 && root.endsWith("/")) || root.contains("//")) {
       throw new IllegalArgumentException("\"" + root + "\" is not the path of a node");
     }
     if (!credentials.isEmpty() && credentials.indexOf(':') < 1) {
       throw new IllegalArgumentException("credentials need a scheme, as in digest:user:password");
     }
-    List<InetSocketAddress> servers = new ArrayList<>();
-    for (String server : (slash < 0 ? text : text.substring(0, slash)).split(",", -1)) {
-      servers.add(address(server));
+    List<String> servers = Endpoints.split(slash < 0 ? bare : bare.substring(0, slash));
+    if (servers.isEmpty()) {
+      throw new IllegalArgumentException("a server such as host:2181 is needed");
     }
-    return new Source(servers, root, credentials);
+    return new Source(servers.stream().map(Source::address).toList(), root, credentials);
   }
 
   private static InetSocketAddress address(String server) {

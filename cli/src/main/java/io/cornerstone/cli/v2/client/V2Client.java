@@ -12,6 +12,8 @@ import io.cornerstone.cli.v2.tree.Node;
 import io.cornerstone.cli.v2.tree.NodePaths;
 import io.cornerstone.cli.v2.tree.V2Error;
 import io.cornerstone.client.TlsFiles;
+import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.input.PemFile;
 import io.cornerstone.internal.input.TextFile;
 import io.cornerstone.internal.input.TlsManagers;
 import java.io.IOException;
@@ -21,7 +23,9 @@ import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URLDecoder;
 import java.net.URLEncoder;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -29,6 +33,7 @@ import java.time.OffsetDateTime;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.HostnameVerifier;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -38,6 +43,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A blocking client for the nodes below one URL of a v2 keys API. */
 public final class V2Client {
+  /** One instance, since the JDK reuses a connection only with the same verifier. */
+  private static final HostnameVerifier HOST_CHECK = TlsManagers::isValidForIrregularHost;
+
   private final String base;
   private final @Nullable String credentials;
   private final Proxy proxy;
@@ -62,12 +70,15 @@ public final class V2Client {
    */
   public V2Client(URI url, TlsFiles tls, Proxy proxy, Duration timeout) throws IOException {
     String authority = url.getRawAuthority();
+    int at = authority.lastIndexOf('@');
     this.base =
         url.getScheme()
             + "://"
-            + authority.substring(authority.indexOf('@') + 1)
+            + authority.substring(at + 1)
             + url.getRawPath().replaceFirst("/+$", "");
-    this.credentials = url.getUserInfo();
+    // URI has no user info if the host has an underscore.
+    this.credentials =
+        at < 0 ? null : URLDecoder.decode(authority.substring(0, at).replace("+", "%2B"), UTF_8);
     this.proxy = proxy;
     this.timeoutMillis = (int) Math.max(0, Math.min(Integer.MAX_VALUE, timeout.toMillis()));
     this.sockets = tls.equals(TlsFiles.DEFAULT) ? null : sockets(tls);
@@ -76,10 +87,13 @@ public final class V2Client {
   /** Parses an http or https URL; empty if the text is none. */
   public static Optional<URI> parseUrl(String text) {
     try {
-      return Optional.of(new URI(text))
-          .filter(
-              url ->
-                  text.matches("https?://.*") && url.getHost() != null && url.getPort() <= 0xffff);
+      String bare = Endpoints.clean(text);
+      URI server = new URI(Endpoints.withoutLogin(bare));
+      boolean isValid =
+          bare.matches("https?://.*")
+              && Endpoints.host(server) != null
+              && Endpoints.port(server) <= 0xffff;
+      return isValid ? Optional.of(new URI(bare)) : Optional.empty();
     } catch (URISyntaxException e) {
       return Optional.empty();
     }
@@ -110,6 +124,9 @@ public final class V2Client {
     connection.setReadTimeout(timeoutMillis);
     if (sockets != null && connection instanceof HttpsURLConnection secure) {
       secure.setSSLSocketFactory(sockets);
+    }
+    if (connection instanceof HttpsURLConnection secure) {
+      secure.setHostnameVerifier(HOST_CHECK);
     }
     if (credentials != null) {
       connection.setRequestProperty(
@@ -176,7 +193,8 @@ public final class V2Client {
               : new KeyManager[] {
                 TlsManagers.key(tls.certificate().get(), tls.key().orElseThrow())
               };
-      TrustManager[] trust = {TlsManagers.trustFile(tls.trustedCa().orElse(null))};
+      Path ca = tls.trustedCa().orElse(null);
+      TrustManager[] trust = {TlsManagers.trust(ca == null ? null : PemFile.certificates(ca))};
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(keys, trust, null);
       return context.getSocketFactory();

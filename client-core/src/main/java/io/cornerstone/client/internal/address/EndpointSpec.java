@@ -141,11 +141,12 @@ public sealed interface EndpointSpec {
     if (domain == null || domain.isEmpty() || domain.contains("/")) {
       throw malformed(endpoint, "a domain is needed, as in srv://example.com");
     }
-    return new ServiceName(server(path.isEmpty() ? null : uri.getAuthority()), domain, false);
+    return new ServiceName(
+        server(path.isEmpty() ? null : uri.getAuthority()), Endpoints.withoutLogin(domain), false);
   }
 
   private static NameServer server(@Nullable String authority) {
-    return new NameServer(Optional.ofNullable(authority));
+    return new NameServer(Optional.ofNullable(authority).map(Endpoints::withoutLogin));
   }
 
   private static String withoutSlash(URI uri) {
@@ -157,8 +158,7 @@ public sealed interface EndpointSpec {
   }
 
   private static IllegalArgumentException malformed(String endpoint, String why) {
-    // What precedes an at sign may be a password.
-    String shown = endpoint.replaceFirst("(?s)^([\\w+]+://+)?.*@", "$1...@");
-    return new IllegalArgumentException("malformed endpoint \"" + shown + "\": " + why);
+    return new IllegalArgumentException(
+        "malformed endpoint \"" + Endpoints.printable(endpoint) + "\": " + why);
   }
 }

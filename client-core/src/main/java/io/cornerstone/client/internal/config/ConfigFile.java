@@ -6,15 +6,20 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Properties;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads names and values from a properties or YAML file, depending on its file name extension. */
+/** Reads names and values from a properties or YAML file. */
 public final class ConfigFile {
-  private static final Pattern YAML_NAME = Pattern.compile("(?is).*\\.(yaml|yml|json)");
+  private static final Pattern YAML_NAME = Pattern.compile("(?s).*\\.(yaml|yml)");
+  private static final Pattern YAML_NAME_IN_ANY_CASE = Pattern.compile("(?is).*\\.(yaml|yml)");
+  private static final Pattern JSON_NAME = Pattern.compile("(?is).*\\.json");
+
+  private static final Pattern COMMENT = Pattern.compile("(?s)\\s*[#!].*");
+  private static final Pattern ASSIGNMENT = Pattern.compile("(?s)\\s*[\\w.-]+\\h*([=:]).*");
 
   /** A path as Windows shows it. As a property, it would lose its backslashes. */
   private static final Pattern WINDOWS_PATH =
@@ -29,11 +34,10 @@ public final class ConfigFile {
    * @throws IllegalArgumentException if it is not a list of names and values
    * @throws IllegalStateException if it is YAML and the YAML library is missing
    */
-  public static Map<String, String> read(Path file) {
+  public static List<Setting> read(Path file) {
     try {
-      return YAML_NAME.matcher(file.toString()).matches()
-          ? yaml(file, TextFile.read(file))
-          : properties(TextFile.readOrLatin1(file));
+      String text = TextFile.readOrLatin1(file);
+      return isYaml(file.toString(), text) ? yaml(file, TextFile.read(file)) : properties(text);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the configuration: " + TextFile.reason(e), e);
     } catch (IllegalArgumentException e) {
@@ -41,12 +45,30 @@ public final class ConfigFile {
     }
   }
 
+  /**
+   * Only {@code .yaml} and {@code .yml} rule out properties; for similar names the text decides.
+   */
+  private static boolean isYaml(String name, String text) {
+    String first =
+        text.lines()
+            .filter(line -> !line.isBlank() && !COMMENT.matcher(line).matches())
+            .findFirst()
+            .orElse("");
+    if (JSON_NAME.matcher(name).matches()) {
+      return first.strip().startsWith("{");
+    }
+    Matcher assignment = ASSIGNMENT.matcher(first);
+    boolean isProperty = assignment.matches() && assignment.group(1).equals("=");
+    return YAML_NAME.matcher(name).matches()
+        || (YAML_NAME_IN_ANY_CASE.matcher(name).matches() && !isProperty);
+  }
+
   /** Removes spaces and quotes around a value whose format has no rules for them. */
   public static String clean(String name, String value) {
     return name.equals("password") ? value : Typed.value(value);
   }
 
-  private static Map<String, String> yaml(Path file, String text) {
+  private static List<Setting> yaml(Path file, String text) {
     try {
       return YamlSettings.read(text);
     } catch (NoClassDefFoundError e) {
@@ -55,18 +77,39 @@ public final class ConfigFile {
     }
   }
 
-  private static Map<String, String> properties(String text) throws IOException {
+  private static List<Setting> properties(String text) throws IOException {
     String escaped =
         WINDOWS_PATH
             .matcher(text)
             .replaceAll(line -> Matcher.quoteReplacement(line.group().replace("\\", "\\\\")));
-    Properties properties = new Properties();
-    properties.load(new StringReader(escaped));
-    Map<String, String> settings = new TreeMap<>();
-    for (String key : properties.stringPropertyNames()) {
-      String name = Typed.strip(key);
-      settings.put(name, clean(name, properties.getProperty(key, "")));
+    List<String> lines = escaped.lines().toList();
+    List<Setting> settings = new ArrayList<>();
+    boolean lacksPassword = false;
+    int next = 0;
+    while (next < lines.size()) {
+      // The JDK does not tell the line of a property, so it gets one at a time.
+      int first = next++;
+      if (COMMENT.matcher(lines.get(first)).matches()) {
+        continue;
+      }
+      while (next < lines.size() && continues(lines.get(next - 1))) {
+        next++;
+      }
+      String entry = String.join("\n", lines.subList(first, next));
+      Properties properties = new Properties();
+      properties.load(new StringReader(entry));
+      for (String key : properties.stringPropertyNames()) {
+        String name = Typed.strip(key);
+        String value = clean(name, properties.getProperty(key, ""));
+        boolean isSuspect = lacksPassword || !ASSIGNMENT.matcher(entry).matches();
+        settings.add(new Setting(name, value, first + 1, isSuspect));
+        lacksPassword = name.equals("password") && Typed.strip(value).isEmpty();
+      }
     }
     return settings;
+  }
+
+  private static boolean continues(String line) {
+    return line.replace("\\\\", "").endsWith("\\");
   }
 }
