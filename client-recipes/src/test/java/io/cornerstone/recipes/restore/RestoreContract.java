@@ -2,12 +2,14 @@ package io.cornerstone.recipes.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.auth.Permission;
 import io.cornerstone.client.cache.Cache;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.Watcher;
@@ -95,6 +97,9 @@ abstract class RestoreContract {
     connect(own.endpoints()).kv().put("k", "own").join();
     Client client = connect(List.of(own.endpoints().get(0), foreign.endpoints().get(0)));
     assertThat(client.kv().get("k").join().kvs()).hasSize(1); // The first answer decides.
+    // The next call goes to the other endpoint, whose refusal has no header.
+    LeaseId lease = connect(own.endpoints()).leases().grant(TTL).join().id();
+    client.kv().put(Bytes.of("leased"), Bytes.EMPTY, PutOptions.DEFAULT.withLease(lease)).join();
     Watcher watcher = client.watch().key("k").listen(event -> {});
     Hold hold = new Mutex(Session.open(client, TTL).join(), "lock").acquire().join();
 

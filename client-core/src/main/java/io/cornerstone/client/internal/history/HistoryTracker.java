@@ -113,6 +113,11 @@ public final class HistoryTracker {
         verdict -> then.accept(verdict != Verdict.FOREIGN && current.isOfCluster(header)));
   }
 
+  /** Finds out whether an endpoint is known to belong to another cluster, for its refusals. */
+  public void checkForeign(String endpoint, Consumer<Boolean> then) {
+    verify(endpoint, verdict -> then.accept(verdict == Verdict.FOREIGN));
+  }
+
   /**
    * Reports a revision that an earlier history has reached and the current one has not. A watcher
    * that continues after such a revision would skip events.

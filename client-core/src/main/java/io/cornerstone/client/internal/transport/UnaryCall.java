@@ -7,6 +7,7 @@ import io.cornerstone.client.internal.retry.Failure;
 import io.cornerstone.client.internal.retry.FailureKind;
 import io.cornerstone.client.observe.CallObserver;
 import io.cornerstone.client.observe.CallOutcome;
+import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
@@ -188,6 +189,10 @@ final class UnaryCall<Q, P, R> {
     } else if (isRefusedAsRepeated(failure)) {
       return;
     }
+    if (failure.error() == EtcdError.LEASE_NOT_FOUND && pool.size() > 1 && !transport.isClosed()) {
+      transport.env().loop().execute(() -> checkMissingLease(failure, attempt.endpoint));
+      return;
+    }
     if (!failure.mayRetry(!spec.mayRepeat()) || transport.isClosed()) {
       fail(failure, attempt.endpoint);
       return;
@@ -216,14 +221,7 @@ final class UnaryCall<Q, P, R> {
   private void checkHistory(Attempt attempt, P answer) {
     String late = "the answer contradicts earlier ones, and was not verified in time";
     Loop.Timer limit =
-        transport
-            .pauses()
-            .begin(
-                Math.max(0, deadline - now()),
-                () -> {
-                  abandoned = true;
-                  fail(Failure.of(true, StatusCode.DEADLINE_EXCEEDED, late), attempt.endpoint);
-                });
+        failAtDeadline(Failure.of(true, StatusCode.DEADLINE_EXCEEDED, late), attempt.endpoint);
     transport
         .history()
         .check(
@@ -237,6 +235,38 @@ final class UnaryCall<Q, P, R> {
                 String foreign = "the endpoint belongs to another cluster";
                 closed(attempt, Status.UNAVAILABLE.withDescription(foreign), null);
               }
+            });
+  }
+
+  /**
+   * Repeats the call if its lease is missing only because the endpoint belongs to another cluster.
+   * A refusal has no header that would show it, and this one ends sessions. Runs on the client
+   * loop.
+   */
+  private void checkMissingLease(Failure refusal, Endpoint endpoint) {
+    Loop.Timer limit = failAtDeadline(refusal, endpoint);
+    transport
+        .history()
+        .checkForeign(
+            endpoint.toString(),
+            isForeign -> {
+              limit.cancel();
+              if (isForeign && !abandoned) {
+                retry(refusal, endpoint);
+              } else {
+                fail(refusal, endpoint);
+              }
+            });
+  }
+
+  private Loop.Timer failAtDeadline(Failure failure, Endpoint endpoint) {
+    return transport
+        .pauses()
+        .begin(
+            Math.max(0, deadline - now()),
+            () -> {
+              abandoned = true;
+              fail(failure, endpoint);
             });
   }
 
