@@ -90,8 +90,18 @@ public final class Session implements AutoCloseable {
   public static CompletableFuture<Session> open(Client client, Duration ttl) {
     requireNonNull(client, "client");
     requireTtl(ttl);
-    StateListeners states = new StateListeners();
     CompletableFuture<Session> result = new CompletableFuture<>();
+    grant(client, ttl, result, true);
+    return result;
+  }
+
+  /**
+   * The guaranteed lifetime counts from the request. If an outage has used up most of it, the lease
+   * is replaced, once.
+   */
+  private static void grant(
+      Client client, Duration ttl, CompletableFuture<Session> result, boolean mayReplace) {
+    StateListeners states = new StateListeners();
     var unused =
         client
             .leases()
@@ -103,11 +113,14 @@ public final class Session implements AutoCloseable {
                     return;
                   }
                   Session session = new Session(client, keepAlive, states, 0);
-                  if (!result.complete(session)) {
+                  boolean isLate = keepAlive.remaining().compareTo(ttl.dividedBy(3)) < 0;
+                  if (isLate && mayReplace && !result.isDone()) {
+                    session.closeAsync();
+                    grant(client, ttl, result, false);
+                  } else if (!result.complete(session)) {
                     session.closeAsync();
                   }
                 });
-    return result;
   }
 
   static Duration requireTtl(Duration ttl) {
