@@ -21,7 +21,8 @@ import java.util.function.Supplier;
  *
  * <ul>
  *   <li>For data in this cluster: a transaction that is guarded by the hold has no effect once the
- *       hold is lost: {@code client.txn().guardedBy(hold)}.
+ *       cluster has ended the hold, so never beside a successor: {@code
+ *       client.txn().guardedBy(hold)}. This process may report the loss earlier.
  *   <li>For other resources: they can refuse a former holder by its {@linkplain #fencingToken
  *       fencing token}.
  * </ul>
