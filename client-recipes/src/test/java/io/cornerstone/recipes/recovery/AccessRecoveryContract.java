@@ -152,9 +152,16 @@ abstract class AccessRecoveryContract {
   }
 
   @Test
-  void aWrongPasswordEndsANewWatcher() {
-    try (Client wrong = connect(new Credentials("root", "wrong"))) {
-      assertRefused(wrong.watch().key("k").listen(event -> {}), EtcdError.AUTH_FAILED);
+  void aNewWatcherWaitsUntilItsUserExists() {
+    try (CapturedLog log = new CapturedLog();
+        Client early = connect(new Credentials("dora", "secret"))) {
+      Watcher watcher = early.watch().key("k").listen(event -> {});
+      cluster.await("a refusal", () -> !log.lines("the login of dora is refused").isEmpty());
+      root.auth().userAdd("dora", "other").join();
+      root.auth().userGrantRole("dora", "root").join();
+      root.auth().userChangePassword("dora", "secret").join();
+      assertThat(watcher.created()).succeedsWithin(PATIENCE);
+      assertThat(log.lines("the login of dora is refused")).hasSize(1);
     }
   }
 

@@ -83,9 +83,6 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
       return false;
     }
 
-    /** The server has refused the user name or the password. The login is repeated. */
-    default void onLoginRefused(EtcdError error) {}
-
     /** The number of users that need the stream. */
     int users();
   }
@@ -214,7 +211,6 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
       return;
     }
     handler.onLost(); // The previous stream may have been replaced without notice.
-    refused.error().filter(Tokens::isWrongLogin).ifPresent(handler::onLoginRefused);
     reopenLater();
   }
 

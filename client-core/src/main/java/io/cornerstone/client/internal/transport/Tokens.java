@@ -88,7 +88,7 @@ final class Tokens {
   }
 
   /** Whether a login failed because of the user name or the password. */
-  static boolean isWrongLogin(EtcdError error) {
+  private static boolean isWrongLogin(EtcdError error) {
     return error == EtcdError.AUTH_FAILED || error == EtcdError.NO_PASSWORD_USER;
   }
 

@@ -182,15 +182,6 @@ final class WatchMux {
     }
   }
 
-  /** Ends the watchers that no server has accepted yet. Called while there is no stream. */
-  void endWaiting(WatchEnd end) {
-    for (Entry entry : watchers.values()) {
-      if (!entry.announced) {
-        end(entry, end);
-      }
-    }
-  }
-
   /** Cancels a watcher at the server until its slow listener has caught up. */
   void pause(long id) {
     Entry entry = watchers.get(id);

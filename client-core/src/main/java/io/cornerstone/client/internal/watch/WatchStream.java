@@ -242,11 +242,6 @@ final class WatchStream {
     }
 
     @Override
-    public void onLoginRefused(EtcdError error) {
-      mux.endWaiting(new WatchEnd.Refused(error.message(), Optional.of(error)));
-    }
-
-    @Override
     public int users() {
       return handles.size();
     }

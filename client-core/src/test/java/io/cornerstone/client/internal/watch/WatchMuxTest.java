@@ -6,12 +6,10 @@ import com.google.protobuf.ByteString;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.internal.wire.WatchOptions;
-import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.protocol.Event;
 import io.cornerstone.protocol.KeyValue;
 import io.cornerstone.protocol.ResponseHeader;
 import io.cornerstone.protocol.WatchResponse;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class WatchMuxTest {
@@ -186,18 +184,6 @@ class WatchMuxTest {
     mux.onResponse(WatchResponse.newBuilder().setWatchId(1).setCanceled(true).build());
     assertThat(log.take()).containsExactly("restart");
     mux.streamLost();
-    mux.streamOpened();
-    assertThat(log.take()).containsExactly("create 2 a from 5");
-  }
-
-  @Test
-  void aRefusedLoginEndsOnlyTheWatchersThatWereNeverAccepted() {
-    open("a", 5);
-    mux.streamLost();
-    add(2, "b", 7);
-    log.take();
-    mux.endWaiting(new WatchEnd.Refused("wrong password", Optional.empty()));
-    assertThat(log.take()).singleElement().asString().startsWith("w2 Refused");
     mux.streamOpened();
     assertThat(log.take()).containsExactly("create 2 a from 5");
   }
