@@ -91,6 +91,22 @@ abstract class ConnectionContract {
   }
 
   @Test
+  void logsAnUnreachableEndpointWithoutACall() {
+    try (CapturedLog log = new CapturedLog(OUTAGE_LOG);
+        FaultProxy proxy = FaultProxy.before(endpoint())) {
+      proxy.refuse();
+      String line = "endpoint " + proxy.endpoint();
+      try (Client idle = Client.connect(proxy.endpoint())) {
+        cluster.await("the outage", () -> !log.lines(line + " is unreachable: ").isEmpty());
+        proxy.heal();
+        idle.kv().withTimeout(PATIENCE).get("k").join();
+        assertThat(log.lines(line + " is unreachable: ")).hasSize(1);
+        assertThat(log.lines(line + " has recovered")).hasSize(1);
+      }
+    }
+  }
+
+  @Test
   void namesThePeerPort() {
     String peer;
     try (Client client = Client.connect(endpoint())) {

@@ -36,6 +36,7 @@ public final class Endpoint {
   private final AtomicLong lastWake = new AtomicLong();
   private final AtomicReference<@Nullable Trouble> trouble = new AtomicReference<>();
   private volatile @Nullable String lastFailure;
+  private volatile boolean wasCalled;
   private volatile OptionalLong unconnectedSince = OptionalLong.empty();
 
   /**
@@ -67,12 +68,19 @@ public final class Endpoint {
    * lock.
    */
   <Q, P> ClientCall<Q, P> newCall(MethodDescriptor<Q, P> method, SentMark mark) {
+    if (!wasCalled) {
+      wasCalled = true;
+    }
     Context before = Context.ROOT.attach();
     try {
       return channel.newCall(method, CallOptions.DEFAULT.withStreamTracerFactory(mark));
     } finally {
       Context.ROOT.detach(before);
     }
+  }
+
+  boolean wasCalled() {
+    return wasCalled;
   }
 
   boolean isConnected() {

@@ -206,6 +206,10 @@ final class EndpointPool {
     return List.copyOf(all);
   }
 
+  List<Endpoint> listed() {
+    return endpoints;
+  }
+
   int size() {
     return endpoints.size();
   }

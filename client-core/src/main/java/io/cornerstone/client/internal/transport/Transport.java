@@ -63,6 +63,9 @@ public final class Transport {
     pool.setListener(new HealthListener());
     discovery.start();
     env.loop().execute(memberSync::start);
+    if (env.network() == null) { // A simulated client has no address that could be mistyped.
+      IdleCheck.schedule(this);
+    }
   }
 
   /** Calls any one endpoint, with retries. */
