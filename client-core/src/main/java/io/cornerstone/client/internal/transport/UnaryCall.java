@@ -433,8 +433,10 @@ final class UnaryCall<Q, P, R> {
 
     private Status lateStatus() {
       long millis = TimeUnit.NANOSECONDS.toMillis(timeoutNanos);
-      String what = mark.isSent() ? "no answer" : "not connected";
-      return Status.DEADLINE_EXCEEDED.withDescription(what + " within " + millis + " ms");
+      return Status.DEADLINE_EXCEEDED.withDescription(
+          mark.isSent()
+              ? "no answer within " + millis + " ms"
+              : "not connected before the deadline");
     }
   }
 }
