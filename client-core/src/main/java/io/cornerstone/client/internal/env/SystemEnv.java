@@ -32,6 +32,7 @@ public final class SystemEnv {
 
   /** Creates an environment whose threads all end with its loop. */
   public static Env create(OwnThreads threads) {
+    DelayThread.start();
     SecureRandom secure = new SecureRandom();
     ThreadPoolExecutor lookups = lookupPool(threads, BLOCKING_THREADS);
     return new Env(
