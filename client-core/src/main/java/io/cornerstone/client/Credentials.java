@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 /**
  * The user name and password of a client.
  *
- * @param user the name; not empty
+ * @param user the name; not empty. {@link #toString} leaves out what follows a colon
  * @param password the password; {@link #toString} leaves it out
  */
 public record Credentials(String user, String password) {
@@ -23,6 +23,6 @@ public record Credentials(String user, String password) {
 
   @Override
   public String toString() {
-    return "Credentials[user=" + user + "]";
+    return "Credentials[user=" + user.replaceFirst("(?s):.*", ":***") + "]";
   }
 }

@@ -212,7 +212,8 @@ final class Tokens {
 
   /** Logs when logins begin and cease to be refused. Endpoints log that they do not answer. */
   private void log(@Nullable EtcdException failure) {
-    String user = Objects.requireNonNull(credentials).user();
+    // What follows a colon may be a password, written as for etcdctl.
+    String user = Objects.requireNonNull(credentials).user().replaceFirst("(?s):.*", ":***");
     if (failure == null) {
       if (isRefusalLogged) {
         LOG.info("the login of {} is accepted again", user);
