@@ -64,6 +64,7 @@ public final class Cache<V> implements AutoCloseable {
   private final Executor executor;
   private final ClientFuture<Cache<V>> ready;
   private final Feed feed;
+  private final Proof proof;
   private final FreshReads<V> reads;
 
   private final Object lock = new Object();
@@ -84,8 +85,10 @@ public final class Cache<V> implements AutoCloseable {
     this.executor = keyspace.callbackExecutor();
     this.content = new CacheContent<>(codec);
     this.ready = new ClientFuture<>(executor);
-    this.feed = new Feed(keyspace, range, options, new Updates());
-    this.reads = new FreshReads<>(keyspace, range, options.readTimeout(), new ReadContent());
+    Updates updates = new Updates();
+    this.feed = new Feed(keyspace, range, options, updates);
+    this.proof = new Proof(lock, content, feed, () -> updates.progress(0)); // Wakes the reads.
+    this.reads = new FreshReads<>(keyspace, range, options.readTimeout(), proof, new ReadContent());
   }
 
   /** Opens a cache of the keys that begin with a prefix. */
@@ -376,6 +379,7 @@ public final class Cache<V> implements AutoCloseable {
         }
         boolean isFirst = !isFilled();
         List<CacheChange<V>> changes = content.replace(kvs, revision);
+        proof.listed();
         undecodable = content.takeUndecodable();
         if (isFirst) {
           CacheSnapshot<V> snapshot = content.snapshot();
@@ -402,6 +406,7 @@ public final class Cache<V> implements AutoCloseable {
           return;
         }
         report(content.apply(batch));
+        proof.applied();
         undecodable = content.takeUndecodable();
         reportUndecodable(undecodable);
         completions = satisfied();
@@ -409,6 +414,7 @@ public final class Cache<V> implements AutoCloseable {
       log(undecodable);
       flush();
       completions.forEach(Runnable::run);
+      proof.pursue();
     }
 
     @Override
@@ -424,6 +430,7 @@ public final class Cache<V> implements AutoCloseable {
     @Override
     public void stale(Throwable cause) {
       synchronized (lock) {
+        proof.disconnected();
         if (isFilled()) {
           moveTo(new CacheState.Stale(content.revision(), cause));
         }
@@ -434,11 +441,13 @@ public final class Cache<V> implements AutoCloseable {
     @Override
     public void resumed() {
       synchronized (lock) {
+        proof.reconnected(!waiters.isEmpty());
         if (isFilled()) {
           moveTo(new CacheState.Current());
         }
       }
       flush();
+      proof.pursue();
     }
 
     @Override

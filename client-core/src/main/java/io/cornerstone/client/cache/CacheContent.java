@@ -11,8 +11,10 @@ import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEvent;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -39,7 +41,7 @@ final class CacheContent<V> {
   private final Codec<V> codec;
   private final TreeMap<Bytes, CacheEntry<V>> entries = new TreeMap<>();
   // The versions of all existing keys, including those that could not be decoded.
-  private final TreeMap<Bytes, KeyVersion> versions = new TreeMap<>();
+  private final TreeMap<Bytes, Version> versions = new TreeMap<>();
   private final List<Undecodable> undecodable = new ArrayList<>();
   private final List<WatchEvent> heldBack = new ArrayList<>();
   // The keys that the held events have created and not yet deleted.
@@ -50,6 +52,7 @@ final class CacheContent<V> {
   private long revision;
   private long gaps;
   private boolean awaitsList;
+  private boolean isContradicted;
   private @Nullable CacheSnapshot<V> snapshot;
 
   /**
@@ -62,6 +65,17 @@ final class CacheContent<V> {
 
   /** A version for whose value the codec threw. */
   record Undecodable(Bytes key, long modRevision, RuntimeException cause) {}
+
+  /** The version of a key, and its number since the key was created. */
+  private record Version(KeyVersion id, long createRevision, long number) {
+    static Version of(KeyValue kv) {
+      return new Version(KeyVersion.of(kv), kv.createRevision(), kv.version());
+    }
+
+    long modRevision() {
+      return id.modRevision();
+    }
+  }
 
   CacheContent(Codec<V> codec) {
     this.codec = codec;
@@ -141,6 +155,7 @@ final class CacheContent<V> {
       return;
     }
     for (WatchEvent event : heldBack) {
+      isContradicted |= !follows(event, versions.get(event.key()));
       if (event instanceof WatchEvent.Put put) {
         put(put.kv(), false, changes);
       } else {
@@ -149,6 +164,43 @@ final class CacheContent<V> {
       }
     }
     heldBack.clear();
+  }
+
+  private static boolean follows(WatchEvent event, @Nullable Version before) {
+    if (!(event instanceof WatchEvent.Put put)) {
+      return before != null;
+    }
+    KeyValue kv = put.kv();
+    return before == null
+        ? kv.version() == 1
+        : kv.version() == before.number() + 1 && kv.createRevision() == before.createRevision();
+  }
+
+  /** Whether an event since the last call did not follow the version of its key. */
+  boolean takeContradiction() {
+    boolean taken = isContradicted;
+    isContradicted = false;
+    return taken;
+  }
+
+  /** Whether no events can lead from the content to this digest. */
+  boolean contradicts(RangeDigest digest) {
+    long last = digest.lastModRevision();
+    if (awaitsList || digest.revision() < revision || last > revision) {
+      return false;
+    }
+    // No put is missing, so each key of the digest must be here. Deletions need a later revision.
+    Collection<Version> own = versionsIn(digest.scope());
+    return digest.count() > own.stream().filter(v -> v.modRevision() <= last).count()
+        || (last > 0 && own.stream().noneMatch(v -> v.modRevision() == last))
+        || (digest.revision() == revision && digest.count() != own.size());
+  }
+
+  /** The versions of all keys at {@link #revision}. */
+  Map<Bytes, KeyVersion> copyVersions() {
+    Map<Bytes, KeyVersion> copy = new HashMap<>();
+    versions.forEach((key, version) -> copy.put(key, version.id()));
+    return copy;
   }
 
   /** All events up to this revision have arrived. */
@@ -174,7 +226,7 @@ final class CacheContent<V> {
       }
     }
     for (KeyValue kv : listed) {
-      if (!KeyVersion.of(kv).equals(versions.get(kv.key()))) {
+      if (!Version.of(kv).equals(versions.get(kv.key()))) {
         put(kv, true, changes);
       }
       CacheEntry<V> after = entries.get(kv.key());
@@ -193,22 +245,22 @@ final class CacheContent<V> {
 
   /** Whether the content of the digest's range is at least as new as the digest. */
   boolean covers(RangeDigest digest, boolean isWhole) {
-    if (revision >= digest.revision()) {
+    if (revision > digest.revision()) {
       return true;
     }
-    Collection<KeyVersion> own = versionsIn(digest.scope());
+    Collection<Version> own = versionsIn(digest.scope());
     boolean same =
         digest.lastModRevision() <= revision
             && digest.count() == own.size()
             && digest.lastModRevision()
-                == own.stream().mapToLong(KeyVersion::modRevision).max().orElse(0);
+                == own.stream().mapToLong(Version::modRevision).max().orElse(0);
     if (same && isWhole) {
       moveTo(digest.revision());
     }
     return same;
   }
 
-  private Collection<KeyVersion> versionsIn(KeyRange scope) {
+  private Collection<Version> versionsIn(KeyRange scope) {
     if (scope.isSingle()) {
       return versions.subMap(scope.key(), true, scope.key(), true).values();
     }
@@ -244,7 +296,7 @@ final class CacheContent<V> {
 
   /** Applies a version. If it cannot be decoded, the previous version stays. */
   private void put(KeyValue kv, boolean resynced, List<CacheChange<V>> changes) {
-    versions.put(kv.key(), KeyVersion.of(kv));
+    versions.put(kv.key(), Version.of(kv));
     V value;
     try {
       value = requireNonNull(codec.decode(kv.value()), "the codec returned null");

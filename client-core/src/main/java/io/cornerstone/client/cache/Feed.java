@@ -7,6 +7,7 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Keyspace;
 import io.cornerstone.client.internal.callback.Delays;
 import io.cornerstone.client.internal.history.HistoryBound;
+import io.cornerstone.client.internal.history.KeyVersion;
 import io.cornerstone.client.internal.retry.TransientCodes;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
@@ -19,17 +20,24 @@ import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Supplies a cache with content: lists the range in pages at one revision, watches from the next
  * revision on, and lists again if that revision is compacted or the cluster has another history.
- * Runs on the callback executor, one step at a time.
+ * Runs on the callback executor, one step at a time; only {@link #verify} runs beside these steps.
  */
 final class Feed {
+  private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
   private static final Bytes ZERO = KeyRange.all().rangeEnd();
   private static final long RETRY_PAUSE_MILLIS = 200;
 
@@ -40,6 +48,7 @@ final class Feed {
   private final Executor retries;
   private volatile boolean closed;
   private volatile @Nullable Watcher watcher;
+  private volatile Events events = new Events();
 
   /** Receives the content. An exception of a method ends the feed. */
   interface Sink {
@@ -77,7 +86,7 @@ final class Feed {
 
   /** Lists the range at the newest revision. */
   void list() {
-    page(range, 0, new ArrayList<>());
+    new Pages(this::listed, this::listFailed).read(range, 0);
   }
 
   /** Whether the watcher follows a history that has ended, and is about to report that. */
@@ -93,40 +102,54 @@ final class Feed {
     }
   }
 
-  private void page(KeyRange rest, long revision, List<KeyValue> found) {
-    if (closed) {
-      return;
-    }
-    GetOptions page = GetOptions.DEFAULT.withRevision(revision).withLimit(options.pageSize());
-    keyspace
-        .kv()
-        .get(rest, page)
-        .whenComplete(
-            (result, failure) -> {
-              if (failure != null) {
-                listFailed(failure instanceof CompletionException e ? e.getCause() : failure);
+  /**
+   * Compares the content with the range of the cluster at the same revision, while the watcher
+   * continues. Lists again if they differ, or if that revision cannot be read.
+   */
+  void verify(long revision, Map<Bytes, KeyVersion> expected, Runnable whenEqual) {
+    verify(events, revision, expected, whenEqual);
+  }
+
+  private void verify(
+      Events of, long revision, Map<Bytes, KeyVersion> expected, Runnable whenEqual) {
+    Pages pages =
+        new Pages(
+            (kvs, at) -> {
+              if (kvs.size() == expected.size()
+                  && kvs.stream()
+                      .allMatch(kv -> KeyVersion.of(kv).equals(expected.get(kv.key())))) {
+                whenEqual.run();
               } else {
-                // The first page decides the revision; later headers have the current one.
-                pageDone(result, revision == 0 ? result.revision() : revision, found);
+                String differs =
+                    "the cluster has another history: its keys at revision "
+                        + at
+                        + " differ from those of the cache";
+                if (of.abandon(new EtcdException(StatusCode.DATA_LOSS, null, differs))) {
+                  LOG.warn("{}; the cache lists again", differs);
+                }
+              }
+            },
+            cause -> {
+              if (cause instanceof EtcdException e
+                  && TransientCodes.contains(e.code())
+                  && of == events) {
+                retries.execute(() -> verify(of, revision, expected, whenEqual));
+              } else {
+                of.abandon(cause);
               }
             });
+    pages.read(range, revision);
   }
 
-  private void pageDone(GetResult result, long revision, List<KeyValue> found) {
-    found.addAll(result.kvs());
-    if (result.more() && !result.kvs().isEmpty()) {
-      Bytes last = result.kvs().get(result.kvs().size() - 1).key();
-      page(new KeyRange(last.concat(ZERO), range.rangeEnd()), revision, found);
-    } else if (!closed && accepted(() -> sink.listed(found, revision))) {
-      watch(revision + 1);
+  private void listed(List<KeyValue> kvs, long revision) {
+    Events next = new Events();
+    events = next;
+    if (accepted(() -> sink.listed(kvs, revision))) {
+      watch(revision + 1, next);
     }
   }
 
-  private void listFailed(@Nullable Throwable failure) {
-    Throwable cause = failure == null ? new IllegalStateException("unknown failure") : failure;
-    if (closed) {
-      return;
-    }
+  private void listFailed(Throwable cause) {
     if (cause instanceof EtcdException e && e.code() == StatusCode.CANCELLED) {
       sink.closed(); // The client was closed.
     } else if (cause instanceof CompactedException
@@ -146,9 +169,10 @@ final class Feed {
     list();
   }
 
-  private void watch(long revision) {
-    Watcher started = keyspace.watch().range(range).from(revision).listen(new Events());
+  private void watch(long revision, Events listener) {
+    Watcher started = keyspace.watch().range(range).from(revision).listen(listener);
     watcher = started;
+    listener.own.complete(started);
     if (closed) {
       started.close();
     }
@@ -166,7 +190,68 @@ final class Feed {
     }
   }
 
+  /** Reads the range in pages at one revision. Reports nothing after the feed was closed. */
+  private final class Pages {
+    private final List<KeyValue> found = new ArrayList<>();
+    private final ObjLongConsumer<List<KeyValue>> whenDone;
+    private final Consumer<Throwable> whenFailed;
+
+    Pages(ObjLongConsumer<List<KeyValue>> whenDone, Consumer<Throwable> whenFailed) {
+      this.whenDone = whenDone;
+      this.whenFailed = whenFailed;
+    }
+
+    void read(KeyRange rest, long revision) {
+      if (closed) {
+        return;
+      }
+      GetOptions page = GetOptions.DEFAULT.withRevision(revision).withLimit(options.pageSize());
+      keyspace
+          .kv()
+          .get(rest, page)
+          .whenComplete(
+              (result, failure) -> {
+                if (closed) {
+                  return;
+                }
+                if (failure != null) {
+                  Throwable cause =
+                      failure instanceof CompletionException ? failure.getCause() : null;
+                  whenFailed.accept(cause == null ? failure : cause);
+                } else {
+                  // The first page decides the revision; later headers have the current one.
+                  add(result, revision == 0 ? result.revision() : revision);
+                }
+              });
+    }
+
+    private void add(GetResult result, long revision) {
+      found.addAll(result.kvs());
+      if (result.more() && !result.kvs().isEmpty()) {
+        Bytes last = result.kvs().get(result.kvs().size() - 1).key();
+        read(new KeyRange(last.concat(ZERO), range.rangeEnd()), revision);
+      } else {
+        whenDone.accept(found, revision);
+      }
+    }
+  }
+
   private final class Events implements WatchListener {
+    private final CompletableFuture<Watcher> own = new CompletableFuture<>();
+    private volatile @Nullable Throwable abandoned;
+
+    /**
+     * Ends the watcher, so that a list follows its last call.
+     *
+     * @return whether it was the running one
+     */
+    boolean abandon(Throwable cause) {
+      boolean isRunning = events == this && watcher != null;
+      abandoned = cause;
+      CompletableFuture<Void> unused = own.thenAccept(Watcher::close);
+      return isRunning;
+    }
+
     @Override
     public void onEvents(WatchBatch batch) {
       if (!closed) {
@@ -199,7 +284,10 @@ final class Feed {
       if (closed) {
         return;
       }
-      if (end instanceof WatchEnd.Compacted gap) {
+      Throwable cause = abandoned;
+      if (cause != null) {
+        listAgain(cause);
+      } else if (end instanceof WatchEnd.Compacted gap) {
         listAgain(
             new CompactedException(
                 StatusCode.OUT_OF_RANGE,

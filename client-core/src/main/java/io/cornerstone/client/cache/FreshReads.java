@@ -10,7 +10,7 @@ import io.cornerstone.protocol.StatusCode;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -22,6 +22,7 @@ final class FreshReads<V> {
   private final Keyspace keyspace;
   private final KeyRange range;
   private final Duration timeout;
+  private final Proof proof;
   private final Content<V> content;
 
   /** Completes reads from the content of the cache. */
@@ -45,10 +46,11 @@ final class FreshReads<V> {
         boolean mayWait);
   }
 
-  FreshReads(Keyspace keyspace, KeyRange range, Duration timeout, Content<V> content) {
+  FreshReads(Keyspace keyspace, KeyRange range, Duration timeout, Proof proof, Content<V> content) {
     this.keyspace = keyspace;
     this.range = range;
     this.timeout = timeout;
+    this.proof = proof;
     this.content = content;
   }
 
@@ -85,11 +87,15 @@ final class FreshReads<V> {
     return limited(result);
   }
 
-  /** Passes on a digest, and the test whether the content is as new as that. */
+  /**
+   * Passes on a digest, and the test whether the content is as new as that.
+   *
+   * @param then returns whether the read was completed at once
+   */
   private void requestDigest(
       KeyRange scope,
       ClientFuture<?> result,
-      BiConsumer<RangeDigest, Predicate<CacheContent<V>>> then) {
+      BiPredicate<RangeDigest, Predicate<CacheContent<V>>> then) {
     CacheContent.Position atStart = content.position();
     boolean isWhole = scope.equals(range);
     keyspace
@@ -101,8 +107,15 @@ final class FreshReads<V> {
                 result.completeExceptionally(failure);
               } else {
                 RangeDigest digest = RangeDigest.of(scope, found);
-                then.accept(
-                    digest, c -> !content.isHistoryOver() && c.isCurrent(atStart, digest, isWhole));
+                long doubt = proof.doubtOfRead();
+                Predicate<CacheContent<V>> isCurrent =
+                    c ->
+                        proof.holds(doubt)
+                            && !content.isHistoryOver()
+                            && c.isCurrent(atStart, digest, isWhole);
+                if (!then.test(digest, isCurrent)) {
+                  proof.request(doubt, digest);
+                }
               }
             });
   }

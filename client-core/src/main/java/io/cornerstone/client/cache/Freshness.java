@@ -22,13 +22,25 @@ public sealed interface Freshness {
 
   /**
    * Returns at least the state at a revision. Sends a request only if the local content is older.
-   * If the revision does not exist yet, the read waits for it until its timeout.
+   * If the revision does not exist yet, the read waits for it until its timeout. A revision does
+   * not identify a history: local content that has reached it is returned without a check that the
+   * cluster still has it.
    */
   static Freshness atLeast(long revision) {
     return new AtLeast(revision);
   }
 
-  /** Includes all writes that were acknowledged before the read began. Sends one request. */
+  /**
+   * Includes all writes that were acknowledged before the read began. Sends one small request.
+   *
+   * <p>While the watch of the cache is disconnected, the cluster may be restored or lose its data,
+   * and then use the same revisions for other writes. The first such read after a reconnect, and
+   * those before it, therefore also wait until the cache has read its whole range and compared it
+   * with its content. If they differ, the cache lists again and reports the difference.
+   *
+   * <p>Until the client notices that the connection of the watch is lost, a read compares only
+   * revisions and the number of keys. It may then miss another history.
+   */
   static Freshness linearizable() {
     return new Linearizable();
   }

@@ -119,6 +119,10 @@ public interface Watch {
    * have no previous version. They arrive in one batch in order of revisions, deletes after puts.
    * {@link WatchListener#onProgress} with R follows, then the events after R. Filters apply.
    *
+   * <p>If the cluster has another history, or the list shows that a key went back, the watcher's
+   * first resync also has puts for the versions from before the watcher's start, whether or not
+   * they have changed: the watcher has never seen them and cannot tell. Later resyncs know them.
+   *
    * <p><b>Memory.</b> The watcher keeps each known key: its bytes and about 130 more. During a
    * resync it also keeps the changed versions. If there are more than {@link
    * ResyncOptions#keysMax()} keys, the watcher stops tracking them, and the next such compaction

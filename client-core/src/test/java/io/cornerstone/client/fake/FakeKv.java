@@ -66,6 +66,11 @@ public final class FakeKv implements Kv {
     return states.lastKey();
   }
 
+  /** Loses all data, and begins again at revision 1. */
+  public void wipe() {
+    states.tailMap(1L, false).clear();
+  }
+
   /** Writes a key immediately. */
   public long write(String key, String value) {
     Bytes name = Bytes.of(key);
