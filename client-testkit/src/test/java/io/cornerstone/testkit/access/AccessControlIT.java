@@ -207,12 +207,15 @@ class AccessControlIT {
 
   private static String post(TestCluster cluster, String path, String body, String token)
       throws Exception {
-    HttpRequest request =
+    HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(cluster.endpoints().get(0) + "/v3/" + path))
             .version(HttpClient.Version.HTTP_1_1)
-            .header("Authorization", token)
-            .POST(HttpRequest.BodyPublishers.ofString(body))
-            .build();
-    return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString()).body();
+            .POST(HttpRequest.BodyPublishers.ofString(body));
+    if (!token.isEmpty()) { // etcd 3.4 refuses an empty header.
+      request.header("Authorization", token);
+    }
+    return HttpClient.newHttpClient()
+        .send(request.build(), HttpResponse.BodyHandlers.ofString())
+        .body();
   }
 }
