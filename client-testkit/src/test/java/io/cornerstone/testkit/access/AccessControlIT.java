@@ -20,10 +20,10 @@ import io.cornerstone.testkit.cluster.TestMember;
 import io.cornerstone.testkit.junit.MachineBackends;
 import io.cornerstone.testkit.junit.WithCluster;
 import io.cornerstone.testkit.namespace.TestNamespace;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -205,17 +205,23 @@ class AccessControlIT {
     assertThat(root.kv().withTimeout(TestCluster.PATIENCE).get("a").join().count()).isEqualTo(1);
   }
 
+  /** The JDK's HttpClient cannot read the trailers that etcd 3.4 sends with an error. */
   private static String post(TestCluster cluster, String path, String body, String token)
       throws Exception {
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(cluster.endpoints().get(0) + "/v3/" + path))
-            .version(HttpClient.Version.HTTP_1_1)
-            .POST(HttpRequest.BodyPublishers.ofString(body));
-    if (!token.isEmpty()) { // etcd 3.4 refuses an empty header.
-      request.header("Authorization", token);
+    URI uri = URI.create(cluster.endpoints().get(0) + "/v3/" + path);
+    HttpURLConnection http = (HttpURLConnection) uri.toURL().openConnection();
+    try {
+      if (!token.isEmpty()) { // etcd 3.4 refuses an empty header.
+        http.setRequestProperty("Authorization", token);
+      }
+      http.setRequestProperty("Content-Type", "application/json");
+      http.setDoOutput(true);
+      http.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
+      InputStream in =
+          http.getResponseCode() == 200 ? http.getInputStream() : http.getErrorStream();
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    } finally {
+      http.disconnect();
     }
-    return HttpClient.newHttpClient()
-        .send(request.build(), HttpResponse.BodyHandlers.ofString())
-        .body();
   }
 }
