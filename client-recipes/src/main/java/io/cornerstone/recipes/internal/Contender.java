@@ -267,8 +267,8 @@ public final class Contender<T> {
 
   private void blocked(Rivals rivals, long revision) {
     if (whenBlocked != null) {
-      place.abandon();
-      result.complete(whenBlocked.get());
+      T none = whenBlocked.get();
+      afterRemoval(client, place.abandon(), () -> result.complete(none));
       return;
     }
     KeyWatch next = new KeyWatch(client, new Wake(revision));
@@ -282,6 +282,16 @@ public final class Contender<T> {
     if (result.isDone()) {
       leave();
     }
+  }
+
+  /**
+   * Ends a failed try once its keys are removed: etcd may reorder requests, and the keys would
+   * block the caller's next one. The try does not wait out an outage; the removal then goes on.
+   */
+  static void afterRemoval(Client client, CompletableFuture<?> removal, Runnable end) {
+    CompletableFuture<Void> over = removal.handle((done, failure) -> null);
+    Delays.limit(over, null, client.config().callTimeout().dividedBy(4), client.callbackExecutor());
+    var unused = over.thenRunAsync(end, client.callbackExecutor());
   }
 
   /** Ends a wait. */

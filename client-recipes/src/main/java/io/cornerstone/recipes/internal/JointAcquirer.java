@@ -76,7 +76,7 @@ public final class JointAcquirer implements Contention<Hold> {
   }
 
   /** The caller may complete the result at any time, for example by cancelling it. */
-  private static final class Request<T> {
+  private final class Request<T> {
     private final Entry entry;
     private final Function<Hold, T> whenAdmitted;
     private final @Nullable Supplier<T> whenBlocked; // Null for a request that waits.
@@ -155,8 +155,13 @@ public final class JointAcquirer implements Contention<Hold> {
               .flatMap(admission -> admission.join().stream())
               .toList();
       if (keys.size() < admissions.size() || result.isDone()) {
-        keys.forEach(OwnedKey::release);
-        end(failure);
+        CompletableFuture<?>[] releases =
+            keys.stream().map(OwnedKey::release).toArray(CompletableFuture<?>[]::new);
+        if (result.isDone()) {
+          end(failure);
+        } else {
+          Contender.afterRemoval(client, CompletableFuture.allOf(releases), () -> end(failure));
+        }
         return;
       }
       Hold hold = entry.admitted(keys);
