@@ -100,6 +100,39 @@ class RealEtcdTlsIT {
   }
 
   @Test
+  void connectsWithFilesAsWindowsSavesThemAndWithoutAScheme() throws Exception {
+    assumeTrue(EtcdProcess.isInstalled(), "no etcd on the PATH");
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/openssl")), "no openssl");
+    makeCa("ca");
+    makeCertificate("both", "ca");
+    List<String> flags =
+        List.of(
+            "--cert-file=" + file("both.pem"),
+            "--key-file=" + file("both.key"),
+            "--client-cert-auth",
+            "--trusted-ca-file=" + file("ca.pem"));
+    Path ca = saveOnWindows("saved-ca.pem", Files.readString(file("ca.pem")));
+    Path pair =
+        saveOnWindows(
+            "pair.pem", Files.readString(file("both.key")) + Files.readString(file("both.pem")));
+    try (EtcdProcess etcd = new EtcdProcess(Files.createDirectory(file("etcd")), "https", flags)) {
+      etcd.start();
+      String settings =
+          "endpoints=%s \ntrusted-ca-file=%s\ncert-file=%s\nkey-file=%3$s\ncall-timeout=0.5m\n"
+              .formatted(URI.create(etcd.endpoint()).getAuthority(), ca, pair);
+
+      try (Client client =
+          Client.connect(ClientConfig.fromFile(saveOnWindows("client.properties", settings)))) {
+        assertThat(answer(client.kv().get(KEY)).count()).isZero();
+      }
+    }
+  }
+
+  private Path saveOnWindows(String name, String text) throws IOException {
+    return Files.writeString(file(name), "\uFEFF" + text.replace("\n", "\r\n"));
+  }
+
+  @Test
   void reportsUnusableFiles() throws Exception {
     Path file = Files.writeString(file("empty"), "");
     ClientConfig config = ClientConfig.DEFAULT.withEndpoints(List.of("https://127.0.0.1:1"));
