@@ -338,6 +338,13 @@
               <include>**/*Test.java</include>
               <include>**/*IT.java</include>
             </includes>
+            <excludes>
+              <exclude>**/*$*</exclude>
+              <!-- tools/etcd/test runs these on each version of etcd. -->
+              <exclude>io/cornerstone/client/**/RealEtcd*IT.java</exclude>
+              <exclude>io/cornerstone/recipes/**/RealEtcd*IT.java</exclude>
+              <exclude>io/cornerstone/testkit/**/RealEtcd*IT.java</exclude>
+            </excludes>
             <trimStackTrace>false</trimStackTrace>
             <!-- Two JVMs share the classes of a module; each has ports of its own (see testkit's Ports). -->
             <forkCount>${test.forks}</forkCount>
