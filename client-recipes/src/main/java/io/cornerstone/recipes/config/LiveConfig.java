@@ -15,7 +15,7 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
-import io.cornerstone.recipes.internal.QueueRule;
+import io.cornerstone.recipes.internal.Names;
 import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.internal.Slot;
 import java.io.IOException;
@@ -70,7 +70,7 @@ public final class LiveConfig<T> implements AutoCloseable {
   private @Nullable KeyValue version; // The last one that was received.
 
   private LiveConfig(String name, Codec<T> codec, @Nullable Path lastGood) {
-    this.key = Bytes.of(QueueRule.requireName(name));
+    this.key = Bytes.of(Names.requireName(name));
     this.codec = requireNonNull(codec, "codec");
     this.lastGood = lastGood;
   }

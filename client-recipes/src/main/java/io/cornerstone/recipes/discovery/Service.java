@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.codec.Codec;
-import io.cornerstone.recipes.internal.KeptKey;
-import io.cornerstone.recipes.internal.QueueRule;
+import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.contention.KeptKey;
 import io.cornerstone.recipes.session.SessionKeeper;
 
 /**
@@ -38,7 +38,7 @@ public final class Service<T> {
    */
   public Service(Client client, String name, Codec<T> codec) {
     this.client = requireNonNull(client, "client");
-    this.prefix = Bytes.of(QueueRule.requireName(name) + "/");
+    this.prefix = Bytes.of(Names.requireName(name) + "/");
     this.codec = requireNonNull(codec, "codec");
   }
 

@@ -6,13 +6,14 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.ReleaseRequest;
-import io.cornerstone.recipes.internal.Acquirer;
-import io.cornerstone.recipes.internal.Contenders;
 import io.cornerstone.recipes.internal.Delays;
-import io.cornerstone.recipes.internal.Place;
-import io.cornerstone.recipes.internal.QueueRule;
-import io.cornerstone.recipes.internal.ReleaseRequests;
+import io.cornerstone.recipes.internal.Names;
 import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.contention.Acquirer;
+import io.cornerstone.recipes.internal.contention.ContenderKey;
+import io.cornerstone.recipes.internal.contention.Contenders;
+import io.cornerstone.recipes.internal.contention.QueueRule;
+import io.cornerstone.recipes.internal.contention.ReleaseRequests;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.List;
@@ -55,7 +56,7 @@ public final class Election {
    */
   public Election(Client client, String name) {
     this.client = requireNonNull(client, "client");
-    this.name = QueueRule.requireName(name);
+    this.name = Names.requireName(name);
   }
 
   /**
@@ -87,7 +88,8 @@ public final class Election {
     return this.<Leadership>candidacy(session, value, LeaderKey::won).acquire(timeout);
   }
 
-  <T> Acquirer<T> candidacy(Session session, Bytes value, BiFunction<Place, Long, T> leadership) {
+  <T> Acquirer<T> candidacy(
+      Session session, Bytes value, BiFunction<ContenderKey, Long, T> leadership) {
     requireNonNull(session, "session");
     requireNonNull(value, "value");
     return new Acquirer<>(session, QueueRule.exclusive(name, value), leadership);

@@ -3,8 +3,8 @@ package io.cornerstone.recipes.election;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.recipes.LossCause;
-import io.cornerstone.recipes.internal.OwnedKey;
-import io.cornerstone.recipes.internal.Place;
+import io.cornerstone.recipes.internal.contention.ContenderKey;
+import io.cornerstone.recipes.internal.contention.OwnedKey;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,12 +13,12 @@ import org.slf4j.LoggerFactory;
 final class LeaderKey extends OwnedKey implements Leadership {
   private static final Logger LOG = LoggerFactory.getLogger(Election.class);
 
-  private LeaderKey(Place place, long fencingToken) {
+  private LeaderKey(ContenderKey place, long fencingToken) {
     super(place, fencingToken);
   }
 
   /** Creates the key of a new leader, and logs the start and the end of its leadership. */
-  static LeaderKey won(Place place, long fencingToken) {
+  static LeaderKey won(ContenderKey place, long fencingToken) {
     LeaderKey leader = new LeaderKey(place, fencingToken);
     LOG.info("leadership won: key={} fencingToken={}", leader.key(), fencingToken);
     CompletableFuture<LossCause> lost = leader.lost();

@@ -6,9 +6,9 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
-import io.cornerstone.recipes.internal.Contenders;
-import io.cornerstone.recipes.internal.QueueRule;
+import io.cornerstone.recipes.internal.Names;
 import io.cornerstone.recipes.internal.RangeFollower;
+import io.cornerstone.recipes.internal.contention.Contenders;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -37,7 +37,7 @@ public final class Group {
    */
   public Group(Client client, String name) {
     this.client = requireNonNull(client, "client");
-    this.prefix = Bytes.of(QueueRule.requireName(name) + "/");
+    this.prefix = Bytes.of(Names.requireName(name) + "/");
   }
 
   /**

@@ -27,7 +27,7 @@ public final class Blocking {
    *
    * @throws java.util.concurrent.CompletionException if the cluster refuses it
    */
-  static void awaitRelease(Client client, CompletableFuture<ReleaseOutcome> release) {
+  public static void awaitRelease(Client client, CompletableFuture<ReleaseOutcome> release) {
     long timeoutMillis = client.config().callTimeout().toMillis();
     var unused =
         release

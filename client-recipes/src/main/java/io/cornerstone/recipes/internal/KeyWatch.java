@@ -16,14 +16,14 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Waits for the first change of one or several keys, and then closes itself. */
-final class KeyWatch implements Registration {
+public final class KeyWatch implements Registration {
   private final Client client;
   private final Listener listener;
   private final Slot watcher = new Slot();
   private final AtomicBoolean isOver = new AtomicBoolean(); // The listener gets no further call.
 
   /** Receives at most one call, on the callback executor. */
-  interface Listener {
+  public interface Listener {
     /**
      * A key has changed, or may have changed in a compacted or replaced history. The listener must
      * read the current state.
@@ -36,7 +36,7 @@ final class KeyWatch implements Registration {
     void onRefused(EtcdException reason);
   }
 
-  KeyWatch(Client client, Listener listener) {
+  public KeyWatch(Client client, Listener listener) {
     this.client = client;
     this.listener = listener;
   }
@@ -44,12 +44,12 @@ final class KeyWatch implements Registration {
   /**
    * Starts with the events of this revision. Call it once. Has no effect if this watch is closed.
    */
-  void start(Bytes key, long from) {
+  public void start(Bytes key, long from) {
     start(client.watch().key(key), from);
   }
 
   /** As {@link #start(Bytes, long)}, but waits for the deletion of any key with a prefix. */
-  void startForDeletions(Bytes prefix, long from) {
+  public void startForDeletions(Bytes prefix, long from) {
     start(client.watch().prefix(prefix).withoutPuts(), from);
   }
 

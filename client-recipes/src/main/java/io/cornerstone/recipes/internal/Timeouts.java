@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /** Timeouts for futures. */
-final class Timeouts {
+public final class Timeouts {
   private Timeouts() {}
 
-  static Duration requirePositive(Duration timeout) {
+  public static Duration requirePositive(Duration timeout) {
     if (requireNonNull(timeout, "timeout").isNegative() || timeout.isZero()) {
       throw new IllegalArgumentException("timeout must be positive: " + timeout);
     }
@@ -21,7 +21,7 @@ final class Timeouts {
    * Runs an action on the callback executor if the result is not complete in time. The timer is
    * released when the result completes.
    */
-  static void limit(
+  public static void limit(
       Client client, CompletableFuture<?> result, Duration timeout, Runnable whenLate) {
     CompletableFuture<Boolean> timer = Delays.timer(timeout, client.callbackExecutor());
     var unused =

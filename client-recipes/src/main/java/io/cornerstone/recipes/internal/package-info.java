@@ -1,8 +1,4 @@
-/**
- * Shared implementation of the recipes. Not part of the API. {@link
- * io.cornerstone.recipes.internal.Contender} acquires locks, permits and leaderships; {@link
- * io.cornerstone.recipes.internal.OwnedKey} holds them.
- */
+/** Plumbing that all recipes share: owners of state, retries, timers and watches. Not API. */
 @NullMarked
 package io.cornerstone.recipes.internal;
 

@@ -3,11 +3,11 @@ package io.cornerstone.recipes.lock;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.recipes.Hold;
-import io.cornerstone.recipes.internal.JointAcquirer;
-import io.cornerstone.recipes.internal.JointHold;
-import io.cornerstone.recipes.internal.OwnedKey;
-import io.cornerstone.recipes.internal.Place;
-import io.cornerstone.recipes.internal.QueueRule;
+import io.cornerstone.recipes.internal.contention.ContenderKey;
+import io.cornerstone.recipes.internal.contention.JointAcquirer;
+import io.cornerstone.recipes.internal.contention.JointHold;
+import io.cornerstone.recipes.internal.contention.OwnedKey;
+import io.cornerstone.recipes.internal.contention.QueueRule;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.List;
@@ -83,8 +83,8 @@ abstract class AfterHold implements JointAcquirer.Entry {
               second = Optional.of(opened);
               Bytes prefix = rule.ownPrefix();
               return List.of(
-                  new JointAcquirer.Part(rule, new Place(session, prefix, rule.value())),
-                  new JointAcquirer.Part(rule, Place.single(opened, prefix, rule.value())));
+                  new JointAcquirer.Part(rule, new ContenderKey(session, prefix, rule.value())),
+                  new JointAcquirer.Part(rule, ContenderKey.single(opened, prefix, rule.value())));
             });
   }
 

@@ -4,12 +4,13 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.recipes.Hold;
-import io.cornerstone.recipes.internal.Contention;
-import io.cornerstone.recipes.internal.JointAcquirer;
-import io.cornerstone.recipes.internal.JointHold;
-import io.cornerstone.recipes.internal.OwnedKey;
-import io.cornerstone.recipes.internal.Place;
-import io.cornerstone.recipes.internal.QueueRule;
+import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.contention.ContenderKey;
+import io.cornerstone.recipes.internal.contention.Contention;
+import io.cornerstone.recipes.internal.contention.JointAcquirer;
+import io.cornerstone.recipes.internal.contention.JointHold;
+import io.cornerstone.recipes.internal.contention.OwnedKey;
+import io.cornerstone.recipes.internal.contention.QueueRule;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.Collection;
@@ -47,7 +48,7 @@ public final class MultiLock {
     List<QueueRule> rules =
         requireNonNull(names, "names").stream()
             .distinct()
-            .map(name -> QueueRule.exclusive(QueueRule.requireName(name), Bytes.EMPTY))
+            .map(name -> QueueRule.exclusive(Names.requireName(name), Bytes.EMPTY))
             .toList();
     if (rules.isEmpty() || rules.size() > NAMES_MAX) {
       throw new IllegalArgumentException(
@@ -79,7 +80,7 @@ public final class MultiLock {
               .map(
                   rule ->
                       new JointAcquirer.Part(
-                          rule, new Place(session, rule.ownPrefix(), rule.value())))
+                          rule, new ContenderKey(session, rule.ownPrefix(), rule.value())))
               .toList());
     }
 

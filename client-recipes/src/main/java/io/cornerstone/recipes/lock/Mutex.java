@@ -6,14 +6,15 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.ReleaseRequest;
-import io.cornerstone.recipes.internal.Acquirer;
-import io.cornerstone.recipes.internal.Contenders;
-import io.cornerstone.recipes.internal.Contention;
-import io.cornerstone.recipes.internal.JointAcquirer;
-import io.cornerstone.recipes.internal.OwnedKey;
-import io.cornerstone.recipes.internal.Place;
-import io.cornerstone.recipes.internal.QueueRule;
-import io.cornerstone.recipes.internal.ReleaseRequests;
+import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.contention.Acquirer;
+import io.cornerstone.recipes.internal.contention.ContenderKey;
+import io.cornerstone.recipes.internal.contention.Contenders;
+import io.cornerstone.recipes.internal.contention.Contention;
+import io.cornerstone.recipes.internal.contention.JointAcquirer;
+import io.cornerstone.recipes.internal.contention.OwnedKey;
+import io.cornerstone.recipes.internal.contention.QueueRule;
+import io.cornerstone.recipes.internal.contention.ReleaseRequests;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.List;
@@ -77,7 +78,7 @@ public final class Mutex {
    */
   public Mutex(Session session, String name, String description) {
     this.session = requireNonNull(session, "session");
-    this.name = QueueRule.requireName(name);
+    this.name = Names.requireName(name);
     this.rule = QueueRule.exclusive(name, Bytes.of(requireNonNull(description, "description")));
     this.contention = new Acquirer<>(session, rule, OwnedKey::new);
   }
@@ -174,7 +175,7 @@ public final class Mutex {
       if (!kv.lease().equals(session.leaseId()) || !session.isInherited(suffix)) {
         continue;
       }
-      Place place = Place.existing(session, prefix, kv.key());
+      ContenderKey place = ContenderKey.existing(session, prefix, kv.key());
       if (i == 0) {
         held = Optional.of(new OwnedKey(place, kv.createRevision()));
       } else {

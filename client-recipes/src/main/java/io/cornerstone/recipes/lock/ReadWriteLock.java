@@ -3,10 +3,11 @@ package io.cornerstone.recipes.lock;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.Hold;
-import io.cornerstone.recipes.internal.Acquirer;
-import io.cornerstone.recipes.internal.ContenderNames;
-import io.cornerstone.recipes.internal.OwnedKey;
-import io.cornerstone.recipes.internal.QueueRule;
+import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.contention.Acquirer;
+import io.cornerstone.recipes.internal.contention.ContenderNames;
+import io.cornerstone.recipes.internal.contention.OwnedKey;
+import io.cornerstone.recipes.internal.contention.QueueRule;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.Objects;
@@ -43,7 +44,7 @@ public final class ReadWriteLock {
    */
   public ReadWriteLock(Session session, String name) {
     Objects.requireNonNull(session, "session");
-    Bytes prefix = Bytes.of(QueueRule.requireName(name) + "/");
+    Bytes prefix = Bytes.of(Names.requireName(name) + "/");
     Bytes reads = prefix.concat(Bytes.of("read/"));
     Bytes writes = prefix.concat(Bytes.of("write/"));
     this.readers = new Acquirer<>(session, new ReaderRule(reads, writes), OwnedKey::new);

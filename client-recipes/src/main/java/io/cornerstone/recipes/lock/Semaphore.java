@@ -2,9 +2,10 @@ package io.cornerstone.recipes.lock;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.recipes.Hold;
-import io.cornerstone.recipes.internal.Acquirer;
-import io.cornerstone.recipes.internal.OwnedKey;
-import io.cornerstone.recipes.internal.QueueRule;
+import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.contention.Acquirer;
+import io.cornerstone.recipes.internal.contention.OwnedKey;
+import io.cornerstone.recipes.internal.contention.QueueRule;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.Objects;
@@ -45,7 +46,7 @@ public final class Semaphore {
       throw new IllegalArgumentException(
           "permits must be from 1 to " + PERMITS_MAX + ": " + permits);
     }
-    Bytes prefix = Bytes.of(QueueRule.requireName(name) + "/");
+    Bytes prefix = Bytes.of(Names.requireName(name) + "/");
     this.acquirer = new Acquirer<>(session, new Rule(prefix, permits), OwnedKey::new);
   }
 

@@ -12,7 +12,7 @@ import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
-import io.cornerstone.recipes.internal.QueueRule;
+import io.cornerstone.recipes.internal.Names;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,7 +71,7 @@ public final class Topic<T> {
    */
   public Topic(Client client, String name, Codec<T> codec) {
     this.client = requireNonNull(client, "client");
-    this.key = Bytes.of(QueueRule.requireName(name));
+    this.key = Bytes.of(Names.requireName(name));
     this.codec = requireNonNull(codec, "codec");
   }
 

@@ -11,8 +11,8 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
-import io.cornerstone.recipes.internal.Place;
 import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.session.Session;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,9 +81,12 @@ final class Claims<T> {
   private CompletableFuture<List<TakenItem<T>>> claim(
       Session session, List<KeyValue> entries, long seenAt) {
     Client client = session.client();
-    List<Place> places =
+    List<ContenderKey> places =
         entries.stream()
-            .map(kv -> new Place(session, spec.layout().taken(), Bytes.of(Layout.idOf(kv.key()))))
+            .map(
+                kv ->
+                    new ContenderKey(
+                        session, spec.layout().taken(), Bytes.of(Layout.idOf(kv.key()))))
             .toList();
     Txn txn = transaction(session, entries, places);
     return Retry.untilAnswered(client, txn::commit, failure -> isOver(session))
@@ -92,7 +95,7 @@ final class Claims<T> {
   }
 
   /** Both branches read the key of each delivery and the payload of each item at the end. */
-  private Txn transaction(Session session, List<KeyValue> entries, List<Place> places) {
+  private Txn transaction(Session session, List<KeyValue> entries, List<ContenderKey> places) {
     PutOptions attached = PutOptions.DEFAULT.withLease(session.leaseId());
     List<Compare> unchanged = new ArrayList<>();
     List<Op> writes = new ArrayList<>();
@@ -115,11 +118,11 @@ final class Claims<T> {
    * response was lost.
    */
   private List<TakenItem<T>> taken(
-      List<KeyValue> entries, List<Place> places, long seenAt, TxnResult answer) {
+      List<KeyValue> entries, List<ContenderKey> places, long seenAt, TxnResult answer) {
     int reads = answer.results().size() - 2 * entries.size();
     Optional<KeyValue> first = answer.get(reads).first();
     if (first.filter(kv -> kv.createRevision() > seenAt).isEmpty()) {
-      places.forEach(Place::abandon);
+      places.forEach(ContenderKey::abandon);
       return List.of();
     }
     long token = first.get().createRevision();
@@ -138,15 +141,16 @@ final class Claims<T> {
   }
 
   /** A request that fails because the store is full may have taken the items. */
-  private static void cleanUp(Client client, List<Place> places, @Nullable Throwable failure) {
+  private static void cleanUp(
+      Client client, List<ContenderKey> places, @Nullable Throwable failure) {
     if (failure != null && Retry.unwrap(failure) instanceof IndeterminateException) {
-      for (Place place : places) {
+      for (ContenderKey place : places) {
         var unused =
             Retry.untilAnswered(
                 client, () -> client.kv().delete(place.key()), refusal -> isOver(place.session()));
       }
     } else if (failure != null) {
-      places.forEach(Place::abandon);
+      places.forEach(ContenderKey::abandon);
     }
   }
 }

@@ -2,7 +2,8 @@ package io.cornerstone.recipes.queue;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
-import io.cornerstone.recipes.internal.QueueRule;
+import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.contention.QueueRule;
 
 /**
  * The names of the keys of a queue. Pure.
@@ -21,7 +22,7 @@ final class Layout {
   private final String name;
 
   Layout(String name) {
-    this.name = QueueRule.requireName(name);
+    this.name = Names.requireName(name);
   }
 
   /**

@@ -13,8 +13,8 @@ import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.client.watch.WatchEvent;
-import io.cornerstone.recipes.internal.Place;
 import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.util.ArrayList;
@@ -71,7 +71,7 @@ final class Outbox implements WorkLoop.Work {
       CompletableFuture<Boolean> result) {}
 
   /** The key of this writer, and when it was written last. */
-  private record Writer(Place place, long modRevision) {
+  private record Writer(ContenderKey place, long modRevision) {
     Writer writtenAt(long revision) {
       return new Writer(place, revision);
     }
@@ -130,7 +130,7 @@ final class Outbox implements WorkLoop.Work {
     if (present != null && present.place().session() == session) {
       return step(session, present);
     }
-    Place place = new Place(session, layout.writers(), Bytes.EMPTY);
+    ContenderKey place = new ContenderKey(session, layout.writers(), Bytes.EMPTY);
     return place
         .enter(List.of(), failure -> session.state().isFinal())
         .whenComplete(
@@ -141,7 +141,7 @@ final class Outbox implements WorkLoop.Work {
             })
         .thenCompose(
             entered -> {
-              Writer next = new Writer(place, Place.createRevision(entered));
+              Writer next = new Writer(place, ContenderKey.createRevision(entered));
               writer = next;
               return step(session, next);
             });

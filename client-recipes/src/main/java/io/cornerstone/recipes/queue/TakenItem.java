@@ -15,10 +15,10 @@ import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.ReleaseRequest;
-import io.cornerstone.recipes.internal.HeldWork;
-import io.cornerstone.recipes.internal.OwnedKey;
-import io.cornerstone.recipes.internal.Place;
 import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.contention.ContenderKey;
+import io.cornerstone.recipes.internal.contention.HeldWork;
+import io.cornerstone.recipes.internal.contention.OwnedKey;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.List;
@@ -71,7 +71,7 @@ final class TakenItem<T> implements Delivery<T> {
    */
   TakenItem(
       QueueSpec<T> spec,
-      Place place,
+      ContenderKey place,
       long token,
       String id,
       long deliveries,

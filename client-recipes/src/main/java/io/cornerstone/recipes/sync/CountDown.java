@@ -6,7 +6,7 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.codec.Codec;
-import io.cornerstone.recipes.internal.QueueRule;
+import io.cornerstone.recipes.internal.Names;
 import io.cornerstone.recipes.internal.RangeFollower;
 import java.util.concurrent.CompletableFuture;
 
@@ -34,7 +34,7 @@ public final class CountDown {
    */
   public CountDown(Client client, String name) {
     this.client = requireNonNull(client, "client");
-    this.key = Bytes.of(QueueRule.requireName(name));
+    this.key = Bytes.of(Names.requireName(name));
     this.value = new SharedValue<>(client, name, Codec.DECIMAL);
   }
 

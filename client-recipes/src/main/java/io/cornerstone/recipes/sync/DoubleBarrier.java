@@ -12,11 +12,11 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
-import io.cornerstone.recipes.internal.ContenderNames;
-import io.cornerstone.recipes.internal.Place;
-import io.cornerstone.recipes.internal.QueueRule;
+import io.cornerstone.recipes.internal.Names;
 import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.contention.ContenderKey;
+import io.cornerstone.recipes.internal.contention.ContenderNames;
 import io.cornerstone.recipes.session.Session;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +53,7 @@ public final class DoubleBarrier {
 
   /** What this member does between entering and leaving. */
   private static final class Round {
-    final Place place;
+    final ContenderKey place;
     final CompletableFuture<Void> entered = new CompletableFuture<>();
 
     /** Completes once the key of an entry that failed is gone: a member counts once. */
@@ -61,7 +61,7 @@ public final class DoubleBarrier {
 
     volatile long markedAt; // The revision of the mark that says that all have entered.
 
-    Round(Place place) {
+    Round(ContenderKey place) {
       this.place = place;
     }
 
@@ -79,7 +79,7 @@ public final class DoubleBarrier {
   public DoubleBarrier(Session session, String name, int members) {
     this.session = requireNonNull(session, "session");
     this.client = session.client();
-    this.prefix = Bytes.of(QueueRule.requireName(name) + "/");
+    this.prefix = Bytes.of(Names.requireName(name) + "/");
     this.mark = prefix.concat(Bytes.of("complete"));
     if (members < 1) {
       throw new IllegalArgumentException("members must be positive: " + members);
@@ -95,7 +95,7 @@ public final class DoubleBarrier {
    * @throws IllegalStateException if this object has entered before and has not left
    */
   public CompletableFuture<Void> enter() {
-    Round next = new Round(new Place(session, prefix, Bytes.EMPTY));
+    Round next = new Round(new ContenderKey(session, prefix, Bytes.EMPTY));
     Round earlier = round.get();
     if ((earlier != null && !earlier.hasFailed()) || !round.compareAndSet(earlier, next)) {
       next.place.abandon();
@@ -120,7 +120,7 @@ public final class DoubleBarrier {
                 var unusedEnd =
                     entry
                         .handle((entered, refused) -> next.place)
-                        .thenCompose(Place::abandon)
+                        .thenCompose(ContenderKey::abandon)
                         .whenComplete((gone, refused) -> next.reverted.complete(null));
               }
             });
@@ -130,7 +130,7 @@ public final class DoubleBarrier {
               if (failure != null) {
                 result.completeExceptionally(Retry.unwrap(failure));
               } else if (!result.isDone()) {
-                awaitOthers(next, Place.createRevision(entered));
+                awaitOthers(next, ContenderKey.createRevision(entered));
               }
             });
     return result;

@@ -10,7 +10,7 @@ import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
-import io.cornerstone.recipes.internal.QueueRule;
+import io.cornerstone.recipes.internal.Names;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -40,7 +40,7 @@ public final class SharedValue<T> {
    */
   public SharedValue(Client client, String name, Codec<T> codec) {
     this.client = requireNonNull(client, "client");
-    this.key = Bytes.of(QueueRule.requireName(name));
+    this.key = Bytes.of(Names.requireName(name));
     this.codec = requireNonNull(codec, "codec");
   }
 

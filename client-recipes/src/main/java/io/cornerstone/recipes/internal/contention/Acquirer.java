@@ -1,5 +1,6 @@
-package io.cornerstone.recipes.internal;
+package io.cornerstone.recipes.internal.contention;
 
+import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.Optional;
@@ -14,12 +15,12 @@ import java.util.function.BiFunction;
 public final class Acquirer<T> implements Contention<T> {
   private final Session session;
   private final QueueRule rule;
-  private final BiFunction<Place, Long, T> hold;
+  private final BiFunction<ContenderKey, Long, T> hold;
 
   /**
    * @param hold makes the hold from its key and the key's create revision
    */
-  public Acquirer(Session session, QueueRule rule, BiFunction<Place, Long, T> hold) {
+  public Acquirer(Session session, QueueRule rule, BiFunction<ContenderKey, Long, T> hold) {
     this.session = session;
     this.rule = rule;
     this.hold = hold;

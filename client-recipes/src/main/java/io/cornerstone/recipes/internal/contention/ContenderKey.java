@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.internal;
+package io.cornerstone.recipes.internal.contention;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
@@ -16,6 +16,8 @@ import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
+import io.cornerstone.recipes.internal.Delays;
+import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.List;
@@ -34,8 +36,8 @@ import org.slf4j.LoggerFactory;
  * <p>The session reuses the name after the key was removed. It does not if a delayed request could
  * still arrive, which would create or delete the key of the next contender.
  */
-public final class Place {
-  private static final Logger LOG = LoggerFactory.getLogger(Place.class);
+public final class ContenderKey {
+  private static final Logger LOG = LoggerFactory.getLogger(ContenderKey.class);
 
   /**
    * If a delayed request could create the key after its removal, the key is deleted again after
@@ -64,11 +66,11 @@ public final class Place {
   private final AtomicBoolean isReturned = new AtomicBoolean();
 
   /** A place whose key, {@code prefix} and a suffix of the session, does not exist yet. */
-  public Place(Session session, Bytes prefix, Bytes value) {
+  public ContenderKey(Session session, Bytes prefix, Bytes value) {
     this(session, prefix, session.takeSuffix(), value);
   }
 
-  private Place(Session session, Bytes prefix, String suffix, Bytes value) {
+  private ContenderKey(Session session, Bytes prefix, String suffix, Bytes value) {
     this.session = session;
     this.client = session.client();
     this.suffix = suffix;
@@ -77,15 +79,16 @@ public final class Place {
   }
 
   /** A place for the only key of a session, which has the lease id alone as its suffix. */
-  public static Place single(Session session, Bytes prefix, Bytes value) {
-    Place place = new Place(session, prefix, session.leaseId().hex(), value);
+  public static ContenderKey single(Session session, Bytes prefix, Bytes value) {
+    ContenderKey place = new ContenderKey(session, prefix, session.leaseId().hex(), value);
     place.isReturned.set(true); // The session did not hand out this suffix.
     return place;
   }
 
   /** A place whose key exists and is attached to the lease of the session. */
-  public static Place existing(Session session, Bytes prefix, Bytes key) {
-    Place place = new Place(session, prefix, key.substring(prefix.size()).utf8(), Bytes.EMPTY);
+  public static ContenderKey existing(Session session, Bytes prefix, Bytes key) {
+    ContenderKey place =
+        new ContenderKey(session, prefix, key.substring(prefix.size()).utf8(), Bytes.EMPTY);
     place.mayExist = true;
     place.isReturned.set(true); // The session did not hand out this suffix.
     return place;
@@ -114,20 +117,20 @@ public final class Place {
 
   /** As {@link #enter(List, Predicate)}, for several places at one revision: all or none. */
   static CompletableFuture<TxnResult> enter(
-      List<Place> places, List<Op> before, Predicate<Throwable> isPointless) {
+      List<ContenderKey> places, List<Op> before, Predicate<Throwable> isPointless) {
     Optional<Session> over =
-        places.stream().filter(Place::isSessionOver).map(Place::session).findFirst();
+        places.stream().filter(ContenderKey::isSessionOver).map(ContenderKey::session).findFirst();
     if (over.isPresent()) {
       return CompletableFuture.failedFuture(over.get().expired());
     }
     Client client = places.get(0).client;
-    boolean isOneLease = places.stream().map(Place::session).distinct().count() == 1;
+    boolean isOneLease = places.stream().map(ContenderKey::session).distinct().count() == 1;
     Txn entry =
         client
             .txn()
             .when(places.stream().map(place -> Compare.missing(place.key)).toList())
             .then(before)
-            .then(places.stream().map(Place::put).toList())
+            .then(places.stream().map(ContenderKey::put).toList())
             .otherwise(places.stream().map(place -> Op.get(place.key)).toList());
     return Retry.untilAnswered(
         client,

@@ -1,6 +1,4 @@
-package io.cornerstone.recipes.internal;
-
-import static java.util.Objects.requireNonNull;
+package io.cornerstone.recipes.internal.contention;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
@@ -35,16 +33,8 @@ public interface QueueRule {
   }
 
   /** The contender is admitted when fewer older rivals than this are left. */
-  default int places() {
+  default int permits() {
     return 1;
-  }
-
-  /** Checks that a name is not empty. */
-  static String requireName(String name) {
-    if (requireNonNull(name, "name").isEmpty()) {
-      throw new IllegalArgumentException("name must not be empty");
-    }
-    return name;
   }
 
   /** A rule with one place and the prefix {@code name/}, as in etcd's own lock and election. */

@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.internal;
+package io.cornerstone.recipes.internal.contention;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
@@ -11,6 +11,11 @@ import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.internal.Delays;
+import io.cornerstone.recipes.internal.KeyWatch;
+import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.Slot;
+import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.List;
@@ -51,9 +56,9 @@ public final class Contender<T> {
   private final Session session;
   private final Client client;
   private final QueueRule rule;
-  private final Place place;
+  private final ContenderKey place;
   private final long enteredAt; // The create revision of a key that exists from the start, or 0.
-  private final BiFunction<Place, Long, T> whenAdmitted;
+  private final BiFunction<ContenderKey, Long, T> whenAdmitted;
   private final @Nullable Supplier<T> whenBlocked; // Null for a contender that waits.
   private final CompletableFuture<T> result = new CompletableFuture<>();
   private final AtomicBoolean waits = new AtomicBoolean();
@@ -63,9 +68,9 @@ public final class Contender<T> {
   private Contender(
       Session session,
       QueueRule rule,
-      Place place,
+      ContenderKey place,
       long enteredAt,
-      BiFunction<Place, Long, T> whenAdmitted,
+      BiFunction<ContenderKey, Long, T> whenAdmitted,
       @Nullable Supplier<T> whenBlocked) {
     this.session = session;
     this.client = session.client();
@@ -82,13 +87,13 @@ public final class Contender<T> {
    * @param whenAdmitted makes the hold from its key and the key's create revision
    */
   public static <T> Contender<T> waiting(
-      Session session, QueueRule rule, BiFunction<Place, Long, T> whenAdmitted) {
+      Session session, QueueRule rule, BiFunction<ContenderKey, Long, T> whenAdmitted) {
     return new Contender<>(session, rule, placeOf(session, rule), 0, whenAdmitted, null);
   }
 
   /** A contender that does not wait: its result is empty if it is not admitted immediately. */
   public static <T> Contender<Optional<T>> trying(
-      Session session, QueueRule rule, BiFunction<Place, Long, T> whenAdmitted) {
+      Session session, QueueRule rule, BiFunction<ContenderKey, Long, T> whenAdmitted) {
     return new Contender<>(
         session,
         rule,
@@ -106,7 +111,7 @@ public final class Contender<T> {
    * @param waits whether it waits; otherwise its result is empty if it is not admitted immediately
    */
   static Contender<Optional<OwnedKey>> entered(
-      QueueRule rule, Place place, long enteredAt, boolean waits) {
+      QueueRule rule, ContenderKey place, long enteredAt, boolean waits) {
     return new Contender<>(
         place.session(),
         rule,
@@ -116,8 +121,8 @@ public final class Contender<T> {
         waits ? null : Optional::empty);
   }
 
-  private static Place placeOf(Session session, QueueRule rule) {
-    return new Place(session, rule.ownPrefix(), rule.value());
+  private static ContenderKey placeOf(Session session, QueueRule rule) {
+    return new ContenderKey(session, rule.ownPrefix(), rule.value());
   }
 
   /** Starts to contend. Call it once. */
@@ -168,7 +173,7 @@ public final class Contender<T> {
   }
 
   private void enter() {
-    Rivals rivals = new Rivals(rule);
+    Predecessors rivals = new Predecessors(rule);
     var unused =
         place
             .enter(List.of(rivals.newest()), this::isPointless)
@@ -180,7 +185,7 @@ public final class Contender<T> {
                 });
   }
 
-  private void entered(TxnResult entered, Rivals rivals) {
+  private void entered(TxnResult entered, Predecessors rivals) {
     if (enteredAt > 0) { // The attempt only showed that the session still lives.
       place.abandon();
       result.completeExceptionally(
@@ -189,7 +194,7 @@ public final class Contender<T> {
       rivals.add(entered.get(0), entered.revision());
       decide(entered.revision(), rivals, true);
     } else { // The key exists, from a request whose answer was lost.
-      look(Place.createRevision(entered));
+      look(ContenderKey.createRevision(entered));
     }
   }
 
@@ -211,14 +216,14 @@ public final class Contender<T> {
 
   /** Reads the older rivals anew. */
   private void look(long revision) {
-    Rivals rivals = new Rivals(rule);
+    Predecessors rivals = new Predecessors(rule);
     look(revision, rivals, readOwnKey().then(rivals.newestBefore(revision)));
   }
 
   /**
    * @param revision the create revision of the own key
    */
-  private void look(long revision, Rivals rivals, Txn reads) {
+  private void look(long revision, Predecessors rivals, Txn reads) {
     var unused =
         Retry.untilAnswered(client, reads::commit, this::isPointless)
             .whenComplete(
@@ -239,13 +244,13 @@ public final class Contender<T> {
     return client.txn().then(Op.get(place.key())).otherwise(Op.get(place.key()));
   }
 
-  private void decide(long revision, Rivals rivals, boolean isFirstLook) {
+  private void decide(long revision, Predecessors rivals, boolean isFirstLook) {
     if (!rivals.isDecided()) {
       look(revision, rivals, rivals.next(readOwnKey()));
     } else if (!rivals.areFewEnough()) {
       blocked(rivals, revision);
     } else {
-      if (rule.places() > 1 && !isFirstLook) {
+      if (rule.permits() > 1 && !isFirstLook) {
         touch(revision); // First, since the caller's callbacks may block.
       }
       if (!result.complete(whenAdmitted.apply(place, revision))) {
@@ -265,7 +270,7 @@ public final class Contender<T> {
     var unused = Retry.untilAnswered(client, put::commit, failure -> session.state().isFinal());
   }
 
-  private void blocked(Rivals rivals, long revision) {
+  private void blocked(Predecessors rivals, long revision) {
     if (whenBlocked != null) {
       T none = whenBlocked.get();
       afterRemoval(client, place.abandon(), () -> result.complete(none));

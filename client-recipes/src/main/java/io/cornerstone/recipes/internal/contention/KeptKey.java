@@ -1,9 +1,13 @@
-package io.cornerstone.recipes.internal;
+package io.cornerstone.recipes.internal.contention;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.internal.Blocking;
+import io.cornerstone.recipes.internal.Delays;
+import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.Slot;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.time.Duration;
@@ -72,14 +76,14 @@ public final class KeptKey implements AutoCloseable {
       creation.complete(Optional.empty());
       return;
     }
-    Place place = new Place(session, prefix, value);
+    ContenderKey place = new ContenderKey(session, prefix, value);
     var unused =
         place
             .enter(List.of(), failure -> isOver(session))
             .whenComplete(
                 (entered, failure) -> {
                   if (failure == null) {
-                    OwnedKey owned = new OwnedKey(place, Place.createRevision(entered));
+                    OwnedKey owned = new OwnedKey(place, ContenderKey.createRevision(entered));
                     creation.complete(Optional.of(owned));
                     created(session, owned);
                   } else {

@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.internal;
+package io.cornerstone.recipes.internal.contention;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The decision of a contender whose first page has no leases, as on etcd 3.7. */
 @WithCluster
-class RivalsIT {
+class PredecessorsIT {
   private record Rule(Bytes ownPrefix, int places) implements QueueRule {}
 
   private Client client;
@@ -42,7 +42,7 @@ class RivalsIT {
     contend(0);
     Bytes newest = contend(1);
 
-    Rivals rivals = decide(firstPage(1));
+    Predecessors rivals = decide(firstPage(1));
 
     assertThat(rivals.areFewEnough()).isFalse();
     assertThat(rivals.newestRival().key()).isEqualTo(newest);
@@ -53,7 +53,7 @@ class RivalsIT {
   void aKeyThatWasDeletedOrCreatedAgainIsNoRival() {
     Bytes gone = contend(0);
     Bytes again = contend(1);
-    Rivals rivals = firstPage(1);
+    Predecessors rivals = firstPage(1);
     client.kv().delete(gone).join();
     client.kv().delete(again).join();
     contend(1);
@@ -91,10 +91,10 @@ class RivalsIT {
     return key;
   }
 
-  private Rivals firstPage(int places) {
-    Rivals rivals = new Rivals(new Rule(Bytes.of("a/"), places));
+  private Predecessors firstPage(int places) {
+    Predecessors rivals = new Predecessors(new Rule(Bytes.of("a/"), places));
     GetResult page = client.txn().then(rivals.newest()).commit().join().get(0);
-    List<KeyValue> keys = page.kvs().stream().map(RivalsIT::withoutLease).toList();
+    List<KeyValue> keys = page.kvs().stream().map(PredecessorsIT::withoutLease).toList();
     rivals.add(new GetResult(page.header(), keys, page.more(), page.count()), page.revision());
     return rivals;
   }
@@ -104,7 +104,7 @@ class RivalsIT {
         kv.key(), kv.value(), kv.createRevision(), kv.modRevision(), kv.version(), LeaseId.NONE);
   }
 
-  private Rivals decide(Rivals rivals) {
+  private Predecessors decide(Predecessors rivals) {
     while (!rivals.isDecided()) {
       Txn ownKey = client.txn().then(Op.get("own")).otherwise(Op.get("own"));
       TxnResult seen = rivals.next(ownKey).commit().join();

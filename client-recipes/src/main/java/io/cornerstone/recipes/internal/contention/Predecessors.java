@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.internal;
+package io.cornerstone.recipes.internal.contention;
 
 import static java.util.Objects.requireNonNull;
 
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Pages have no values, and on etcd 3.7 no leases either. A key that has the name of a rival and
  * shows no lease is therefore in doubt, and is read in full if the decision depends on it.
  */
-final class Rivals {
+final class Predecessors {
   /**
    * The minimum size of the first page. One key is sufficient if there are only contenders under
    * the prefix.
@@ -51,7 +51,7 @@ final class Rivals {
   private int checks; // How many candidates the last check has read.
   private @Nullable Op nextPage; // Null after the last page.
 
-  Rivals(QueueRule rule) {
+  Predecessors(QueueRule rule) {
     this.rule = rule;
   }
 
@@ -99,7 +99,7 @@ final class Rivals {
    * more means that another one waits before it.
    */
   private int needed() {
-    return rule.places() == 1 ? 1 : rule.places() + 1;
+    return rule.permits() == 1 ? 1 : rule.permits() + 1;
   }
 
   private Op read(GetOptions filter, int limit) {
@@ -164,13 +164,13 @@ final class Rivals {
 
   /** Whether enough is known. Keys in doubt do not matter if there is room for all of them. */
   boolean isDecided() {
-    boolean isRoomForAll = found.size() + candidates.size() < rule.places();
+    boolean isRoomForAll = found.size() + candidates.size() < rule.permits();
     return found.size() >= needed() || (nextPage == null && (candidates.isEmpty() || isRoomForAll));
   }
 
   /** Whether the contender is admitted. */
   boolean areFewEnough() {
-    return found.size() < rule.places();
+    return found.size() < rule.permits();
   }
 
   /**
@@ -178,7 +178,7 @@ final class Rivals {
    * Always false with one place, where the contender watches the newest rival.
    */
   boolean isNextInLine() {
-    return rule.places() > 1 && found.size() == rule.places();
+    return rule.permits() > 1 && found.size() == rule.permits();
   }
 
   /** The first revision that a waiting contender must watch. */

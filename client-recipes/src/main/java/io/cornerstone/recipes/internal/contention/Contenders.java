@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.internal;
+package io.cornerstone.recipes.internal.contention;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;

@@ -1,7 +1,9 @@
-package io.cornerstone.recipes.internal;
+package io.cornerstone.recipes.internal.contention;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +38,7 @@ public final class JointAcquirer implements Contention<Hold> {
   }
 
   /** One key, and the queue that it joins. */
-  public record Part(QueueRule rule, Place place) {}
+  public record Part(QueueRule rule, ContenderKey place) {}
 
   /**
    * @param entries makes the entry of each request
@@ -104,23 +106,24 @@ public final class JointAcquirer implements Contention<Hold> {
     }
 
     private void enter(List<Part> parts) {
-      List<Place> places = parts.stream().map(Part::place).toList();
+      List<ContenderKey> places = parts.stream().map(Part::place).toList();
       var unused =
-          Place.enter(places, List.of(), failure -> result.isDone() || over(places).isPresent())
+          ContenderKey.enter(
+                  places, List.of(), failure -> result.isDone() || over(places).isPresent())
               .whenComplete(
                   (entered, failure) -> {
                     if (failure == null && !result.isDone()) {
-                      contend(parts, Place.createRevision(entered));
+                      contend(parts, ContenderKey.createRevision(entered));
                     } else {
-                      places.forEach(Place::abandon);
+                      places.forEach(ContenderKey::abandon);
                       end(over(places).<Throwable>map(Session::expired).orElse(failure));
                     }
                   });
     }
 
-    private static Optional<Session> over(List<Place> places) {
+    private static Optional<Session> over(List<ContenderKey> places) {
       return places.stream()
-          .map(Place::session)
+          .map(ContenderKey::session)
           .filter(session -> session.state().isFinal())
           .findFirst();
     }

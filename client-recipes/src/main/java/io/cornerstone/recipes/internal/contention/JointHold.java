@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.internal;
+package io.cornerstone.recipes.internal.contention;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
@@ -8,6 +8,7 @@ import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.ReleaseRequest;
+import io.cornerstone.recipes.internal.Blocking;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

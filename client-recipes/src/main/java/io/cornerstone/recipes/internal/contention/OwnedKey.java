@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.internal;
+package io.cornerstone.recipes.internal.contention;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
@@ -16,6 +16,11 @@ import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.ReleaseRequest;
+import io.cornerstone.recipes.internal.Blocking;
+import io.cornerstone.recipes.internal.KeyWatch;
+import io.cornerstone.recipes.internal.Listeners;
+import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.Slot;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.List;
@@ -32,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * keeps its create revision and its lease; the value can change.
  */
 public class OwnedKey implements Hold {
-  private final Place place;
+  private final ContenderKey place;
   private final Session session;
   private final long fencingToken;
   private final Listeners<LossCause> lossListeners;
@@ -57,7 +62,7 @@ public class OwnedKey implements Hold {
    * @param place the key, which exists
    * @param fencingToken its create revision
    */
-  public OwnedKey(Place place, long fencingToken) {
+  public OwnedKey(ContenderKey place, long fencingToken) {
     this.place = place;
     this.session = place.session();
     this.fencingToken = fencingToken;
