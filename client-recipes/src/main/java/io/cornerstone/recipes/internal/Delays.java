@@ -16,6 +16,11 @@ import org.jspecify.annotations.Nullable;
 public final class Delays {
   private Delays() {}
 
+  /** Whether this is the executor of a simulated client. */
+  public static boolean isSimulated(Executor callbacks) {
+    return callbacks instanceof InstantSource && callbacks instanceof ScheduledExecutorService;
+  }
+
   /** Returns the wall clock. */
   public static InstantSource clock(Executor callbacks) {
     return callbacks instanceof InstantSource own ? own : InstantSource.system();
