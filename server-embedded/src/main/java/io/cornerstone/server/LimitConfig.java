@@ -1,10 +1,11 @@
 package io.cornerstone.server;
 
+import io.cornerstone.server.env.MemoryBudget;
 import java.time.Duration;
 
 /**
- * Limits for the requests and connections of clients, and the durations above which the server logs
- * a warning.
+ * Limits for the requests and connections of clients, the memory budget, and the durations above
+ * which the server logs a warning.
  *
  * <p>Immutable. Start from {@link #DEFAULT}; the {@code with} methods return a changed copy. They
  * throw an {@link IllegalArgumentException} if a value is outside its limits.
@@ -22,7 +23,8 @@ public final class LimitConfig {
           Duration.ofHours(2),
           Duration.ofSeconds(20),
           Duration.ofMillis(300),
-          Duration.ofMillis(100));
+          Duration.ofMillis(100),
+          0);
 
   private final int requestBytesMax;
   private final int txnOpsMax;
@@ -32,6 +34,7 @@ public final class LimitConfig {
   private final Duration pingTimeout;
   private final Duration slowCallThreshold;
   private final Duration slowApplyThreshold;
+  private final long memoryBudgetBytes;
 
   private LimitConfig(
       int requestBytesMax,
@@ -41,7 +44,8 @@ public final class LimitConfig {
       Duration pingInterval,
       Duration pingTimeout,
       Duration slowCallThreshold,
-      Duration slowApplyThreshold) {
+      Duration slowApplyThreshold,
+      long memoryBudgetBytes) {
     this.requestBytesMax = Check.range("requestBytesMax", 1, REQUEST_BYTES_LIMIT, requestBytesMax);
     this.txnOpsMax = Check.range("txnOpsMax", 1, Integer.MAX_VALUE, txnOpsMax);
     this.callsPerConnectionMax =
@@ -51,6 +55,10 @@ public final class LimitConfig {
     this.pingTimeout = Check.notNegative("pingTimeout", pingTimeout);
     this.slowCallThreshold = Check.notNegative("slowCallThreshold", slowCallThreshold);
     this.slowApplyThreshold = Check.notNegative("slowApplyThreshold", slowApplyThreshold);
+    this.memoryBudgetBytes =
+        memoryBudgetBytes == 0
+            ? 0
+            : Check.atLeast("memoryBudgetBytes", MemoryBudget.BYTES_MIN, memoryBudgetBytes);
   }
 
   /** Returns the maximum size of a request; at least 1 byte, less than 1 GiB. Default 1.5 MiB. */
@@ -104,6 +112,16 @@ public final class LimitConfig {
     return slowApplyThreshold;
   }
 
+  /**
+   * Returns the memory that the server may use for its key index, log, caches, requests and
+   * responses; at least 16 MiB. The server refuses what does not fit. Default 0, which means half
+   * of the maximum heap: set it if the application needs more than the other half, or runs several
+   * servers.
+   */
+  public long memoryBudgetBytes() {
+    return memoryBudgetBytes;
+  }
+
   /** Sets the maximum size of a request. */
   public LimitConfig withRequestBytesMax(int bytes) {
     return new LimitConfig(
@@ -114,7 +132,8 @@ public final class LimitConfig {
         pingInterval,
         pingTimeout,
         slowCallThreshold,
-        slowApplyThreshold);
+        slowApplyThreshold,
+        memoryBudgetBytes);
   }
 
   /** Sets the maximum number of operations in a transaction. */
@@ -127,7 +146,8 @@ public final class LimitConfig {
         pingInterval,
         pingTimeout,
         slowCallThreshold,
-        slowApplyThreshold);
+        slowApplyThreshold,
+        memoryBudgetBytes);
   }
 
   /** Sets the maximum number of concurrent calls on a connection. */
@@ -140,7 +160,8 @@ public final class LimitConfig {
         pingInterval,
         pingTimeout,
         slowCallThreshold,
-        slowApplyThreshold);
+        slowApplyThreshold,
+        memoryBudgetBytes);
   }
 
   /** Sets the minimum interval between the pings of a client. */
@@ -153,7 +174,8 @@ public final class LimitConfig {
         pingInterval,
         pingTimeout,
         slowCallThreshold,
-        slowApplyThreshold);
+        slowApplyThreshold,
+        memoryBudgetBytes);
   }
 
   /**
@@ -168,7 +190,8 @@ public final class LimitConfig {
         interval,
         timeout,
         slowCallThreshold,
-        slowApplyThreshold);
+        slowApplyThreshold,
+        memoryBudgetBytes);
   }
 
   /** Sets the duration above which a unary call is logged as slow. */
@@ -181,7 +204,8 @@ public final class LimitConfig {
         pingInterval,
         pingTimeout,
         threshold,
-        slowApplyThreshold);
+        slowApplyThreshold,
+        memoryBudgetBytes);
   }
 
   /** Sets the duration above which applying a command is logged as slow. */
@@ -194,6 +218,21 @@ public final class LimitConfig {
         pingInterval,
         pingTimeout,
         slowCallThreshold,
-        threshold);
+        threshold,
+        memoryBudgetBytes);
+  }
+
+  /** Sets the memory that the server may use; 0 means half of the maximum heap. */
+  public LimitConfig withMemoryBudgetBytes(long bytes) {
+    return new LimitConfig(
+        requestBytesMax,
+        txnOpsMax,
+        callsPerConnectionMax,
+        clientPingIntervalMin,
+        pingInterval,
+        pingTimeout,
+        slowCallThreshold,
+        slowApplyThreshold,
+        bytes);
   }
 }

@@ -1,10 +1,14 @@
 package io.cornerstone.cli.server;
 
 import io.cornerstone.server.LimitConfig;
+import io.cornerstone.server.env.MemoryBudget;
 
 /** Converts the flags for limits of requests and connections, and for warnings about slow ones. */
 final class LimitSettings {
   private static final long REQUEST_BYTES_LIMIT = (1 << 30) - 1;
+
+  /** The heap that the program needs without any data. */
+  private static final long OWN_HEAP_BYTES = 32L << 20;
 
   private LimitSettings() {}
 
@@ -19,8 +23,15 @@ final class LimitSettings {
         .withPings(
             values.get(MemberFlags.GRPC_KEEPALIVE_INTERVAL),
             values.get(MemberFlags.GRPC_KEEPALIVE_TIMEOUT))
+        .withMemoryBudgetBytes(memoryBudget(values.get(MemberFlags.MEMORY_BUDGET_BYTES)))
         .withSlowApplyThreshold(values.get(MonitoringFlags.WARNING_APPLY_DURATION))
         .withSlowCallThreshold(values.get(MonitoringFlags.WARNING_UNARY_REQUEST_DURATION));
+  }
+
+  /** The program has the heap to itself, so its default leaves only a quarter to the collector. */
+  private static long memoryBudget(long flag) {
+    final long free = Runtime.getRuntime().maxMemory() - OWN_HEAP_BYTES;
+    return flag == 0 ? Math.max(MemoryBudget.BYTES_MIN, free / 4 * 3) : flag;
   }
 
   private static int capped(long value, long max) {

@@ -109,6 +109,13 @@ final class MemberFlags {
           "0",
           "Maximum size of the store in bytes; 0 means 2 GiB, a negative value means no limit.");
 
+  static final Flag<Long> MEMORY_BUDGET_BYTES =
+      IN_MEMBER.works(
+          "memory-budget-bytes",
+          FlagType.number(0, Long.MAX_VALUE, "bytes"),
+          "0",
+          "Memory for the key index, log, caches and responses; 0 derives it from the heap. Not in etcd.");
+
   static {
     IN_MEMBER.accepts(
         "backend-bbolt-freelist-type",

@@ -47,6 +47,8 @@ class ServerSettingsTest {
     assertThat(config.storage().quotaBytes()).isEqualTo(2L << 30);
     assertThat(config.limits().requestBytesMax()).isEqualTo(1_572_864);
     assertThat(config.limits().txnOpsMax()).isEqualTo(128);
+    assertThat(config.limits().memoryBudgetBytes())
+        .isEqualTo((Runtime.getRuntime().maxMemory() - (32 << 20)) / 4 * 3);
   }
 
   @Test
@@ -67,6 +69,7 @@ class ServerSettingsTest {
             "--snapshot-count=11",
             "--snapshot-catchup-entries=12",
             "--quota-backend-bytes=-1",
+            "--memory-budget-bytes=20000000",
             "--max-request-bytes=13",
             "--max-txn-ops=14");
     assertThat(config)
@@ -94,7 +97,11 @@ class ServerSettingsTest {
                         .withSnapshotCount(11)
                         .withSnapshotCatchUpEntries(12)
                         .withQuotaBytes(-1))
-                .withLimits(LimitConfig.DEFAULT.withRequestBytesMax(13).withTxnOpsMax(14)));
+                .withLimits(
+                    LimitConfig.DEFAULT
+                        .withRequestBytesMax(13)
+                        .withTxnOpsMax(14)
+                        .withMemoryBudgetBytes(20_000_000)));
   }
 
   @Test
@@ -187,6 +194,7 @@ class ServerSettingsTest {
         .usingRecursiveComparison()
         .isEqualTo(
             LimitConfig.DEFAULT
+                .withMemoryBudgetBytes(config.limits().memoryBudgetBytes())
                 .withCallsPerConnectionMax(3)
                 .withClientPingIntervalMin(Duration.ofSeconds(4))
                 .withPings(Duration.ofSeconds(5), Duration.ofSeconds(6))

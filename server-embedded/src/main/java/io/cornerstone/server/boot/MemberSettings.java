@@ -1,6 +1,7 @@
 package io.cornerstone.server.boot;
 
 import io.cornerstone.server.ServerConfig;
+import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.member.MemberLimits;
 import io.cornerstone.server.member.MemberOptions;
 import io.cornerstone.server.member.MemberTuning;
@@ -35,7 +36,8 @@ final class MemberSettings {
     return new MemberLimits(
         config.limits().requestBytesMax(),
         config.limits().txnOpsMax(),
-        config.storage().quotaBytes());
+        config.storage().quotaBytes(),
+        MemoryBudget.of(config.limits().memoryBudgetBytes()));
   }
 
   private static MemberTuning tuning(ServerConfig config) {
