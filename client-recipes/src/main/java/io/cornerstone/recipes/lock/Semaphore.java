@@ -67,5 +67,5 @@ public final class Semaphore {
     return acquirer.tryAcquire();
   }
 
-  private record Rule(Bytes ownPrefix, int places) implements QueueRule {}
+  private record Rule(Bytes ownPrefix, int permits) implements QueueRule {}
 }

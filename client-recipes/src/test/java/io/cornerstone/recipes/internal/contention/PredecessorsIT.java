@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The decision of a contender whose first page has no leases, as on etcd 3.7. */
 @WithCluster
 class PredecessorsIT {
-  private record Rule(Bytes ownPrefix, int places) implements QueueRule {}
+  private record Rule(Bytes ownPrefix, int permits) implements QueueRule {}
 
   private Client client;
   private LeaseId lease;
