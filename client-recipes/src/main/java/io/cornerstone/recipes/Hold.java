@@ -27,8 +27,8 @@ import java.util.function.Supplier;
  *       fencing token}.
  * </ul>
  *
- * <p>Thread-safe. The client watches the key only after the first call of {@link #isHeld}, {@link
- * #remaining}, {@link #lost} or {@link #onLost}.
+ * <p>Thread-safe. The client watches the key once the hold has lasted for 100 ms, or from the first
+ * call of {@link #isHeld}, {@link #remaining}, {@link #lost} or {@link #onLost}.
  */
 public interface Hold extends Guard, AutoCloseable {
   /** The key that represents the hold. */
@@ -90,6 +90,10 @@ public interface Hold extends Guard, AutoCloseable {
    * Releases the hold. Completes when the cluster has deleted the key, or when the session has
    * ended. Transient failures are retried as long as the session lives.
    *
+   * <p>First interrupts the work in {@link #call} and cancels that of {@link #callAsync}, and waits
+   * for its end, at most for the client's call timeout. Work that releases the hold on its own
+   * thread is neither interrupted nor awaited, and returns its result.
+   *
    * <p>Fails with {@link io.cornerstone.client.EtcdException} if the cluster refuses to delete the
    * key, for example for lack of permission: the key then stays until the session ends, or until
    * another call succeeds. Otherwise, repeated calls have no further effect.
@@ -109,9 +113,9 @@ public interface Hold extends Guard, AutoCloseable {
 
   /**
    * Runs work that needs the hold, on the calling thread. Interrupts the thread when the hold is
-   * lost. If the cluster does not respond, it interrupts the thread earlier, when the {@linkplain
-   * #remaining guaranteed time} falls below a {@linkplain HeldWork#marginFor safety margin} of at
-   * most one second.
+   * lost, or released by another thread. If the cluster does not respond, it interrupts the thread
+   * earlier, when the {@linkplain #remaining guaranteed time} falls below a {@linkplain
+   * HeldWork#marginFor safety margin} of at most one second.
    *
    * <pre>{@code
    * try (Hold hold = mutex.acquire().join()) {

@@ -67,6 +67,14 @@ public final class Candidate implements AutoCloseable {
     default void onLost(Leadership leadership, LossCause cause) {}
 
     /**
+     * The leadership has ended, by a release or a loss. Called once for each {@link #onElected},
+     * after that method and {@link #onLost} have returned or thrown. After a release, the next
+     * leader may already run: work that must stop before belongs in {@link Leadership#call}. The
+     * candidate campaigns again after this method has returned.
+     */
+    default void onEnded(Leadership leadership) {}
+
+    /**
      * Another process asks for the leadership, as with {@link Election#takeOver}. By default this
      * process resigns immediately, and then campaigns again. If it does not resign within the grace
      * period, it loses the leadership. Called only after {@link #onElected} has returned.
@@ -151,9 +159,15 @@ public final class Candidate implements AutoCloseable {
     }
     try {
       listener.onElected(key);
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
       LOG.error("a listener threw an exception when it was elected; the leadership is released", e);
-      var unused = key.release().thenRun(() -> campaignLater(session));
+      var unused =
+          key.release()
+              .whenComplete(
+                  (outcome, refusal) -> {
+                    reportEnd(key);
+                    campaignLater(session);
+                  });
       return;
     }
     Registration unusedRequests =
@@ -166,14 +180,23 @@ public final class Candidate implements AutoCloseable {
                   if (lost.isDone()) {
                     reportLoss(key, lost.join());
                   }
+                  reportEnd(key);
                   campaign(session);
                 });
+  }
+
+  private void reportEnd(LeaderKey key) {
+    try {
+      listener.onEnded(key);
+    } catch (Throwable e) {
+      LOG.error("a listener threw at the end of a leadership; it campaigns again", e);
+    }
   }
 
   private void reportLoss(LeaderKey key, LossCause cause) {
     try {
       listener.onLost(key, cause);
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
       LOG.error("a listener threw when it lost the leadership; it campaigns again", e);
     }
   }

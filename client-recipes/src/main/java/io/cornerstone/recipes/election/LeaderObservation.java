@@ -15,9 +15,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A running observation of an election; see {@link Election#observe}. */
 public final class LeaderObservation implements Registration {
+  private static final Logger LOG = LoggerFactory.getLogger(LeaderObservation.class);
+
   private final Bytes prefix;
   private final Consumer<? super Optional<Leader>> listener;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -61,7 +65,11 @@ public final class LeaderObservation implements Registration {
               .map(Leader::of);
       if (!leader.equals(reported)) {
         reported = leader;
-        listener.accept(leader);
+        try {
+          listener.accept(leader);
+        } catch (Throwable e) {
+          LOG.error("an observer of an election threw; it is still called for later changes", e);
+        }
       }
     }
 

@@ -80,7 +80,7 @@ public final class Listeners<T> implements Registration {
       }
       try {
         consumer.accept(value);
-      } catch (RuntimeException e) {
+      } catch (Throwable e) {
         LOG.error("a listener threw; the others are still called", e);
       }
     }

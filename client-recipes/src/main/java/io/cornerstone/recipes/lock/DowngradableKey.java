@@ -4,10 +4,14 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The key of a writer. Its value records that the writer has become a reader. */
 final class DowngradableKey extends OwnedKey implements WriteHold {
   static final Bytes DOWNGRADED = Bytes.of("reading");
+
+  private final AtomicBoolean isDowngrading = new AtomicBoolean();
+  private final CompletableFuture<Void> writersStopped = new CompletableFuture<>();
 
   DowngradableKey(ContenderKey place, long fencingToken) {
     super(place, fencingToken);
@@ -15,6 +19,9 @@ final class DowngradableKey extends OwnedKey implements WriteHold {
 
   @Override
   public CompletableFuture<Void> downgrade() {
-    return write(DOWNGRADED);
+    if (isDowngrading.compareAndSet(false, true)) { // Later calls must not stop work that reads.
+      var unused = stopWork().thenRun(() -> writersStopped.complete(null));
+    }
+    return writersStopped.thenCompose(done -> write(DOWNGRADED));
   }
 }

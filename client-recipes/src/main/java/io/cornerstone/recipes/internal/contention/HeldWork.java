@@ -10,6 +10,7 @@ import io.cornerstone.recipes.internal.Delays;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.Slot;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -22,6 +23,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A watchdog sleeps until the guaranteed lifetime of the hold has shrunk to the safety margin.
  * If the session was renewed meanwhile, it sleeps again.
+ *
+ * <pre>
+ * RUNNING -> STOPPED   the hold is lost or uncertain, or another thread releases it
+ * RUNNING -> FINISHED  the work ends, or releases the hold itself
+ * </pre>
  */
 public final class HeldWork {
   private static final Duration MARGIN_MAX = Duration.ofSeconds(1);
@@ -35,13 +41,24 @@ public final class HeldWork {
   private final Slot lossListener = new Slot();
   private final Slot timer = new Slot();
 
-  /** Both guarded by the lock. At most one becomes true. */
-  private boolean isStopped;
+  private final List<WorkGroup> groups;
+  private final CompletableFuture<Void> left = new CompletableFuture<>();
 
-  private boolean isEnded;
+  /** The thread that runs the work; null once asynchronous work has returned its future. */
+  private volatile @Nullable Thread thread = Thread.currentThread();
 
-  private HeldWork(Hold hold, Runnable stop, Executor timers) {
+  /** Guarded by the lock, so that no interrupt follows the end of the work. */
+  private State state = State.RUNNING;
+
+  private enum State {
+    RUNNING,
+    STOPPED,
+    FINISHED
+  }
+
+  private HeldWork(Hold hold, List<WorkGroup> groups, Runnable stop, Executor timers) {
     this.hold = hold;
+    this.groups = groups;
     this.margin = marginFor(hold.remaining());
     this.stop = stop;
     this.timers = timers;
@@ -58,8 +75,14 @@ public final class HeldWork {
 
   /** See {@link Hold#call}. */
   public static <T> T call(Hold hold, Callable<? extends T> work) throws Exception {
+    return call(hold, List.of(), work);
+  }
+
+  /** As {@link #call(Hold, Callable)}; the release of each group waits for the work. */
+  static <T> T call(Hold hold, List<WorkGroup> groups, Callable<? extends T> work)
+      throws Exception {
     Thread caller = Thread.currentThread();
-    HeldWork watchdog = new HeldWork(hold, caller::interrupt, Runnable::run);
+    HeldWork watchdog = new HeldWork(hold, groups, caller::interrupt, Runnable::run);
     watchdog.start();
     if (watchdog.isStopped()) {
       watchdog.end();
@@ -69,7 +92,7 @@ public final class HeldWork {
     T result;
     try {
       result = work.call();
-    } catch (Exception | Error e) {
+    } catch (Throwable e) {
       if (watchdog.end()) {
         throw e;
       }
@@ -86,11 +109,20 @@ public final class HeldWork {
   /** See {@link Hold#callAsync}. */
   public static <T> CompletableFuture<T> callAsync(
       Client client, Hold hold, Supplier<? extends CompletableFuture<T>> work) {
+    return callAsync(client, hold, List.of(), work);
+  }
+
+  static <T> CompletableFuture<T> callAsync(
+      Client client,
+      Hold hold,
+      List<WorkGroup> groups,
+      Supplier<? extends CompletableFuture<T>> work) {
     CompletableFuture<T> result = new CompletableFuture<>();
     CompletableFuture<Void> stopped = new CompletableFuture<>();
     HeldWork watchdog =
         new HeldWork(
             hold,
+            groups,
             () -> client.callbackExecutor().execute(() -> stopped.complete(null)),
             client.callbackExecutor());
     watchdog.start();
@@ -101,10 +133,11 @@ public final class HeldWork {
     CompletableFuture<T> running;
     try {
       running = requireNonNull(work.get(), "the work returned no future");
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
       watchdog.end();
       return CompletableFuture.failedFuture(e);
     }
+    watchdog.thread = null;
     var unusedStop = stopped.thenRun(() -> running.cancel(true));
     var unusedCancel = result.whenComplete((value, failure) -> running.cancel(true));
     var unusedEnd =
@@ -122,6 +155,7 @@ public final class HeldWork {
   }
 
   private void start() {
+    groups.forEach(group -> group.add(this));
     lossListener.put(hold.onLost(cause -> stop()));
     check();
   }
@@ -131,12 +165,12 @@ public final class HeldWork {
    * be.
    */
   private void check() {
-    Duration left = hold.remaining().minus(margin);
-    if (left.isNegative() || left.isZero()) {
+    Duration slack = hold.remaining().minus(margin);
+    if (slack.isNegative() || slack.isZero()) {
       stop();
       return;
     }
-    CompletableFuture<Boolean> pause = Delays.timer(left, timers);
+    CompletableFuture<Boolean> pause = Delays.timer(slack, timers);
     var unused =
         pause.thenAccept(
             isOver -> {
@@ -147,11 +181,25 @@ public final class HeldWork {
     timer.put(() -> pause.complete(false));
   }
 
-  private void stop() {
+  boolean isCaller() {
+    return Thread.currentThread().equals(thread);
+  }
+
+  /** Completes when a release need not wait for the work any longer. */
+  CompletableFuture<Void> left() {
+    return left;
+  }
+
+  /** The work releases its own hold: from now on it is neither stopped nor awaited. */
+  void detach() {
+    end();
+  }
+
+  void stop() {
     lock.lock();
     try {
-      if (!isStopped && !isEnded) {
-        isStopped = true;
+      if (state == State.RUNNING) {
+        state = State.STOPPED;
         stop.run();
       }
     } finally {
@@ -162,7 +210,7 @@ public final class HeldWork {
   private boolean isStopped() {
     lock.lock();
     try {
-      return isStopped;
+      return state == State.STOPPED;
     } finally {
       lock.unlock();
     }
@@ -178,10 +226,14 @@ public final class HeldWork {
     timer.close();
     lock.lock();
     try {
-      isEnded = !isStopped;
-      return isEnded;
+      if (state == State.RUNNING) {
+        state = State.FINISHED;
+      }
+      return state == State.FINISHED;
     } finally {
       lock.unlock();
+      groups.forEach(group -> group.remove(this));
+      left.complete(null);
     }
   }
 

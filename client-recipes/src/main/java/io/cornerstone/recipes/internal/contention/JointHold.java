@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -99,7 +100,16 @@ public final class JointHold implements Hold {
 
   @Override
   public <T> CompletableFuture<T> callAsync(Supplier<? extends CompletableFuture<T>> work) {
-    return HeldWork.callAsync(client, this, work);
+    return HeldWork.callAsync(client, this, groups(), work);
+  }
+
+  @Override
+  public <T> T call(Callable<? extends T> work) throws Exception {
+    return HeldWork.call(this, groups(), work);
+  }
+
+  private List<WorkGroup> groups() {
+    return keys.stream().map(OwnedKey::work).toList();
   }
 
   @Override

@@ -17,6 +17,7 @@ import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.internal.Blocking;
+import io.cornerstone.recipes.internal.Delays;
 import io.cornerstone.recipes.internal.KeyWatch;
 import io.cornerstone.recipes.internal.Listeners;
 import io.cornerstone.recipes.internal.Retry;
@@ -25,7 +26,9 @@ import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -37,6 +40,10 @@ import org.jspecify.annotations.Nullable;
  * keeps its create revision and its lease; the value can change.
  */
 public class OwnedKey implements Hold {
+  /** A hold watches its key after this time at the latest. Shorter holds cost no watcher. */
+  private static final Duration WATCH_DELAY = Duration.ofMillis(100);
+
+  private final WorkGroup work;
   private final ContenderKey place;
   private final Session session;
   private final long fencingToken;
@@ -55,6 +62,7 @@ public class OwnedKey implements Hold {
   private volatile long modRevision;
 
   private final AtomicBoolean isWatching = new AtomicBoolean();
+  private final Slot watchTimer = new Slot();
   private final Slot keyWatch = new Slot();
   private final Slot sessionEnd = new Slot();
 
@@ -68,6 +76,30 @@ public class OwnedKey implements Hold {
     this.fencingToken = fencingToken;
     this.modRevision = fencingToken;
     this.lossListeners = new Listeners<>(session.client().callbackExecutor());
+    this.work = new WorkGroup(session.client());
+    watchSoon(); // Last: the timer uses the fields above, and calls no method of a subclass.
+  }
+
+  private void watchSoon() {
+    Executor callbacks = session.client().callbackExecutor();
+    CompletableFuture<Boolean> delay = Delays.timer(WATCH_DELAY, callbacks);
+    watchTimer.put(() -> delay.complete(false));
+    var unused =
+        delay.thenAccept(
+            isDue -> {
+              if (isDue) {
+                callbacks.execute(this::watchOnce);
+              }
+            });
+  }
+
+  final WorkGroup work() {
+    return work;
+  }
+
+  /** Stops the work of other threads; completes when it has ended, or after the call timeout. */
+  protected final CompletableFuture<Void> stopWork() {
+    return work.stopOthers();
   }
 
   @Override
@@ -124,8 +156,13 @@ public class OwnedKey implements Hold {
   }
 
   @Override
-  public final <T> CompletableFuture<T> callAsync(Supplier<? extends CompletableFuture<T>> work) {
-    return HeldWork.callAsync(session.client(), this, work);
+  public final <T> T call(Callable<? extends T> task) throws Exception {
+    return HeldWork.call(this, List.of(work), task);
+  }
+
+  @Override
+  public final <T> CompletableFuture<T> callAsync(Supplier<? extends CompletableFuture<T>> task) {
+    return HeldWork.callAsync(session.client(), this, List.of(work), task);
   }
 
   @Override
@@ -146,6 +183,7 @@ public class OwnedKey implements Hold {
 
   @Override
   public final CompletableFuture<ReleaseOutcome> release() {
+    work.detachCaller();
     CompletableFuture<ReleaseOutcome> before = release.get();
     if (before != null && !before.isCompletedExceptionally()) {
       return before.copy();
@@ -154,17 +192,18 @@ public class OwnedKey implements Hold {
     if (!release.compareAndSet(before, next)) {
       return release(); // Another thread was faster.
     }
+    watchTimer.close();
     keyWatch.close();
     sessionEnd.close();
     lossListeners.close();
     boolean wasLost = lost.isDone();
     var unused =
-        place
-            .remove()
+        work.stopOthers()
+            .thenCompose(stopped -> place.remove())
             .whenComplete(
                 (existed, failure) -> {
                   if (failure != null) {
-                    next.completeExceptionally(failure);
+                    next.completeExceptionally(Retry.unwrap(failure));
                   } else {
                     next.complete(
                         existed && !wasLost

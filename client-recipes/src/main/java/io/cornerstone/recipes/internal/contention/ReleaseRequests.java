@@ -76,8 +76,16 @@ public final class ReleaseRequests {
             for (KeyValue kv : keys.values()) {
               if (kv.modRevision() > reported) {
                 reported = kv.modRevision();
-                decode(kv.value()).ifPresent(listener);
+                decode(kv.value()).ifPresent(this::notifyListener);
               }
+            }
+          }
+
+          private void notifyListener(ReleaseRequest request) {
+            try {
+              listener.accept(request);
+            } catch (Throwable e) {
+              LOG.error("a listener for release requests threw: {}", holder, e);
             }
           }
 

@@ -1,0 +1,75 @@
+package io.cornerstone.recipes.internal.contention;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.cornerstone.client.Client;
+import io.cornerstone.recipes.internal.Delays;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The work that runs under one key. A release stops it, and waits for it, before the key is
+ * deleted.
+ *
+ * <p>Work starts and ends on the threads of the user, which cannot wait for a step of an executor.
+ * So a lock guards the state.
+ */
+final class WorkGroup {
+  private static final Logger LOG = LoggerFactory.getLogger(WorkGroup.class);
+
+  private final Client client;
+
+  @GuardedBy("this")
+  private final Set<HeldWork> running = new LinkedHashSet<>();
+
+  WorkGroup(Client client) {
+    this.client = client;
+  }
+
+  /** Adds work. It must check the hold afterwards, since a release may have missed it. */
+  synchronized void add(HeldWork work) {
+    running.add(work);
+  }
+
+  synchronized void remove(HeldWork work) {
+    running.remove(work);
+  }
+
+  private synchronized List<HeldWork> snapshot() {
+    return List.copyOf(running);
+  }
+
+  /** Lets the work of the calling thread, which releases the hold, run on without the hold. */
+  void detachCaller() {
+    snapshot().stream().filter(HeldWork::isCaller).forEach(HeldWork::detach);
+  }
+
+  /**
+   * Stops all work except that of the calling thread. Completes when it has ended, or after the
+   * client's call timeout.
+   */
+  CompletableFuture<Void> stopOthers() {
+    List<HeldWork> others = snapshot().stream().filter(work -> !work.isCaller()).toList();
+    if (others.isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    others.forEach(HeldWork::stop);
+    CompletableFuture<Boolean> hasEnded =
+        CompletableFuture.allOf(
+                others.stream().map(HeldWork::left).toArray(CompletableFuture<?>[]::new))
+            .thenApply(done -> true);
+    Duration bound = client.config().callTimeout();
+    Delays.limit(hasEnded, false, bound, client.callbackExecutor());
+    return hasEnded.thenAcceptAsync(
+        isInTime -> {
+          if (!isInTime) {
+            LOG.warn("work still runs {} after its interrupt; its hold is given up anyway", bound);
+          }
+        },
+        client.callbackExecutor());
+  }
+}
