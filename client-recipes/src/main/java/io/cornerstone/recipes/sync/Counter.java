@@ -43,6 +43,15 @@ public final class Counter {
     return value.update(number -> Math.addExact(number.orElse(0L), delta));
   }
 
+  /**
+   * Replaces the number if it is the expected one. A counter without a key has the number 0.
+   *
+   * @return whether the number was replaced
+   */
+  public CompletableFuture<Boolean> compareAndSet(long expected, long number) {
+    return value.setIf(present -> present.orElse(0L) == expected, number);
+  }
+
   /** Adds 1. @return the new number */
   public CompletableFuture<Long> increment() {
     return add(1);

@@ -10,10 +10,12 @@ import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
+import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.recipes.internal.Names;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * One value that several processes read and change atomically.
@@ -75,18 +77,41 @@ public final class SharedValue<T> {
   private CompletableFuture<T> update(
       GetResult read, Function<? super Optional<T>, ? extends T> change) {
     T next = change.apply(decode(read));
+    return replace(read, next)
+        .thenCompose(
+            done ->
+                done.succeeded()
+                    ? CompletableFuture.completedFuture(next)
+                    : update(done.get(0), change));
+  }
+
+  /** Replaces the value if the current one satisfies a condition, and returns whether it did. */
+  CompletableFuture<Boolean> setIf(Predicate<Optional<T>> condition, T next) {
+    return client.kv().get(key).thenCompose(read -> setIf(read, condition, next));
+  }
+
+  private CompletableFuture<Boolean> setIf(
+      GetResult read, Predicate<Optional<T>> condition, T next) {
+    if (!condition.test(decode(read))) {
+      return CompletableFuture.completedFuture(false);
+    }
+    return replace(read, next)
+        .thenCompose(
+            done ->
+                done.succeeded()
+                    ? CompletableFuture.completedFuture(true)
+                    : setIf(done.get(0), condition, next));
+  }
+
+  /** Writes a value if the key is unchanged since a read. Otherwise reads it again. */
+  private CompletableFuture<TxnResult> replace(GetResult read, T next) {
     long modRevision = read.first().map(KeyValue::modRevision).orElse(0L);
     return client
         .txn()
         .when(Compare.modRevision(key, Relation.EQUAL, modRevision))
         .then(Op.put(key, codec.encode(next)))
         .otherwise(Op.get(key))
-        .commit()
-        .thenCompose(
-            done ->
-                done.succeeded()
-                    ? CompletableFuture.completedFuture(next)
-                    : update(done.get(0), change));
+        .commit();
   }
 
   private Optional<T> decode(GetResult read) {
