@@ -23,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -47,7 +46,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p><b>Outages.</b> Each valid value can be saved to a file. A process that starts while the
  * cluster is unreachable uses the value of the file until it can read the current one. If the key
- * is deleted, the last value stays in use.
+ * is deleted, the last value stays in use, unless there is a {@linkplain #openWithDefault default}.
  *
  * <p><b>Refusals.</b> If the cluster refuses to serve the key, for instance for lack of a
  * permission, the last value stays in use, and the key is requested again at intervals that grow to
@@ -63,16 +62,19 @@ public final class LiveConfig<T> implements AutoCloseable {
   private final Bytes key;
   private final Codec<T> codec;
   private final @Nullable Path lastGood;
+  private final @Nullable T defaultValue;
   private final List<Consumer<? super T>> listeners = new CopyOnWriteArrayList<>();
   private final CompletableFuture<LiveConfig<T>> ready = new CompletableFuture<>();
   private final Slot follower = new Slot();
   private volatile @Nullable T value; // Null before the first valid value.
   private @Nullable KeyValue version; // The last one that was received.
 
-  private LiveConfig(String name, Codec<T> codec, @Nullable Path lastGood) {
+  private LiveConfig(
+      String name, Codec<T> codec, @Nullable Path lastGood, @Nullable T defaultValue) {
     this.key = Bytes.of(Names.requireName(name));
     this.codec = requireNonNull(codec, "codec");
     this.lastGood = lastGood;
+    this.defaultValue = defaultValue;
   }
 
   private LiveConfig<T> start(Client client) {
@@ -89,7 +91,7 @@ public final class LiveConfig<T> implements AutoCloseable {
    * @param name the key that holds the configuration; not empty
    */
   public static <T> LiveConfig<T> open(Client client, String name, Codec<T> codec) {
-    return new LiveConfig<>(name, codec, null).start(requireNonNull(client, "client"));
+    return new LiveConfig<>(name, codec, null, null).start(requireNonNull(client, "client"));
   }
 
   /**
@@ -99,7 +101,20 @@ public final class LiveConfig<T> implements AutoCloseable {
    * @param lastGood the file for the last valid value, as the codec encodes it; need not exist
    */
   public static <T> LiveConfig<T> open(Client client, String name, Codec<T> codec, Path lastGood) {
-    return new LiveConfig<>(name, codec, requireNonNull(lastGood, "lastGood"))
+    return new LiveConfig<>(name, codec, requireNonNull(lastGood, "lastGood"), null)
+        .start(requireNonNull(client, "client"));
+  }
+
+  /**
+   * Starts to follow a key that need not exist. The default is in use while the key does not exist,
+   * and if its first value is invalid. The configuration is {@linkplain #ready ready} once the
+   * cluster has responded, so the default never hides a stored value.
+   *
+   * @param name the key that holds the configuration; not empty
+   */
+  public static <T> LiveConfig<T> openWithDefault(
+      Client client, String name, Codec<T> codec, T defaultValue) {
+    return new LiveConfig<>(name, codec, null, requireNonNull(defaultValue, "defaultValue"))
         .start(requireNonNull(client, "client"));
   }
 
@@ -148,10 +163,10 @@ public final class LiveConfig<T> implements AutoCloseable {
   private void load(Path file) {
     try {
       if (Files.exists(file)) {
-        value = codec.decode(Bytes.of(Files.readAllBytes(file)));
+        value = decode(Bytes.of(Files.readAllBytes(file)));
         ready.complete(this);
       }
-    } catch (IOException | RuntimeException e) {
+    } catch (Throwable e) {
       LOG.warn("the saved configuration cannot be read: {}", file, e);
     }
   }
@@ -170,16 +185,33 @@ public final class LiveConfig<T> implements AutoCloseable {
   private void changed(KeyValue kv) {
     T decoded;
     try {
-      decoded = codec.decode(kv.value());
-    } catch (RuntimeException e) {
+      decoded = decode(kv.value());
+    } catch (Throwable e) {
       LOG.warn("the new configuration is invalid; the previous one stays in use", e);
+      if (value == null) {
+        useDefault();
+      }
       return;
     }
-    boolean isNew = !decoded.equals(value);
-    value = decoded;
     if (lastGood != null) {
       save(lastGood, kv.value());
     }
+    use(decoded);
+  }
+
+  private T decode(Bytes encoded) {
+    return requireNonNull(codec.decode(encoded), "the codec returned null");
+  }
+
+  private void useDefault() {
+    if (defaultValue != null) {
+      use(defaultValue);
+    }
+  }
+
+  private void use(T decoded) {
+    boolean isNew = !decoded.equals(value);
+    value = decoded;
     if (isNew) {
       listeners.forEach(listener -> tell(listener, decoded));
     }
@@ -190,7 +222,7 @@ public final class LiveConfig<T> implements AutoCloseable {
   private static <T> void tell(Consumer<? super T> listener, T value) {
     try {
       listener.accept(value);
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
       LOG.error("a listener for a configuration threw; the others are still called", e);
     }
   }
@@ -198,13 +230,14 @@ public final class LiveConfig<T> implements AutoCloseable {
   private final class Keys implements RangeFollower.Listener {
     @Override
     public void onKeys(Map<Bytes, KeyValue> keys) {
-      Optional.ofNullable(keys.get(key))
-          .filter(kv -> !kv.equals(version)) // A restored cluster uses revisions again.
-          .ifPresent(
-              kv -> {
-                version = kv;
-                changed(kv);
-              });
+      KeyValue kv = keys.get(key);
+      if (kv == null) {
+        version = null;
+        useDefault();
+      } else if (!kv.equals(version)) { // A restored cluster uses revisions again.
+        version = kv;
+        changed(kv);
+      }
     }
 
     @Override
