@@ -1,0 +1,149 @@
+package io.cornerstone.recipes;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.Registration;
+import io.cornerstone.client.txn.Compare;
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.recipes.internal.coordinator.Futures;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The {@link Hold} that a {@link Coordinator} passes to work. The coordinator releases it. */
+public final class CoordinatedHold implements Hold {
+  private final Client client;
+  private final Hold hold;
+
+  /**
+   * Work that needs a hold.
+   *
+   * @param <E> the checked exception of the work, which the compiler infers
+   */
+  @FunctionalInterface
+  public interface Work<E extends Exception> {
+    /** Does the work. It must end soon after an interrupt. */
+    void run(CoordinatedHold hold) throws E, InterruptedException;
+  }
+
+  /**
+   * Work that needs a hold and has a result.
+   *
+   * @param <T> the result
+   * @param <E> the checked exception of the work, which the compiler infers
+   */
+  @FunctionalInterface
+  public interface Computation<T extends @Nullable Object, E extends Exception> {
+    /** Does the work. It must end soon after an interrupt. */
+    T call(CoordinatedHold hold) throws E, InterruptedException;
+  }
+
+  CoordinatedHold(Client client, Hold hold) {
+    this.client = client;
+    this.hold = hold;
+  }
+
+  /**
+   * Runs operations in one transaction, if the cluster still has this hold.
+   *
+   * @throws HoldLostException if the hold has ended; nothing was written
+   * @throws IndeterminateException if it is unknown whether the transaction ran
+   */
+  @CanIgnoreReturnValue
+  public TxnResult write(Op... ops) throws InterruptedException {
+    TxnResult result = Futures.get(client.txn().guardedBy(hold).then(ops).commit());
+    if (!result.succeeded()) {
+      throw new HoldLostException("nothing was written, because the hold has ended: " + key());
+    }
+    return result;
+  }
+
+  /** Runs work under the watchdog of {@link Hold#call}, with the exceptions of the work. */
+  @SuppressWarnings("unchecked") // Hold.call throws only what the work throws, or unchecked ones.
+  <T extends @Nullable Object, E extends Exception> T perform(Computation<T, E> work)
+      throws E, InterruptedException {
+    List<T> result = new ArrayList<>(1);
+    try {
+      hold.call(() -> result.add(work.call(this)));
+    } catch (InterruptedException | RuntimeException e) {
+      throw e;
+    } catch (Exception e) {
+      throw (E) e;
+    }
+    return result.get(0);
+  }
+
+  @Override
+  public Bytes key() {
+    return hold.key();
+  }
+
+  @Override
+  public long fencingToken() {
+    return hold.fencingToken();
+  }
+
+  @Override
+  public boolean isHeld() {
+    return hold.isHeld();
+  }
+
+  @Override
+  public Duration remaining() {
+    return hold.remaining();
+  }
+
+  @Override
+  public CompletableFuture<LossCause> lost() {
+    return hold.lost();
+  }
+
+  @Override
+  public Optional<String> lossDetail() {
+    return hold.lossDetail();
+  }
+
+  @Override
+  public Registration onLost(Consumer<? super LossCause> listener) {
+    return hold.onLost(listener);
+  }
+
+  @Override
+  public Registration onReleaseRequested(Consumer<? super ReleaseRequest> listener) {
+    return hold.onReleaseRequested(listener);
+  }
+
+  @Override
+  @CanIgnoreReturnValue
+  public CompletableFuture<ReleaseOutcome> release() {
+    return hold.release();
+  }
+
+  @Override
+  public void close() {
+    hold.close();
+  }
+
+  @Override
+  public <T> T call(Callable<? extends T> work) throws Exception {
+    return hold.call(work);
+  }
+
+  @Override
+  public <T> CompletableFuture<T> callAsync(Supplier<? extends CompletableFuture<T>> work) {
+    return hold.callAsync(work);
+  }
+
+  @Override
+  public List<Compare> compares() {
+    return hold.compares();
+  }
+}

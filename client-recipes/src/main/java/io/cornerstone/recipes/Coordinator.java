@@ -1,0 +1,245 @@
+package io.cornerstone.recipes;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.ClientConfig;
+import io.cornerstone.client.codec.Codec;
+import io.cornerstone.recipes.config.LiveConfig;
+import io.cornerstone.recipes.discovery.Service;
+import io.cornerstone.recipes.discovery.ServiceView;
+import io.cornerstone.recipes.election.Election;
+import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.coordinator.Deadline;
+import io.cornerstone.recipes.internal.coordinator.Futures;
+import io.cornerstone.recipes.internal.coordinator.LeaderLoop;
+import io.cornerstone.recipes.internal.coordinator.LockKind;
+import io.cornerstone.recipes.internal.coordinator.PeriodicRuns;
+import io.cornerstone.recipes.internal.coordinator.Scope;
+import io.cornerstone.recipes.internal.coordinator.ThreadLock;
+import io.cornerstone.recipes.internal.coordinator.WeakRegistry;
+import io.cornerstone.recipes.lock.Mutex;
+import io.cornerstone.recipes.queue.QueueOptions;
+import io.cornerstone.recipes.queue.WorkQueue;
+import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.session.SessionKeeper;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/**
+ * The entry point to the recipes. Thread-safe; create one per application.
+ *
+ * <pre>{@code
+ * try (Coordinator coordinator = Coordinator.connect("http://127.0.0.1:2379")) {
+ *   coordinator.lock("report").run(Duration.ofSeconds(5), hold -> writeReport(hold.fencingToken()));
+ * }
+ * }</pre>
+ *
+ * <p>What it returns lives as long as it does, across outages and lost sessions. Calls block, can
+ * be interrupted, and throw the exceptions of the cluster unwrapped. Do not block in listeners.
+ * After {@link #close}, calls that would start something throw {@link IllegalStateException}.
+ *
+ * <p>Queues, services and configurations use resources until the coordinator closes, so keep them
+ * in fields. Locks can be looked up for each use.
+ */
+public final class Coordinator implements AutoCloseable {
+  private final Scope scope;
+  private final boolean ownsClient;
+  private final Duration closeTimeout;
+  private final WeakRegistry<ThreadLock> locks = new WeakRegistry<>();
+  private final Set<ThreadLock> heldLocks = ConcurrentHashMap.newKeySet();
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
+
+  private Coordinator(Client client, boolean ownsClient, CoordinatorOptions options) {
+    this.scope =
+        new Scope(
+            SessionKeeper.start(client, options.sessionTtl()),
+            options.instanceName(),
+            options.closeTimeout());
+    this.ownsClient = ownsClient;
+    this.closeTimeout = options.closeTimeout();
+  }
+
+  /**
+   * Connects to a cluster, as {@link Client#connect(String...)} does. Succeeds while it is down.
+   */
+  public static Coordinator connect(String... endpoints) {
+    return new Coordinator(Client.connect(endpoints), true, CoordinatorOptions.DEFAULT);
+  }
+
+  /** Connects with a client of this configuration. */
+  public static Coordinator connect(ClientConfig config) {
+    return connect(config, CoordinatorOptions.DEFAULT);
+  }
+
+  /** Connects with a client of this configuration, and with options. */
+  public static Coordinator connect(ClientConfig config, CoordinatorOptions options) {
+    requireNonNull(options, "options");
+    return new Coordinator(Client.connect(config), true, options);
+  }
+
+  /** Uses a client, which the caller closes after the coordinator. */
+  public static Coordinator of(Client client) {
+    return of(client, CoordinatorOptions.DEFAULT);
+  }
+
+  /** As {@link #of(Client)}, with options. */
+  public static Coordinator of(Client client, CoordinatorOptions options) {
+    return new Coordinator(
+        requireNonNull(client, "client"), false, requireNonNull(options, "options"));
+  }
+
+  /** The lock with this name. Sends no request. Names that are no longer used take no memory. */
+  public CoordinatedLock lock(String name) {
+    return new CoordinatedLock(client(), locks.get(Names.requireName(name), () -> newLock(name)));
+  }
+
+  private ThreadLock newLock(String name) {
+    Function<Session, Mutex> mutex = session -> new Mutex(session, name, scope.instanceName());
+    LockKind kind =
+        new LockKind(
+            "lock " + name,
+            List.of(name + "/"),
+            session -> mutex.apply(session).acquire(),
+            session -> mutex.apply(session).tryAcquire());
+    return new ThreadLock(scope, kind, heldLocks);
+  }
+
+  /**
+   * Runs a task on a thread of its own whenever this instance leads the {@link Election} of this
+   * name. The task is interrupted before the leadership passes on. When it returns or throws, that
+   * is logged, the instance resigns, and it campaigns again after a second.
+   */
+  @CanIgnoreReturnValue
+  public LeaderTask lead(String name, CoordinatedHold.Work<Exception> task) {
+    return start(new LeaderLoop(scope, name, asTask(requireNonNull(task, "task")), false));
+  }
+
+  /**
+   * Runs a job once per period among all instances, on the leader of the election of this name. The
+   * first run starts at once. Later runs start a period after the start of the previous one, and
+   * never overlap. No wall clock is used. A run that fails is logged and not repeated.
+   *
+   * @param period positive, and the same for all instances
+   */
+  @CanIgnoreReturnValue
+  public LeaderTask runEvery(String name, Duration period, CoordinatedHold.Work<Exception> job) {
+    if (requireNonNull(period, "period").isNegative() || period.isZero()) {
+      throw new IllegalArgumentException("period must be positive: " + period);
+    }
+    PeriodicRuns runs =
+        new PeriodicRuns(client(), name, period, asTask(requireNonNull(job, "job")));
+    return start(new LeaderLoop(scope, name, runs, true));
+  }
+
+  private LeaderLoop.Task asTask(CoordinatedHold.Work<Exception> work) {
+    return (loop, leadership) -> work.run(new CoordinatedHold(client(), leadership));
+  }
+
+  private static LeaderTask start(LeaderLoop loop) {
+    return new LeaderTask(loop, loop.start());
+  }
+
+  /**
+   * Follows the configuration in a key. Waits for a stored value at most for one call timeout. The
+   * default applies until a valid value is known.
+   */
+  public <T> CoordinatedConfig<T> config(String key, Codec<T> codec, T defaultValue)
+      throws InterruptedException {
+    requireNonNull(defaultValue, "defaultValue");
+    LiveConfig<T> config = LiveConfig.open(client(), key, codec);
+    scope.addListener(config::close);
+    scope.settle(
+        Retry.untilAnswered(client(), () -> client().kv().get(key), failure -> scope.isClosing())
+            .thenCompose(
+                read ->
+                    read.kvs().isEmpty()
+                        ? CompletableFuture.completedFuture(config)
+                        : config.ready()));
+    return new CoordinatedConfig<>(config, defaultValue);
+  }
+
+  /** Follows a service. Waits for its instances at most for one call timeout. */
+  public <T> CoordinatedService<T> service(String name, Codec<T> codec)
+      throws InterruptedException {
+    Service<T> service = new Service<>(client(), name, codec);
+    ServiceView<T> view = service.discover();
+    scope.addListener(view::close);
+    scope.settle(view.ready());
+    return new CoordinatedService<>(scope, service, view);
+  }
+
+  /** The queue with this name and the default options. Sends no request. */
+  public <T> CoordinatedQueue<T> queue(String name, Codec<T> codec) {
+    return queue(name, codec, QueueOptions.DEFAULT);
+  }
+
+  /** The queue with this name. Sends no request. */
+  public <T> CoordinatedQueue<T> queue(String name, Codec<T> codec, QueueOptions options) {
+    WorkQueue<T> queue = new WorkQueue<>(sessions(), name, codec, options);
+    scope.add(Scope.Phase.RELEASE, queue::closeAsync); // Work that is finishing can still put.
+    return new CoordinatedQueue<>(scope, queue);
+  }
+
+  /** The client, for keys and for the asynchronous recipes. */
+  public Client client() {
+    return scope.client();
+  }
+
+  /** The sessions, for the asynchronous recipes. The coordinator closes them. */
+  public SessionKeeper sessions() {
+    return scope.sessions();
+  }
+
+  /** Closes this coordinator when the JVM shuts down, as on SIGTERM. Returns this coordinator. */
+  @CanIgnoreReturnValue
+  public Coordinator closeOnShutdown() {
+    Thread hook = new Thread(this::close, "cornerstone-shutdown");
+    Runtime.getRuntime().addShutdownHook(hook);
+    var unused = closed.thenRun(() -> removeHook(hook));
+    return this;
+  }
+
+  private static void removeHook(Thread hook) {
+    try {
+      Runtime.getRuntime().removeShutdownHook(hook);
+    } catch (IllegalStateException expected) {
+      // The JVM is shutting down.
+    }
+  }
+
+  /** Waits until this coordinator is closed. Its own threads do not keep the JVM alive. */
+  public void awaitClose() throws InterruptedException {
+    Futures.get(closed.copy());
+  }
+
+  /**
+   * Stops work, resigns, releases and unregisters, in that order and within the {@linkplain
+   * CoordinatorOptions#withCloseTimeout close timeout}, also during an outage. Idempotent.
+   *
+   * <p>Leader tasks are interrupted at once. Jobs, handlers and threads that hold a lock are
+   * interrupted after half of the timeout. Work that ignores the interrupt keeps its hold until the
+   * session expires.
+   */
+  @Override
+  public void close() {
+    if (!scope.beginClosing()) {
+      Futures.awaitDoneUninterruptibly(closed, Deadline.after(closeTimeout));
+      return;
+    }
+    try {
+      scope.close();
+      if (ownsClient) {
+        client().close();
+      }
+    } finally {
+      closed.complete(null);
+    }
+  }
+}

@@ -1,0 +1,29 @@
+package io.cornerstone.recipes;
+
+import io.cornerstone.client.Registration;
+import io.cornerstone.recipes.internal.coordinator.LeaderLoop;
+
+/** A task or a periodic job of a {@link Coordinator}, which runs on one instance at a time. */
+public final class LeaderTask implements AutoCloseable {
+  private final LeaderLoop loop;
+  private final Registration running;
+
+  LeaderTask(LeaderLoop loop, Registration running) {
+    this.loop = loop;
+    this.running = running;
+  }
+
+  /** Whether this instance is guaranteed to lead at this moment. */
+  public boolean isLeader() {
+    return loop.isLeader();
+  }
+
+  /**
+   * Interrupts a leader task, or lets the current run of a job finish, and then resigns for good.
+   * Waits for that at most for the close timeout of the coordinator.
+   */
+  @Override
+  public void close() {
+    running.close();
+  }
+}

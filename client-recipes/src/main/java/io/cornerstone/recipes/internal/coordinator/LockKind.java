@@ -1,0 +1,72 @@
+package io.cornerstone.recipes.internal.coordinator;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.EtcdException;
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.kv.GetOptions;
+import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.internal.contention.ContenderNames;
+import io.cornerstone.recipes.session.Session;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+
+/**
+ * How a kind of lock is acquired in the cluster.
+ *
+ * @param title names the lock in errors
+ * @param prefixes where the keys of its contenders are
+ */
+public record LockKind(
+    String title,
+    List<String> prefixes,
+    Function<Session, CompletableFuture<Hold>> acquire,
+    Function<Session, CompletableFuture<Optional<Hold>>> tryAcquire) {
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(1);
+  private static final GetOptions OLDEST =
+      GetOptions.DEFAULT
+          .withSort(GetOptions.SortTarget.CREATE_REVISION, GetOptions.SortOrder.ASCENDING)
+          .withLimit(32);
+
+  /** The error for a wait that has timed out. Reads the holder if the cluster answers. */
+  public TimeoutException late(Scope scope, Deadline deadline) throws InterruptedException {
+    return new TimeoutException(
+        title + " was not acquired within " + deadline.timeout() + ": " + obstacle(scope));
+  }
+
+  private String obstacle(Scope scope) throws InterruptedException {
+    if (scope.sessions().current().isEmpty()) {
+      return "there is no session with the cluster";
+    }
+    List<Op> reads =
+        prefixes.stream().map(prefix -> Op.get(KeyRange.prefix(Bytes.of(prefix)), OLDEST)).toList();
+    TxnResult found;
+    try {
+      found = Futures.get(scope.client().txn().then(reads).withTimeout(READ_TIMEOUT).commit());
+    } catch (EtcdException e) {
+      return "its holder cannot be read: " + e.getMessage();
+    }
+    KeyValue oldest = null;
+    for (int i = 0; i < prefixes.size(); i++) {
+      for (KeyValue kv : found.get(i).kvs()) {
+        if (ContenderNames.isContender(Bytes.of(prefixes.get(i)), kv)
+            && (oldest == null || kv.createRevision() < oldest.createRevision())) {
+          oldest = kv;
+        }
+      }
+    }
+    if (oldest == null) {
+      return "no holder was found afterwards";
+    }
+    String session = "session " + oldest.lease().hex();
+    String description = oldest.value().utf8();
+    return "it is held by "
+        + (description.isEmpty() ? session : description + " (" + session + ")");
+  }
+}

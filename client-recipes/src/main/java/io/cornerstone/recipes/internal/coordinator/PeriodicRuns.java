@@ -1,0 +1,83 @@
+package io.cornerstone.recipes.internal.coordinator;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.kv.PutOptions;
+import io.cornerstone.client.lease.LeaseId;
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.client.txn.Txn;
+import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.internal.Retry;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The task of a leader that starts a job once per period. It uses no wall clock.
+ *
+ * <p>The leader measures periods on its monotonic clock. Before each run it attaches the key {@code
+ * <name>/due} to a lease that lasts for the period, so a successor learns the rest of the period
+ * from the cluster. A new leader of the cluster restarts all leases. Therefore, during a long
+ * period, the lease is replaced by one for the remaining time.
+ */
+public final class PeriodicRuns implements LeaderLoop.Task {
+  /** Leases count in whole seconds, rounded down. */
+  private static final Duration MARGIN = Duration.ofSeconds(1);
+
+  private static final Duration MARK_INTERVAL = Duration.ofMinutes(10);
+
+  private final Client client;
+  private final Bytes key;
+  private final Duration period;
+  private final LeaderLoop.Task job;
+
+  public PeriodicRuns(Client client, String name, Duration period, LeaderLoop.Task job) {
+    this.client = client;
+    this.key = Bytes.of(name + "/due");
+    this.period = period;
+    this.job = job;
+  }
+
+  @Override
+  public void run(LeaderLoop loop, Hold leadership) throws Exception {
+    Deadline due = Deadline.after(restOfPeriod());
+    while (true) {
+      while (due.leftNanos() > MARK_INTERVAL.toNanos()) {
+        mark(leadership, Duration.ofNanos(due.leftNanos()));
+        loop.sleep(MARK_INTERVAL);
+      }
+      loop.sleep(Duration.ofNanos(due.leftNanos()));
+      mark(leadership, period);
+      due = Deadline.after(period);
+      job.run(loop, leadership);
+    }
+  }
+
+  private Duration restOfPeriod() throws InterruptedException {
+    Optional<KeyValue> mark = Futures.get(client.kv().get(key)).first();
+    if (mark.isEmpty() || mark.get().lease().isNone()) {
+      return Duration.ZERO;
+    }
+    Optional<Duration> left =
+        Futures.get(client.leases().timeToLive(mark.get().lease())).remaining();
+    if (left.isEmpty()) { // It has just expired, or the member lags: the key decides.
+      return Futures.get(client.kv().get(key)).first().isEmpty() ? Duration.ZERO : period;
+    }
+    Duration rest = left.get().plus(MARGIN);
+    return rest.compareTo(period) < 0 ? rest : period;
+  }
+
+  private void mark(Hold leadership, Duration rest) throws InterruptedException {
+    LeaseId lease = Futures.get(client.leases().grant(rest.plus(MARGIN))).id();
+    Txn put =
+        client
+            .txn()
+            .guardedBy(leadership)
+            .then(Op.put(key, Bytes.EMPTY, PutOptions.DEFAULT.withLease(lease)));
+    if (!Futures.get(Retry.untilAnswered(client, put::commit, failure -> !leadership.isHeld()))
+        .succeeded()) {
+      throw new HoldLostException("the leadership was lost before a run: " + leadership.key());
+    }
+  }
+}

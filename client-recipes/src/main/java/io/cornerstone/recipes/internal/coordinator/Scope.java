@@ -1,0 +1,299 @@
+package io.cornerstone.recipes.internal.coordinator;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.Registration;
+import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.session.SessionExpiredException;
+import io.cornerstone.recipes.session.SessionKeeper;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The sessions of a coordinator, and all that it has started and must close.
+ *
+ * <p>Callers add an entry first and check for closing afterwards; closing sets its flag first and
+ * reads the entries afterwards. So one of the two sides always sees the other.
+ */
+public final class Scope {
+  private static final Logger LOG = LoggerFactory.getLogger(Scope.class);
+
+  /** How often a wait for a session checks that the client is still open. */
+  private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
+
+  private final Client client;
+  private final SessionKeeper sessions;
+  private final String instanceName;
+  private final Duration closeTimeout;
+  private final Deadline firstContact;
+  private final AtomicBoolean isClosing = new AtomicBoolean();
+  private final Set<Registration> waits = ConcurrentHashMap.newKeySet();
+  private final Set<Activity> activities = ConcurrentHashMap.newKeySet();
+  private final Set<Part> parts = ConcurrentHashMap.newKeySet();
+
+  /** The steps of closing, in their order. */
+  public enum Phase {
+    STOP,
+    RESIGN,
+    RELEASE,
+    UNREGISTER
+  }
+
+  /** Something that is closed in a phase, unless it was closed before. */
+  public final class Part implements Registration {
+    private final Phase phase;
+    private final Supplier<? extends CompletableFuture<?>> closer;
+
+    private Part(Phase phase, Supplier<? extends CompletableFuture<?>> closer) {
+      this.phase = phase;
+      this.closer = closer;
+    }
+
+    /** Removes the part without closing it. */
+    public void forget() {
+      parts.remove(this);
+    }
+
+    @Override
+    public void close() {
+      CompletableFuture<?> closing = closer.get();
+      var unused = closing.whenComplete((done, failure) -> forget());
+      if (!Futures.awaitDoneUninterruptibly(closing, Deadline.after(closeTimeout))) {
+        LOG.warn("closing has not ended within {}; it continues in the background", closeTimeout);
+      }
+    }
+  }
+
+  public Scope(SessionKeeper sessions, String instanceName, Duration closeTimeout) {
+    this.client = sessions.client();
+    this.sessions = sessions;
+    this.instanceName = instanceName;
+    this.closeTimeout = closeTimeout;
+    this.firstContact = callDeadline();
+  }
+
+  public Client client() {
+    return client;
+  }
+
+  public SessionKeeper sessions() {
+    return sessions;
+  }
+
+  public String instanceName() {
+    return instanceName;
+  }
+
+  public boolean isClosing() {
+    return isClosing.get();
+  }
+
+  public Deadline callDeadline() {
+    return Deadline.after(client.config().callTimeout());
+  }
+
+  public void requireOpen() {
+    if (isClosing()) {
+      throw closed();
+    }
+  }
+
+  private static IllegalStateException closed() {
+    return new IllegalStateException("the coordinator is closed");
+  }
+
+  /** Adds something to close. The closer must be idempotent, and must not block. */
+  @CanIgnoreReturnValue
+  public Part add(Phase phase, Supplier<? extends CompletableFuture<?>> closer) {
+    Part part = new Part(phase, closer);
+    parts.add(part);
+    if (isClosing()) {
+      part.forget();
+      var unused = closer.get();
+      throw closed();
+    }
+    return part;
+  }
+
+  /** Adds a listener, which is removed when closing begins. */
+  @CanIgnoreReturnValue
+  public Part addListener(Registration listener) {
+    return add(
+        Phase.STOP,
+        () -> {
+          listener.close();
+          return CompletableFuture.completedFuture(null);
+        });
+  }
+
+  /** Reports that the calling thread begins work of the user. */
+  public Activity begin() {
+    Activity activity = new Activity();
+    activities.add(activity);
+    var unused = activity.ended().thenRun(() -> activities.remove(activity));
+    return activity;
+  }
+
+  /**
+   * Waits for a future. A timeout, an interrupt and closing cancel it. If the result arrives at the
+   * same moment, it is returned, so that no hold is left without an owner.
+   */
+  @CanIgnoreReturnValue
+  public <T> T await(CompletableFuture<T> future, Deadline deadline)
+      throws InterruptedException, TimeoutException {
+    Registration cancellation = () -> future.cancel(true);
+    waits.add(cancellation);
+    try {
+      if (isClosing()) {
+        future.cancel(true);
+      }
+      if (!Futures.awaitDone(future, deadline) && future.cancel(true)) {
+        throw new TimeoutException("not done within " + deadline.timeout());
+      }
+    } catch (InterruptedException e) {
+      if (future.cancel(true)) {
+        throw e;
+      }
+      Thread.currentThread().interrupt();
+    } finally {
+      waits.remove(cancellation);
+    }
+    try {
+      return future.join();
+    } catch (CancellationException | CompletionException e) {
+      requireOpen();
+      if (e.getCause() instanceof TimeoutException late) {
+        throw late;
+      }
+      throw Futures.unchecked(e);
+    }
+  }
+
+  /** Waits for a future without a time limit. */
+  @CanIgnoreReturnValue
+  public <T> T await(CompletableFuture<T> future) throws InterruptedException {
+    try {
+      return await(future, Deadline.never());
+    } catch (TimeoutException e) {
+      throw new IllegalStateException("a wait without a limit has timed out", e);
+    }
+  }
+
+  /**
+   * Waits for the start of something that continues in the background: for one call timeout, or
+   * without a session for what is left of the first call timeout of the coordinator.
+   */
+  public void settle(CompletableFuture<?> start) throws InterruptedException {
+    boolean isDone =
+        Futures.awaitDone(start, sessions.current().isPresent() ? callDeadline() : firstContact);
+    if (isDone) {
+      await(start);
+    }
+  }
+
+  /** Waits for a session that has not ended. */
+  public Session session(Deadline deadline) throws InterruptedException, TimeoutException {
+    while (true) {
+      requireOpen();
+      Optional<Session> current = sessions.current();
+      if (current.isPresent()) {
+        return current.get();
+      }
+      if (deadline.leftNanos() == 0) {
+        throw new TimeoutException("no session with the cluster within " + deadline.timeout());
+      }
+      Futures.get(client.diagnose()); // Fails if the client is closed.
+      CompletableFuture<Boolean> opened = new CompletableFuture<>();
+      long nanos = Math.min(deadline.leftNanos(), PROBE_INTERVAL.toNanos());
+      Registration listening =
+          sessions.onSession(
+              session -> {
+                if (!session.state().isFinal()) {
+                  opened.complete(true);
+                }
+              });
+      try {
+        await(opened.completeOnTimeout(false, nanos, TimeUnit.NANOSECONDS));
+      } finally {
+        listening.close();
+      }
+    }
+  }
+
+  /** Waits for a request that needs a session, and repeats it with the next one after a loss. */
+  public <T> T withSession(Function<Session, CompletableFuture<T>> request, Deadline deadline)
+      throws InterruptedException, TimeoutException {
+    while (true) {
+      try {
+        return await(request.apply(session(deadline)), deadline);
+      } catch (SessionExpiredException e) {
+        LOG.debug("the session ended during a wait, which continues with the next one", e);
+      }
+    }
+  }
+
+  /** Refuses new work. Returns true for the one caller that must then call {@link #close}. */
+  public boolean beginClosing() {
+    return isClosing.compareAndSet(false, true);
+  }
+
+  /** Closes everything except the client, within the close timeout. */
+  public void close() {
+    Deadline grace = Deadline.after(closeTimeout.dividedBy(2));
+    Deadline interrupted = Deadline.after(closeTimeout.dividedBy(4).multipliedBy(3));
+    Deadline end = Deadline.after(closeTimeout);
+    CompletableFuture<?> stopped = closeAll(Phase.STOP);
+    waits.forEach(Registration::close);
+    Futures.awaitDoneUninterruptibly(workEnded(), grace);
+    activities.forEach(Activity::interrupt);
+    Futures.awaitDoneUninterruptibly(workEnded(), interrupted);
+    awaitCluster(stopped, interrupted); // Acknowledgements of the last items.
+    awaitCluster(closeAll(Phase.RESIGN), end);
+    awaitCluster(closeAll(Phase.RELEASE), end);
+    awaitCluster(closeAll(Phase.UNREGISTER), end);
+    if (activities.stream().anyMatch(Activity::runsElsewhere)) {
+      LOG.warn("work ignores its interrupt; what it holds stays held until the session expires");
+      sessions.detach();
+    } else {
+      boolean hasSession = sessions.current().isPresent();
+      CompletableFuture<Void> revoked = sessions.closeAsync();
+      if (hasSession) {
+        Futures.awaitDoneUninterruptibly(revoked, end);
+      }
+    }
+  }
+
+  private CompletableFuture<?> workEnded() {
+    return CompletableFuture.allOf(
+        activities.stream()
+            .filter(Activity::runsElsewhere)
+            .map(Activity::ended)
+            .toArray(CompletableFuture<?>[]::new));
+  }
+
+  private CompletableFuture<?> closeAll(Phase phase) {
+    return CompletableFuture.allOf(
+        parts.stream()
+            .filter(part -> part.phase == phase)
+            .map(part -> part.closer.get())
+            .toArray(CompletableFuture<?>[]::new));
+  }
+
+  private void awaitCluster(CompletableFuture<?> requests, Deadline deadline) {
+    if (sessions.current().isPresent()) {
+      Futures.awaitDoneUninterruptibly(requests, deadline);
+    }
+  }
+}
