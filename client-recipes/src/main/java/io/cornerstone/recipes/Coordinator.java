@@ -25,6 +25,7 @@ import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionKeeper;
+import io.cornerstone.recipes.sync.Counter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -185,6 +186,16 @@ public final class Coordinator implements AutoCloseable {
     WorkQueue<T> queue = new WorkQueue<>(sessions(), name, codec, options);
     scope.add(Scope.Phase.RELEASE, queue::closeAsync); // Work that is finishing can still put.
     return new CoordinatedQueue<>(scope, queue);
+  }
+
+  /** The counter in this key. Sends no request. */
+  public CoordinatedCounter counter(String name) {
+    return new CoordinatedCounter(new Counter(client(), name));
+  }
+
+  /** The barrier with this name. Sends no request. */
+  public CoordinatedBarrier barrier(String name) {
+    return new CoordinatedBarrier(scope, name);
   }
 
   /** The client, for keys and for the asynchronous recipes. */

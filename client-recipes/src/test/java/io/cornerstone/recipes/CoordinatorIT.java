@@ -125,7 +125,7 @@ class CoordinatorIT {
   @Test
   void anUnusedLockIsNotRetained() {
     WeakReference<Lock> unused = new WeakReference<>(anna.lock("once").asLock());
-    anna.lock("once").asLock().lock();
+    assertThat(anna.lock("once").asLock().tryLock()).isTrue();
     System.gc();
     assertThat(unused.get()).as("a held lock stays").isNotNull();
     anna.lock("once").asLock().unlock();
@@ -212,5 +212,24 @@ class CoordinatorIT {
     anna.close();
     assertThat(changes.take()).isEmpty();
     assertThat(jobs.async().counts().join()).isEqualTo(new QueueCounts(0, 0, 0, 0));
+  }
+
+  @Test
+  void aCounterComparesAndSetsAndThrowsUnwrapped() throws Exception {
+    CoordinatedCounter counter = anna.counter("count");
+    assertThat(counter.increment()).isEqualTo(1);
+    assertThat(counter.compareAndSet(0, 5)).isFalse();
+    assertThat(bert.counter("count").compareAndSet(1, Long.MAX_VALUE)).isTrue();
+    assertThatThrownBy(() -> counter.add(1)).isInstanceOf(ArithmeticException.class);
+    assertThat(counter.get()).isEqualTo(Long.MAX_VALUE);
+  }
+
+  @Test
+  void aBarrierHoldsUntilItIsLowered() throws Exception {
+    anna.barrier("migration").raise();
+    assertThatThrownBy(() -> bert.barrier("migration").await(Duration.ofMillis(50)))
+        .hasMessage("barrier migration was not lowered within PT0.05S");
+    anna.barrier("migration").lower();
+    bert.barrier("migration").await(WAIT);
   }
 }

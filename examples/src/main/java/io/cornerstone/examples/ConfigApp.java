@@ -1,0 +1,20 @@
+package io.cornerstone.examples;
+
+import io.cornerstone.client.codec.Codec;
+import io.cornerstone.recipes.CoordinatedConfig;
+import io.cornerstone.recipes.Coordinator;
+
+/** Follows a configuration, which has a default. */
+public final class ConfigApp {
+  private ConfigApp() {}
+
+  /** Runs on the given endpoints until the process is terminated. */
+  public static void main(String[] endpoints) throws InterruptedException {
+    try (Coordinator coordinator = Coordinator.connect(endpoints).closeOnShutdown()) {
+      CoordinatedConfig<Long> threads = coordinator.config("config/threads", Codec.DECIMAL, 4L);
+      threads.onChange(changed -> System.out.println("threads: " + changed));
+      System.out.println("threads: " + threads.get());
+      coordinator.awaitClose();
+    }
+  }
+}
