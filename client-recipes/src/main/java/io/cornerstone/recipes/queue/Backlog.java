@@ -18,27 +18,41 @@ import java.util.stream.Stream;
  *
  * @param revision when it was read
  * @param ready the first items that wait or are taken, in the order of the queue
- * @param isCut whether there are more of them
+ * @param isCut whether a read with greater limits may find an item
  * @param taken the ids of all taken items
+ * @param foreign how many of the keys that were read are no items
  * @param later the first delayed items, in the order in which they become due
  */
 record Backlog(
-    long revision, List<KeyValue> ready, boolean isCut, Set<String> taken, List<KeyValue> later) {
+    long revision,
+    List<KeyValue> ready,
+    boolean isCut,
+    Set<String> taken,
+    List<KeyValue> later,
+    int foreign) {
 
-  /** Reads the front of a queue, with {@code limit} items that wait or are taken. */
-  static List<Op> read(Layout layout, int limit) {
+  /**
+   * Reads the front of a queue, with {@code limit} items that wait or are taken, and room for
+   * foreign keys.
+   */
+  static List<Op> read(Layout layout, int limit, int foreign) {
     return List.of(
-        Op.get(layout.allReady(), GetOptions.DEFAULT.withLimit(limit)),
+        Op.get(layout.allReady(), GetOptions.DEFAULT.withLimit(limit + foreign)),
         Op.get(layout.allTaken()),
-        Op.get(layout.allLater(), GetOptions.DEFAULT.withLimit(Move.BATCH_MAX)));
+        Op.get(layout.allLater(), GetOptions.DEFAULT.withLimit(Move.BATCH_MAX + foreign)));
   }
 
   /** From the answer to {@link #read}. */
-  static Backlog of(TxnResult answer) {
+  static Backlog of(Layout layout, TxnResult answer) {
     GetResult ready = answer.get(0);
     Set<String> taken =
         answer.get(1).kvs().stream().map(kv -> kv.value().utf8()).collect(Collectors.toSet());
-    return new Backlog(answer.revision(), ready.kvs(), ready.more(), taken, answer.get(2).kvs());
+    GetResult later = answer.get(2);
+    List<KeyValue> items = ready.kvs().stream().filter(layout::isItem).toList();
+    List<KeyValue> delayed = later.kvs().stream().filter(layout::isItem).toList();
+    int foreign = ready.kvs().size() - items.size() + later.kvs().size() - delayed.size();
+    boolean isCut = ready.more() || (later.more() && delayed.isEmpty());
+    return new Backlog(answer.revision(), items, isCut, taken, delayed, foreign);
   }
 
   static long deliveries(KeyValue kv) {

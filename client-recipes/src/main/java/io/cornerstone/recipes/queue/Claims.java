@@ -35,6 +35,7 @@ final class Claims<T> {
 
   private final QueueSpec<T> spec;
   private volatile int takenBefore; // How many items were taken when the queue was last read.
+  private volatile int foreignBefore; // How many foreign keys that read found.
 
   Claims(QueueSpec<T> spec) {
     this.spec = spec;
@@ -46,13 +47,18 @@ final class Claims<T> {
   /** Takes up to {@code count} items. */
   CompletableFuture<Catch<T>> take(Session session, int count) {
     // Reads more items than are taken, to find a free one if there is any.
-    Txn read = session.client().txn().then(Backlog.read(spec.layout(), takenBefore + count));
+    Txn read =
+        session
+            .client()
+            .txn()
+            .then(Backlog.read(spec.layout(), takenBefore + count, foreignBefore));
     return Retry.untilAnswered(session.client(), read::commit, failure -> isOver(session))
-        .thenCompose(answer -> take(session, count, Backlog.of(answer)));
+        .thenCompose(answer -> take(session, count, Backlog.of(spec.layout(), answer)));
   }
 
   private CompletableFuture<Catch<T>> take(Session session, int count, Backlog backlog) {
     takenBefore = backlog.taken().size();
+    foreignBefore = backlog.foreign();
     List<Move> moves = backlog.moves(spec);
     if (!moves.isEmpty()) {
       Txn move = Move.addAll(moves, session.client().txn());

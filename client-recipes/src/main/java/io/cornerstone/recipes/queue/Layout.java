@@ -2,8 +2,10 @@ package io.cornerstone.recipes.queue;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.internal.Names;
 import io.cornerstone.recipes.internal.contention.QueueRule;
+import java.util.regex.Pattern;
 
 /**
  * The names of the keys of a queue. Pure.
@@ -18,6 +20,11 @@ final class Layout {
   private static final String LATER = "later/";
   private static final String READY = "ready/";
   private static final String TAKEN = "taken/";
+
+  private static final String ID = "[0-9a-f]{8}-[0-9a-f]{16}-[^/]+";
+  private static final Pattern READY_KEY = Pattern.compile(READY + ID);
+  private static final Pattern LATER_KEY = Pattern.compile(LATER + "[0-7][0-9a-f]{15}/" + ID);
+  private static final Pattern COUNT = Pattern.compile("[0-9]{1,18}");
 
   private final String name;
 
@@ -46,6 +53,13 @@ final class Layout {
   static long dueMillis(Bytes laterKey) {
     String[] parts = laterKey.utf8().split("/", -1);
     return Long.parseLong(parts[parts.length - 2], 16);
+  }
+
+  /** Whether a key under {@code ready} or {@code later} is an item, and not foreign data. */
+  boolean isItem(KeyValue kv) {
+    String part = kv.key().substring(key("").size()).utf8();
+    return (READY_KEY.matcher(part).matches() || LATER_KEY.matcher(part).matches())
+        && COUNT.matcher(kv.value().utf8()).matches();
   }
 
   private Bytes key(String part) {

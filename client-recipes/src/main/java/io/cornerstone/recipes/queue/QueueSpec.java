@@ -6,9 +6,12 @@ import java.time.InstantSource;
 
 /** Settings of a queue object, which all its parts use. */
 record QueueSpec<T>(Layout layout, Codec<T> codec, QueueOptions options, InstantSource clock) {
-  /** The time at which a delay from now ends, in milliseconds since 1970; 0 for no delay. */
+  /**
+   * The time at which a delay from now ends, in milliseconds since 1970, rounded up; 0 for no
+   * delay.
+   */
   long dueMillis(Duration delay) {
-    return delay.isZero() ? 0 : clock.instant().plus(delay).toEpochMilli();
+    return delay.isZero() ? 0 : clock.instant().plus(delay).plusNanos(999_999).toEpochMilli();
   }
 
   /** Whether an item that was delivered this often becomes a dead letter. */

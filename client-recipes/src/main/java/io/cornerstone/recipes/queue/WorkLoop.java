@@ -15,6 +15,7 @@ import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.Delays;
 import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.internal.contention.Acquirer;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
 import io.cornerstone.recipes.internal.contention.QueueRule;
@@ -31,14 +32,17 @@ import java.util.function.Predicate;
  * Executes steps for the waiting callers of this process, one at a time, until no caller waits.
  *
  * <p>If a step cannot proceed, the process joins a line of all processes in the same situation.
- * Only the first process in the line watches the keys and retries, so that a change wakes one
- * process instead of all. The line only reduces the number of requests; steps are correct without
- * it.
+ * Only the first process in the line retries at once after a change. The others retry after a short
+ * wait, since the first may be dead. The line only reduces the number of requests; steps are
+ * correct without it.
  *
  * <p>After the loss of a session, the loop continues with the next one.
  */
 final class WorkLoop {
   private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
+
+  /** How long after a change a process waits for its turn. */
+  private static final Duration TURN_WAIT = Duration.ofMillis(500);
 
   private final SessionKeeper sessions;
   private final QueueRule line;
@@ -169,7 +173,7 @@ final class WorkLoop {
 
   private CompletableFuture<Void> round(Session session) {
     return work.step(session)
-        .thenCompose(obstacle -> obstacle.isEmpty() ? DONE : inLine(session))
+        .thenCompose(obstacle -> obstacle.isEmpty() ? DONE : inLine(session, obstacle.get()))
         .thenCompose(done -> session.state().isFinal() ? sessionOver(session) : DONE)
         .exceptionallyCompose(failure -> failed(session, Retry.unwrap(failure)));
   }
@@ -197,15 +201,24 @@ final class WorkLoop {
         && refused.error().filter(error -> error == EtcdError.LEASE_NOT_FOUND).isPresent();
   }
 
-  private CompletableFuture<Void> inLine(Session session) {
+  private CompletableFuture<Void> inLine(Session session, Obstacle obstacle) {
     CompletableFuture<Hold> turn =
         pausing(new Acquirer<Hold>(session, line, OwnedKey::new).acquire());
+    leaveIfStalled(session, obstacle, turn);
     return turn.thenCompose(
         first -> {
           CompletableFuture<Void> result = new CompletableFuture<>();
           stepAfterStep(session, result);
           return result.whenComplete((done, failure) -> first.release());
         });
+  }
+
+  /** The processes ahead may be dead: cancelling the turn starts a round outside of the line. */
+  private void leaveIfStalled(Session session, Obstacle obstacle, CompletableFuture<?> turn) {
+    CompletableFuture<Void> changed = change(session, obstacle);
+    var unusedEnd = turn.whenComplete((first, failure) -> changed.cancel(false));
+    var unused =
+        changed.thenRun(() -> Timeouts.limit(client(), turn, TURN_WAIT, () -> turn.cancel(true)));
   }
 
   private void stepAfterStep(Session session, CompletableFuture<Void> result) {

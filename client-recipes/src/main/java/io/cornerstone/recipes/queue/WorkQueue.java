@@ -53,7 +53,7 @@ import java.util.concurrent.TimeoutException;
  * cluster deletes {@code taken} with the lease, and the item is free again. An acknowledgement
  * deletes all three keys if {@code taken} exists. Every transaction checks the revision of a key
  * that it changes, so a repeated or delayed request has no effect. Waiting processes form a line,
- * and only the first one watches the items.
+ * and the first one reacts to a new item at once; the others follow after half a second.
  *
  * <p>Each item needs about three requests, and taking becomes slower the more items are in
  * progress. The queue is suitable for up to some hundred items per second, but not for event

@@ -14,6 +14,9 @@ import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,9 +32,9 @@ import org.slf4j.LoggerFactory;
  * }</pre>
  *
  * <p>The operations that the handler returns are written in one transaction with the
- * acknowledgement of the item. If the handler throws, or the transaction is refused, the item is
- * delivered again after a delay. The delay is one second at first and doubles up to a minute. The
- * handler is interrupted if the item is lost.
+ * acknowledgement of the item. If the handler throws or returns null, or the transaction is
+ * refused, the item is delivered again after a delay. The delay is one second at first and doubles
+ * up to a minute. The handler is interrupted if the item is lost.
  *
  * @param <T> the type of the payloads
  */
@@ -71,9 +74,32 @@ public final class Worker<T> implements AutoCloseable {
     this.lanes = Stream.generate(Lane::new).limit(concurrency).toList();
   }
 
-  /** Starts a worker whose handler runs on the client's callback executor. */
+  /**
+   * Starts a worker whose handler runs on daemon threads of its own, at most {@code concurrency}.
+   * In a simulation, it runs on the client's callback executor.
+   */
   public static <T> Worker<T> start(WorkQueue<T> queue, int concurrency, Handler<T> handler) {
-    return start(queue, concurrency, queue.client().callbackExecutor(), handler);
+    Executor callbacks = queue.client().callbackExecutor();
+    return start(
+        queue,
+        concurrency,
+        Delays.isSimulated(callbacks) ? callbacks : threads(Math.max(1, concurrency)),
+        handler);
+  }
+
+  /** Idle threads end by themselves, so the pool needs no shutdown. */
+  private static Executor threads(int count) {
+    ThreadPoolExecutor pool =
+        new ThreadPoolExecutor(
+            count, count, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), Worker::newThread);
+    pool.allowCoreThreadTimeOut(true);
+    return pool;
+  }
+
+  private static Thread newThread(Runnable task) {
+    Thread thread = new Thread(task, "cornerstone-worker");
+    thread.setDaemon(true);
+    return thread;
   }
 
   /**
@@ -104,10 +130,17 @@ public final class Worker<T> implements AutoCloseable {
         lanes.stream().map(lane -> lane.ended).toArray(CompletableFuture<?>[]::new));
   }
 
-  /** As {@link #closeAsync}, and waits for it, at most as long as the client's call timeout. */
+  /**
+   * As {@link #closeAsync}, and waits for it, at most as long as the client's call timeout. Logs a
+   * warning if items are still in progress then; their handlers continue.
+   */
   @Override
   public void close() {
     Blocking.awaitEnd(client, closeAsync());
+    long busy = lanes.stream().filter(lane -> !lane.ended.isDone()).count();
+    if (busy > 0) {
+      LOG.warn("the worker is closed, but {} of its items are still in progress", busy);
+    }
   }
 
   private static Duration retryDelay(int deliveries) {
@@ -170,8 +203,10 @@ public final class Worker<T> implements AutoCloseable {
     private void handle(Delivery<T> item) {
       List<Op> results;
       try {
-        results = item.call(() -> handler.handle(item));
-      } catch (Exception | Error e) {
+        results =
+            List.copyOf(
+                requireNonNull(item.call(() -> handler.handle(item)), "the handler returned null"));
+      } catch (Throwable e) {
         giveBack(item, e);
         return;
       }
