@@ -58,6 +58,9 @@ import java.util.SortedSet;
 public final class Applier {
   private static final String LEASE_BUCKET = "lease";
 
+  /** The estimated heap of a lease: in the lessor, in its queues, and in the engine. */
+  private static final int LEASE_BYTES = 160;
+
   private final Engine engine;
   private final MvccStore store;
   private final Lessor lessor;
@@ -66,7 +69,9 @@ public final class Applier {
   private final AccessRegistry access;
   private final AuthCommands authCommands;
   private volatile LogPosition applied;
+  private volatile long leaseCount;
   private int uncommittedChanges;
+  private long responseBytesMax; // Of the command that is being applied.
 
   private Applier(Engine engine, MvccStore store, Lessor lessor, MemberRegistry members) {
     this.engine = engine;
@@ -76,6 +81,7 @@ public final class Applier {
     this.alarms = AlarmRegistry.open(engine);
     this.access = AccessRegistry.open(engine);
     this.authCommands = new AuthCommands(access);
+    this.leaseCount = lessor.leases().size();
     this.applied = engine.committed();
   }
 
@@ -96,6 +102,11 @@ public final class Applier {
   /** The key-value store. Any thread; see its methods for their thread rules. */
   public MvccStore store() {
     return store;
+  }
+
+  /** The estimated heap of the key index and the leases. Any thread. */
+  public long indexBytes() {
+    return store.indexBytes() + leaseCount * LEASE_BYTES;
   }
 
   /** The lessor. Apply thread only. */
@@ -149,6 +160,15 @@ public final class Applier {
    * @throws MalformedCommandException if the payload does not match the kind
    */
   public Outcome apply(LogPosition position, Command command) {
+    return apply(position, command, Long.MAX_VALUE);
+  }
+
+  /**
+   * Like {@link #apply(LogPosition, Command)}, but drops a response whose key-values need more
+   * memory than this; a negative limit builds none of them. The limit never affects the state.
+   */
+  public Outcome apply(LogPosition position, Command command, long responseBytesMax) {
+    this.responseBytesMax = responseBytesMax;
     checkNext(position);
     final Outcome outcome = run(command);
     noteApplied(position, outcome.events().size());
@@ -233,9 +253,9 @@ public final class Applier {
     if (Puts.needsPrevious(request) && !Puts.exists(request.getKey(), store::range)) {
       throw new RefusedException(EtcdError.KEY_NOT_FOUND);
     }
-    final MvccStore.WriteTxn txn = store.write();
+    final MvccStore.WriteTxn txn = store.write(responseBytesMax);
     final PutResponse response = Puts.run(request, txn).build();
-    return done(response, commit(txn));
+    return written(response, txn);
   }
 
   private Outcome deleteRange(DeleteRangeRequest request, Identity sender) {
@@ -243,9 +263,9 @@ public final class Applier {
       check(sender).delete(request);
     }
     alarms.checkChange();
-    final MvccStore.WriteTxn txn = store.write();
+    final MvccStore.WriteTxn txn = store.write(responseBytesMax);
     final DeleteRangeResponse response = TxnRun.delete(request, txn).build();
-    return done(response, commit(txn));
+    return written(response, txn);
   }
 
   private Outcome txn(TxnRequest request, Identity sender) {
@@ -253,11 +273,11 @@ public final class Applier {
       check(sender).txn(request);
     }
     alarms.checkTxn(request);
-    final TxnPlan plan = TxnPlan.of(request, store::range);
+    final TxnPlan plan = TxnPlan.of(request, store::page);
     TxnCheck.check(plan, store, lessor);
-    final MvccStore.WriteTxn txn = store.write();
+    final MvccStore.WriteTxn txn = store.write(responseBytesMax);
     final TxnResponse response = runChecked(plan, txn);
-    return done(response, commit(txn));
+    return written(response, txn);
   }
 
   private static TxnResponse runChecked(TxnPlan plan, MvccStore.WriteTxn txn) {
@@ -267,6 +287,13 @@ public final class Applier {
       // Some writes may already be done, so an error response would be wrong.
       throw new IllegalStateException("a validated transaction was refused", e);
     }
+  }
+
+  /** Without a caller, the response only serves to count the operations. */
+  private Outcome written(Message response, MvccStore.WriteTxn txn) {
+    final List<Event> events = commit(txn);
+    final boolean isDropped = responseBytesMax >= 0 && txn.isResponseDropped();
+    return new Outcome(isDropped ? null : response, null, store.currentRevision(), events);
   }
 
   /** Publishes the changes and updates the keys' leases in the lessor. */
@@ -292,6 +319,7 @@ public final class Applier {
       throw new RefusedException(EtcdError.LEASE_TTL_TOO_LARGE);
     }
     lessor.grant(request.getID(), request.getTTL());
+    countLeases(1);
     keep(request.getID(), new LeaseState(request.getTTL(), 0));
     final LeaseGrantResponse response =
         LeaseGrantResponse.newBuilder().setID(request.getID()).setTTL(request.getTTL()).build();
@@ -304,8 +332,9 @@ public final class Applier {
     }
     alarms.checkChange();
     final List<ByteString> keys = lessor.revoke(request.getID());
+    countLeases(-1);
     engine.removeState(LEASE_BUCKET, Ids.encode(request.getID()));
-    final MvccStore.WriteTxn txn = store.write();
+    final MvccStore.WriteTxn txn = store.write(responseBytesMax);
     for (ByteString key : keys) {
       txn.delete(key, ByteString.EMPTY);
     }
@@ -321,6 +350,11 @@ public final class Applier {
       }
     }
     return done(LeaseCheckpointResponse.getDefaultInstance(), List.of());
+  }
+
+  private void countLeases(int change) {
+    final long before = leaseCount; // Only the apply thread writes.
+    leaseCount = before + change;
   }
 
   private void keep(long leaseId, LeaseState state) {

@@ -5,6 +5,7 @@ import io.cornerstone.protocol.Compare;
 import io.cornerstone.protocol.Compare.CompareTarget;
 import io.cornerstone.protocol.KeyValue;
 import io.cornerstone.protocol.RangeRequest;
+import io.cornerstone.server.mvcc.RangeResult;
 import java.util.Comparator;
 import java.util.List;
 
@@ -18,6 +19,10 @@ public final class Compares {
   private static final Comparator<ByteString> BYTES =
       ByteString.unsignedLexicographicalComparator();
 
+  // A range is compared in pages, since it may not fit into memory.
+  private static final int PAGE_KEYS = 256;
+  private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
+
   private Compares() {}
 
   static boolean allHold(List<Compare> compares, RangeReader reader) {
@@ -30,23 +35,29 @@ public final class Compares {
   }
 
   private static boolean holds(Compare compare, RangeReader reader) {
-    final RangeRequest range =
+    final boolean needsValues = compare.getTarget() == CompareTarget.VALUE;
+    final RangeRequest.Builder range =
         RangeRequest.newBuilder()
             .setKey(compare.getKey())
             .setRangeEnd(compare.getRangeEnd())
-            .setKeysOnly(compare.getTarget() != CompareTarget.VALUE)
-            .build();
-    final List<KeyValue> kvs = reader.range(range).kvs();
-    if (kvs.isEmpty()) {
-      return compare.getTarget() != CompareTarget.VALUE
-          && holds(compare, KeyValue.getDefaultInstance());
+            .setKeysOnly(!needsValues)
+            .setLimit(needsValues ? 1 : PAGE_KEYS);
+    RangeResult page = reader.range(range.build());
+    if (page.kvs().isEmpty()) {
+      return !needsValues && holds(compare, KeyValue.getDefaultInstance());
     }
-    for (KeyValue kv : kvs) {
-      if (!holds(compare, kv)) {
-        return false;
+    while (true) {
+      final List<KeyValue> kvs = page.kvs();
+      for (KeyValue kv : kvs) {
+        if (!holds(compare, kv)) {
+          return false;
+        }
       }
+      if (!page.more()) {
+        return true;
+      }
+      page = reader.range(range.setKey(kvs.get(kvs.size() - 1).getKey().concat(ZERO)).build());
     }
-    return true;
   }
 
   private static boolean holds(Compare compare, KeyValue kv) {

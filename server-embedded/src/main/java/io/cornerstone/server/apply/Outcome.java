@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of a command: a response or an error.
  *
- * @param response the response message without a header; null if the command was refused
+ * @param response the response message without a header; null if the command was refused, or if it
+ *     was applied and its response was dropped
  * @param error the reason for the refusal; null if the command succeeded
  * @param revision the revision for the response header
  * @param events the changes, in order

@@ -10,7 +10,7 @@ import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.env.Invariant;
 import io.cornerstone.server.lease.Lessor;
 import io.cornerstone.server.mvcc.MvccStore;
-import java.util.List;
+import java.util.Optional;
 
 /** Validation and execution of puts, standalone or inside a transaction. */
 final class Puts {
@@ -42,7 +42,7 @@ final class Puts {
           put.getKey(),
           put.getIgnoreValue() ? previous.getValue() : put.getValue(),
           put.getIgnoreLease() ? previous.getLease() : put.getLease());
-      if (put.getPrevKv()) {
+      if (put.getPrevKv() && txn.reserve(previous)) {
         response.setPrevKv(previous);
       }
     } else if (put.getPrevKv()) {
@@ -54,8 +54,9 @@ final class Puts {
   }
 
   private static KeyValue previous(ByteString key, MvccStore.WriteTxn txn) {
-    final List<KeyValue> kvs = txn.range(RangeRequest.newBuilder().setKey(key).build()).kvs();
-    Invariant.check(!kvs.isEmpty(), "ignore_value or ignore_lease without a previous version");
-    return kvs.get(0);
+    final Optional<KeyValue> previous = txn.latest(key);
+    Invariant.check(
+        previous.isPresent(), "ignore_value or ignore_lease without a previous version");
+    return previous.orElseThrow();
   }
 }

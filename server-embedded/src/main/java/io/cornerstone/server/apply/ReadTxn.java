@@ -41,10 +41,14 @@ final class ReadTxn implements TxnPlan.Step {
   }
 
   private TxnResponse evaluate(TxnRequest request) {
-    final TxnPlan plan = TxnPlan.of(request, this::range);
+    final TxnPlan plan = TxnPlan.of(request, this::page);
     response.setSucceeded(plan.succeeded());
     plan.forEach(this);
     return response.build();
+  }
+
+  private RangeResult page(RangeRequest request) {
+    return store.page(request.toBuilder().setRevision(revision).build());
   }
 
   private RangeResult range(RangeRequest request) {

@@ -92,7 +92,7 @@ final class TxnRun implements TxnPlan.Step {
 
   /** Deletes a range, standalone or inside a transaction. The response has no header. */
   static DeleteRangeResponse.Builder delete(DeleteRangeRequest request, MvccStore.WriteTxn txn) {
-    if (!request.getPrevKv()) {
+    if (!request.getPrevKv() || txn.isResponseDropped()) {
       final long deleted = txn.delete(request.getKey(), request.getRangeEnd());
       return DeleteRangeResponse.newBuilder().setDeleted(deleted);
     }

@@ -64,7 +64,7 @@ final class LogCutter {
     final long applied = apply.replica().appliedIndex();
     final long bytes = core.logBytes();
     final boolean isHeld =
-        bytes > LogRetention.LARGE_LOG_BYTES && snapshots.cutIndexMax() != Long.MAX_VALUE;
+        bytes > retention.largeBytes() && snapshots.cutIndexMax() != Long.MAX_VALUE;
     if (retention.isCutDue(applied - lastApplied, bytes, isHeld)) {
       isRunning = true;
       lastApplied = applied;
@@ -85,7 +85,12 @@ final class LogCutter {
   void cut(RaftCore core, LogWriter writer, LogPosition synced, SnapshotSender snapshots) {
     isRunning = false;
     final long index =
-        retention.cutIndex(synced, lastApplied, core.logBytes(), snapshots.cutIndexMax());
+        retention.cutIndex(
+            synced,
+            lastApplied,
+            core.status().lastIndex() - core.firstIndex() + 1,
+            core.logBytes(),
+            snapshots.cutIndexMax());
     if (index >= core.firstIndex()) {
       writer.compact(new SnapshotMeta(new LogPosition(core.termAt(index), index), core.config()));
       core.compact(index);

@@ -12,20 +12,12 @@ import io.cornerstone.server.raft.LogPosition;
  * @param heldBytesMax a log larger than this is cut even if a follower needs it
  */
 public record LogRetention(long snapshotCount, long catchUpEntries, long heldBytesMax) {
-  /** A larger log is cut earlier and keeps fewer entries. */
-  static final long LARGE_LOG_BYTES = 64L << 20;
-
+  private static final long LARGE_LOG_BYTES = 64L << 20;
   private static final long LARGE_LOG_ENTRIES = 100;
-  private static final long HELD_BYTES_MAX = 256L << 20;
-  private static final int HEAP_SHARE = 8;
 
-  /** Holds at most an eighth of the heap for a follower that receives a snapshot. */
-  public static LogRetention of(long snapshotCount, long catchUpEntries) {
-    final long heapShare = Runtime.getRuntime().maxMemory() / HEAP_SHARE;
-    return new LogRetention(
-        snapshotCount,
-        catchUpEntries,
-        Math.max(LARGE_LOG_BYTES, Math.min(HELD_BYTES_MAX, heapShare)));
+  /** A larger log is cut earlier and keeps fewer entries. */
+  long largeBytes() {
+    return Math.min(LARGE_LOG_BYTES, heldBytesMax / 4 * 3);
   }
 
   /**
@@ -36,8 +28,8 @@ public record LogRetention(long snapshotCount, long catchUpEntries, long heldByt
    */
   public boolean isCutDue(long applied, long logBytes, boolean isHeld) {
     // A held log that is merely large would stay as it is: the cut would only cost a sync.
-    final long bytesMax = isHeld ? heldBytesMax : LARGE_LOG_BYTES;
-    return applied >= snapshotCount || (logBytes > bytesMax && applied >= LARGE_LOG_ENTRIES);
+    final long bytesMax = isHeld ? heldBytesMax : largeBytes();
+    return applied >= snapshotCount || (logBytes > bytesMax && applied > 0);
   }
 
   /**
@@ -45,12 +37,18 @@ public record LogRetention(long snapshotCount, long catchUpEntries, long heldByt
    *
    * @param synced what the store holds durably
    * @param applied the applied index when the cut began
+   * @param entries the number of entries in the log
    * @param heldIndex a follower needs the entries after this index; {@link Long#MAX_VALUE} if none
    *     does
    */
-  public long cutIndex(LogPosition synced, long applied, long logBytes, long heldIndex) {
-    final long kept =
-        logBytes > LARGE_LOG_BYTES ? Math.min(LARGE_LOG_ENTRIES, catchUpEntries) : catchUpEntries;
+  public long cutIndex(
+      LogPosition synced, long applied, long entries, long logBytes, long heldIndex) {
+    long kept = catchUpEntries;
+    if (logBytes > largeBytes()) {
+      // By the average size. If the newest entries are larger, the next cut drops more.
+      final long fitting = entries * (largeBytes() / 2) / logBytes;
+      kept = Math.min(kept, Math.min(LARGE_LOG_ENTRIES, fitting));
+    }
     final long index = Math.min(synced.index(), applied - kept);
     return logBytes > heldBytesMax ? index : Math.min(index, heldIndex);
   }

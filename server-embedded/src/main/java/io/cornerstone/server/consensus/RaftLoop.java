@@ -142,6 +142,9 @@ public final class RaftLoop {
                 1,
                 defaults.appendBytesMax(),
                 defaults.inflightAppendsMax())
+            .withUnappliedBytesMax(options.memory().pendingBytes())
+            .withInflightBytesMax(
+                Math.min(defaults.inflightBytesMax(), options.memory().peerBytes()))
             .withPreVote(options.isPreVote()),
         opened.restored(),
         opened.stateMachine().applier().applied().index(),

@@ -1,5 +1,6 @@
 package io.cornerstone.server.consensus;
 
+import io.cornerstone.server.env.MemoryBudget;
 import java.time.Duration;
 
 /**
@@ -19,4 +20,5 @@ public record RaftOptions(
     Duration requestTimeout,
     boolean isPreVote,
     boolean isFirstElectionFast,
-    LogRetention retention) {}
+    LogRetention retention,
+    MemoryBudget memory) {}

@@ -7,4 +7,9 @@ import io.cornerstone.server.wal.Wal;
 public record FileSizes(Wal.Options log, SegmentEngine.Options store) {
   public static final FileSizes DEFAULT =
       new FileSizes(Wal.Options.DEFAULT, SegmentEngine.Options.DEFAULT);
+
+  /** Returns these sizes with a cache of the store that is no larger than this. */
+  public FileSizes withCacheBytesMax(long bytes) {
+    return new FileSizes(log, store.withCacheBytes(Math.min(store.cacheBytes(), bytes)));
+  }
 }

@@ -138,6 +138,9 @@ public interface MemberApi {
   /** Number of existing keys. */
   long keys();
 
+  /** The estimated heap of the key index and the leases. */
+  long indexBytes();
+
   long storeBytes();
 
   long storeBytesInUse();

@@ -74,7 +74,8 @@ public record MemberOptions(
         requestTimeout(),
         tuning.isPreVote(),
         tuning.isFirstElectionFast(),
-        LogRetention.of(snapshotCount, snapshotCatchUpEntries));
+        new LogRetention(snapshotCount, snapshotCatchUpEntries, limits.memory().logBytes()),
+        limits.memory());
   }
 
   ReplicaOptions replicaOptions() {

@@ -3,6 +3,7 @@ package io.cornerstone.server.member;
 import io.cornerstone.server.datadir.FileSizes;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.datadir.NewCluster;
+import io.cornerstone.server.env.MemoryBudget;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,11 @@ public record MemberStart(
         },
         mustMatch ? initial : null,
         false);
+  }
+
+  /** Limits the cache of the store to its share. */
+  MemberStart within(MemoryBudget memory) {
+    return withSizes(sizes.withCacheBytesMax(memory.cacheBytes()));
   }
 
   public MemberStart withSizes(FileSizes other) {

@@ -132,14 +132,15 @@ public final class RunningMember implements MemberApi {
       PeerNetworks networks,
       Consumer<Throwable> onFailure)
       throws IOException {
-    final OpenRequests requests = OpenRequests.create(seams.random());
+    final OpenRequests requests = OpenRequests.create(seams.random(), options.limits().memory());
     final FailStop failStop =
         new FailStop(
             cause -> {
               requests.close(); // First: callers get their answers before the owner acts.
               onFailure.accept(cause);
             });
-    final MemberFiles files = MemberFiles.open(seams.disk(), start);
+    final MemberFiles files =
+        MemberFiles.open(seams.disk(), start.within(options.limits().memory()));
     final DataDirectory.Opened opened = files.opened();
     try {
       final PeerNetwork peers = networks.connect(peerIdentity(options, opened));
@@ -422,6 +423,11 @@ public final class RunningMember implements MemberApi {
   @Override
   public long keys() {
     return replica.store().keys();
+  }
+
+  @Override
+  public long indexBytes() {
+    return replica.applier().indexBytes();
   }
 
   @Override

@@ -94,8 +94,9 @@ final class Compactor {
     final KeyEntry rest = entry.dropOldest(count);
     if (rest == null) {
       tree.remove(entry.key());
+      tree.count(-entry.heapBytes());
     } else {
-      tree.put(rest);
+      tree.replace(entry, rest);
     }
     reclaimed += count;
     for (int i = 0; i < count; i++) {

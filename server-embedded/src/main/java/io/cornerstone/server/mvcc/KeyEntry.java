@@ -18,6 +18,12 @@ final class KeyEntry {
   /** The largest sub revision that fits into an entry. */
   static final long SUB_MAX = Integer.MAX_VALUE >> FLAG_BITS;
 
+  // Estimates with compressed references: the entry with its slot and its list of older versions,
+  // one version in that list, and the key in the lessor.
+  static final int KEY_BYTES = 128;
+  static final int VERSION_BYTES = 24;
+  private static final int ATTACHED_BYTES = 176;
+
   private final byte[] key;
   private final @Nullable OlderVersions older;
   // The sub revision of the latest version, shifted left, and the two flags.
@@ -71,6 +77,16 @@ final class KeyEntry {
 
   private static int place(Revision revision, int flags) {
     return (int) revision.sub() << FLAG_BITS | flags;
+  }
+
+  /**
+   * The estimated heap of this entry. That of an existing key includes its future tombstone, so a
+   * deletion never needs memory that was not counted.
+   */
+  long heapBytes() {
+    final long own = KEY_BYTES + key.length + (long) VERSION_BYTES * versions();
+    final long lease = isLeased() ? ATTACHED_BYTES + key.length : 0;
+    return own + lease + (isAlive() ? VERSION_BYTES : 0);
   }
 
   byte[] key() {

@@ -3,6 +3,7 @@ package io.cornerstone.server.mvcc;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,7 @@ final class KeyTree {
   private static final Leaf EMPTY = new Leaf(new KeyEntry[0]);
 
   private volatile Part root = EMPTY;
+  private final AtomicLong heapBytes = new AtomicLong();
 
   /** Receives entries in key order; returns false to stop the scan. */
   interface Visitor {
@@ -111,6 +113,22 @@ final class KeyTree {
     } else {
       root = new Inner(new byte[][] {right.from}, new Part[] {grown.left, right.part});
     }
+  }
+
+  /** Like {@link #put}, and counts the memory. Writer thread only. */
+  void replace(@Nullable KeyEntry before, KeyEntry entry) {
+    put(entry);
+    count(entry.heapBytes() - (before == null ? 0 : before.heapBytes()));
+  }
+
+  /** Changes the count of memory. Writer thread only. */
+  void count(long bytes) {
+    heapBytes.setRelease(heapBytes.getPlain() + bytes);
+  }
+
+  /** The counted memory. Any thread. */
+  long heapBytes() {
+    return heapBytes.get();
   }
 
   /** Removes a key if present. Writer thread only. */

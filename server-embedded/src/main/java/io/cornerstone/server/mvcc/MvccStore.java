@@ -64,6 +64,7 @@ public final class MvccStore {
         null,
         entry -> {
           keys.add(entry.isAlive() ? 1 : 0);
+          tree.count(entry.heapBytes());
           return true;
         });
     this.currentRevision = currentRevision;
@@ -101,6 +102,16 @@ public final class MvccStore {
   /** The number of keys that currently exist. Any thread. */
   public long keys() {
     return keys.sum();
+  }
+
+  /** The estimated heap of the key index, with all revisions that are not reclaimed. Any thread. */
+  public long indexBytes() {
+    return tree.heapBytes();
+  }
+
+  /** The estimated heap of a key without a lease that was written once. */
+  public static long indexBytesPerKey(int keyBytes) {
+    return KeyEntry.KEY_BYTES + 2L * KeyEntry.VERSION_BYTES + keyBytes;
   }
 
   void keyAdded() {
@@ -193,11 +204,19 @@ public final class MvccStore {
 
   /** Begins a write transaction. Writer thread only; one at a time. */
   public WriteTxn write() {
+    return write(Long.MAX_VALUE);
+  }
+
+  /**
+   * Like {@link #write()}, with a limit for all that the transaction returns; a negative one drops
+   * the response from the start. The limit has no effect on what is written.
+   */
+  public WriteTxn write(long responseBytesMax) {
     final StoreWriteTxn before = openTxn;
     if (before != null && !before.isIdle()) {
       Invariant.check(false, "revision %d was left uncommitted", before.revision());
     }
-    final StoreWriteTxn txn = new StoreWriteTxn(this, tree, engine);
+    final StoreWriteTxn txn = new StoreWriteTxn(this, tree, engine, responseBytesMax);
     openTxn = txn;
     return txn;
   }
@@ -371,6 +390,17 @@ public final class MvccStore {
     long revision();
 
     /**
+     * Whether the limit of the response was exceeded. Ranges and previous versions are then empty.
+     */
+    boolean isResponseDropped();
+
+    /** Counts a key-value against the limit of the response. Returns whether it fits. */
+    boolean reserve(KeyValue kv);
+
+    /** The latest version of a key, regardless of the limit of the response. */
+    Optional<KeyValue> latest(ByteString key);
+
+    /**
      * Reads, including this transaction's writes. Rejects a revision at or above {@link #revision}
      * with FUTURE_REV. After a write, the result reports {@link #revision} as the current revision.
      */
@@ -404,7 +434,8 @@ public final class MvccStore {
     /**
      * Publishes the changes.
      *
-     * @return the events in order; empty if nothing changed, in which case no revision was used
+     * @return the events in order; empty if nothing changed, in which case no revision was used.
+     *     The list reads those of a large revision from the engine, so it must not be kept
      */
     List<Event> commit();
   }

@@ -64,6 +64,37 @@ final class RangeScan {
     return new RangeResult(read(), count, more, current);
   }
 
+  /**
+   * Returns the memory that {@link #run} needs, or any number above {@code bytesMax} if it needs
+   * more. Holds no more than that meanwhile. The scan cannot be run afterwards.
+   */
+  long weigh(int keyValueOverheadBytes, long bytesMax) {
+    if (request.getCountOnly()) {
+      return 0;
+    }
+    final boolean sortsValues = request.getSortTarget() == SortTarget.VALUE;
+    final long[] bytes = {0};
+    final KeyRange range = KeyRange.of(request.getKey(), request.getRangeEnd());
+    tree.scan(
+        range.from(),
+        range.until(),
+        entry -> {
+          final Match match = entry.matchAt(revision);
+          if (match != null && passes(match)) {
+            count++;
+            final boolean isReturned = !hasLimit() || count <= request.getLimit();
+            bytes[0] += keyValueOverheadBytes;
+            if (sortsValues || (isReturned && !request.getKeysOnly())) {
+              bytes[0] += engine.stored(match.revision()).kv().size();
+            } else if (isReturned) {
+              bytes[0] += entry.key().length;
+            }
+          }
+          return bytes[0] <= bytesMax && count < keptMax;
+        });
+    return bytes[0];
+  }
+
   private boolean take(KeyEntry entry) {
     if (request.getCountOnly() || more) {
       count += entry.existsAt(revision) ? 1 : 0;

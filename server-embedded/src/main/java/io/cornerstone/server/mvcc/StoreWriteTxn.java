@@ -11,24 +11,31 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * A write transaction. It writes to the engine and the index immediately, under a revision that
  * readers do not use until {@link #commit} publishes it.
  */
 final class StoreWriteTxn implements MvccStore.WriteTxn {
+  /** The heap that a decoded key-value needs beyond its encoding. */
+  private static final int KEY_VALUE_OVERHEAD_BYTES = 160;
+
   private final MvccStore store;
   private final KeyTree tree;
   private final Engine engine;
   private final long revision;
-  private final List<Event> events = new ArrayList<>();
+  private final RevisionEvents events;
+  private long responseBytesLeft; // Negative once the response is dropped.
   private boolean isOver;
 
-  StoreWriteTxn(MvccStore store, KeyTree tree, Engine engine) {
+  StoreWriteTxn(MvccStore store, KeyTree tree, Engine engine, long responseBytesMax) {
     this.store = store;
     this.tree = tree;
     this.engine = engine;
     this.revision = store.currentRevision() + 1;
+    this.events = new RevisionEvents(engine, revision);
+    this.responseBytesLeft = responseBytesMax;
   }
 
   @Override
@@ -52,17 +59,45 @@ final class StoreWriteTxn implements MvccStore.WriteTxn {
       throw new RefusedException(EtcdError.COMPACTED);
     }
     final long at = asked > 0 ? asked : revision;
-    return new RangeScan(tree, engine, request, at, true)
-        .run(events.isEmpty() ? revision - 1 : revision);
+    final long current = events.isEmpty() ? revision - 1 : revision;
+    return isResponseDropped() || !reserveRange(request, at)
+        ? new RangeResult(List.of(), 0, false, current)
+        : new RangeScan(tree, engine, request, at, true).run(current);
+  }
+
+  /** Counts what a range would hold against the response, without holding it. */
+  private boolean reserveRange(RangeRequest request, long at) {
+    if (responseBytesLeft != Long.MAX_VALUE) {
+      responseBytesLeft -=
+          new RangeScan(tree, engine, request, at, false)
+              .weigh(KEY_VALUE_OVERHEAD_BYTES, responseBytesLeft);
+    }
+    return !isResponseDropped();
+  }
+
+  @Override
+  public boolean isResponseDropped() {
+    return responseBytesLeft < 0;
+  }
+
+  @Override
+  public boolean reserve(KeyValue kv) {
+    responseBytesLeft -= KEY_VALUE_OVERHEAD_BYTES + kv.getSerializedSize();
+    return !isResponseDropped();
+  }
+
+  @Override
+  public Optional<KeyValue> latest(ByteString key) {
+    final KeyEntry entry = tree.get(key.toByteArray());
+    return entry != null && entry.isAlive()
+        ? Optional.of(engine.get(entry.latest()).kv())
+        : Optional.empty();
   }
 
   @Override
   public Optional<KeyValue> put(ByteString key, ByteString value, long leaseId) {
-    final KeyEntry entry = tree.get(key.toByteArray());
     final Optional<KeyValue> previous =
-        entry != null && entry.isAlive()
-            ? Optional.of(engine.get(entry.latest()).kv())
-            : Optional.empty();
+        isResponseDropped() ? Optional.empty() : latest(key).filter(this::reserve);
     set(key, value, leaseId);
     return previous;
   }
@@ -89,43 +124,51 @@ final class StoreWriteTxn implements MvccStore.WriteTxn {
     if (alive == null) {
       store.keyAdded();
     }
-    tree.put(
+    tree.replace(
+        entry,
         entry == null
             ? KeyEntry.first(bytes, place, created, version, isLeased)
             : entry.withPut(place, created, version, isLeased));
-    events.add(Event.newBuilder().setType(Event.EventType.PUT).setKv(kv).build());
+    events.appended(false, kv);
   }
 
   @Override
   public List<KeyValue> deleteRange(ByteString key, ByteString rangeEnd) {
-    final List<KeyEntry> entries = alive(KeyRange.of(key, rangeEnd));
-    final List<KeyValue> previous = new ArrayList<>(entries.size());
-    for (KeyEntry entry : entries) {
-      previous.add(engine.get(entry.latest()).kv());
-      deleteEntry(entry);
-    }
+    final List<KeyValue> previous = new ArrayList<>();
+    forEachAlive(
+        KeyRange.of(key, rangeEnd),
+        entry -> {
+          if (!isResponseDropped()) {
+            final KeyValue kv = engine.get(entry.latest()).kv();
+            if (reserve(kv)) {
+              previous.add(kv);
+            } else {
+              previous.clear();
+            }
+          }
+          deleteEntry(entry);
+        });
     return Collections.unmodifiableList(previous);
   }
 
   @Override
   public long delete(ByteString key, ByteString rangeEnd) {
-    final List<KeyEntry> entries = alive(KeyRange.of(key, rangeEnd));
-    entries.forEach(this::deleteEntry);
-    return entries.size();
+    final int before = events.size();
+    forEachAlive(KeyRange.of(key, rangeEnd), this::deleteEntry);
+    return (long) events.size() - before;
   }
 
-  private List<KeyEntry> alive(KeyRange range) {
-    final List<KeyEntry> entries = new ArrayList<>();
+  /** The action may replace its entry, which does not change the shape of the tree. */
+  private void forEachAlive(KeyRange range, Consumer<KeyEntry> action) {
     tree.scan(
         range.from(),
         range.until(),
         entry -> {
           if (entry.isAlive()) {
-            entries.add(entry);
+            action.accept(entry);
           }
           return true;
         });
-    return entries;
   }
 
   private void deleteEntry(KeyEntry entry) {
@@ -137,8 +180,8 @@ final class StoreWriteTxn implements MvccStore.WriteTxn {
     final Revision place = nextRevision();
     engine.append(place, true, tombstone);
     store.keyDeleted();
-    tree.put(entry.withTombstone(place));
-    events.add(Event.newBuilder().setType(Event.EventType.DELETE).setKv(tombstone).build());
+    tree.replace(entry, entry.withTombstone(place));
+    events.appended(true, tombstone);
   }
 
   private Revision nextRevision() {
@@ -158,6 +201,6 @@ final class StoreWriteTxn implements MvccStore.WriteTxn {
     if (!events.isEmpty()) {
       store.publish(revision);
     }
-    return Collections.unmodifiableList(events);
+    return events;
   }
 }

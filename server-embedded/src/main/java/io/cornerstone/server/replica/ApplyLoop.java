@@ -187,7 +187,8 @@ public final class ApplyLoop {
     }
     final Command command = Command.decode(entry.data());
     final long before = clock.monotonicNanos();
-    final Outcome outcome = applier.apply(entry.position(), command);
+    final Outcome outcome =
+        applier.apply(entry.position(), command, pending.responseBytesMax(command.requestId()));
     final long took = clock.monotonicNanos() - before;
     appliedMeter.applied(command, outcome, took);
     slow.applied(entry.position(), command, outcome, took);

@@ -2,6 +2,8 @@ package io.cornerstone.server.request;
 
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.server.apply.Outcome;
+import io.cornerstone.server.apply.ResponseDroppedException;
+import io.cornerstone.server.env.MemoryBudget;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -20,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PendingCommands {
   static final int COUNT_MAX = 20_000;
-  static final long BYTES_MAX = 128L << 20;
 
   private final ConcurrentMap<Long, Proposal> waiting = new ConcurrentHashMap<>();
 
@@ -29,7 +30,17 @@ public final class PendingCommands {
 
   private final AtomicInteger count = new AtomicInteger();
   private final AtomicLong bytes = new AtomicLong();
+  private final MemoryBudget memory;
   private volatile boolean isClosed;
+
+  public PendingCommands(MemoryBudget memory) {
+    this.memory = memory;
+  }
+
+  /** The memory that the response to a command may need; -1 if no caller waits on this member. */
+  public long responseBytesMax(long requestId) {
+    return waiting.get(requestId) == null ? -1 : memory.responseBytes() / 2;
+  }
 
   /** The result of a command that is about to be added. Cancelling it removes the command. */
   public CompletableFuture<Outcome> result(long requestId) {
@@ -61,7 +72,9 @@ public final class PendingCommands {
   public boolean add(Proposal proposal) {
     final int size = proposal.command().size();
     final boolean tooMany = count.incrementAndGet() > COUNT_MAX;
-    if (bytes.addAndGet(size) > BYTES_MAX || tooMany) {
+    final long total = bytes.addAndGet(size);
+    // A single command is always accepted, or a large one could never be.
+    if ((total > memory.pendingBytes() && total > size) || tooMany) {
       count.decrementAndGet();
       bytes.addAndGet(-size);
       proposal.refuse(EtcdError.REQUEST_TOO_MANY_REQUESTS);
@@ -93,7 +106,15 @@ public final class PendingCommands {
   /** Answers the caller. Ignores commands that were proposed on another member. */
   public void complete(long requestId, Outcome outcome) {
     final Proposal proposal = take(requestId);
-    if (proposal != null) {
+    if (proposal == null) {
+      return;
+    }
+    if (outcome.response() == null && outcome.error() == null) {
+      final String limit = memory.describe(memory.responseBytes() / 2, "the response to a write");
+      proposal
+          .result()
+          .completeExceptionally(new ResponseDroppedException(outcome.revision(), limit));
+    } else {
       proposal.complete(outcome);
     }
   }

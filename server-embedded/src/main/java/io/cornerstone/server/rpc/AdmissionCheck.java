@@ -10,17 +10,24 @@ import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.apply.Outcome;
 import io.cornerstone.server.auth.Identity;
+import io.cornerstone.server.env.MemoryBudget;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.member.MemberApi;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
-/** Checks the storage quota and the size of requests before they are proposed. */
+/**
+ * Checks the storage quota, the memory of the index and the size of requests before they are
+ * proposed.
+ */
 final class AdmissionCheck {
   /**
    * Maximum size of the command envelope around a request, without user names: id, kind and
    * lengths.
    */
   private static final int ENVELOPE_BYTES = 24;
+
+  private static final ServerLog log = ServerLog.of(AdmissionCheck.class);
 
   private final MemberApi member;
 
@@ -40,7 +47,7 @@ final class AdmissionCheck {
 
   /** Like the other {@code propose}, for a request that is already encoded. */
   CompletableFuture<Outcome> propose(CommandKind kind, ByteString request, long cost) {
-    if (!Quota.allows(member, cost)) {
+    if (!Quota.allows(member, cost) || (cost > 0 && isIndexFull())) {
       member.access().checkLogin(Callers.current()); // The alarm stops all writers.
       return raiseNoSpace();
     }
@@ -54,6 +61,10 @@ final class AdmissionCheck {
         });
   }
 
+  private boolean isIndexFull() {
+    return member.indexBytes() >= member.limits().memory().indexBytes();
+  }
+
   /** Raises a NOSPACE alarm in the cluster, then refuses the request. */
   private CompletableFuture<Outcome> raiseNoSpace() {
     AlarmMember alarm =
@@ -63,6 +74,12 @@ final class AdmissionCheck {
             .build();
     if (member.alarms().contains(alarm)) {
       throw new RefusedException(EtcdError.NO_SPACE);
+    }
+    if (isIndexFull()) {
+      MemoryBudget memory = member.limits().memory();
+      log.warn(
+          "raising NOSPACE: keys, revisions and leases have reached {}; delete and compact, or raise the budget",
+          memory.describe(memory.indexBytes(), "them"));
     }
     AlarmRequest request =
         AlarmRequest.newBuilder()

@@ -2,6 +2,7 @@ package io.cornerstone.server.rpc;
 
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.server.apply.ResponseDroppedException;
 import io.cornerstone.server.env.ServerLog;
 import io.grpc.Status;
 import java.util.Locale;
@@ -37,6 +38,9 @@ final class Statuses {
     Throwable cause = unwrap(failure);
     if (cause instanceof RefusedException refused) {
       return of(refused.error());
+    }
+    if (cause instanceof ResponseDroppedException) {
+      return Status.RESOURCE_EXHAUSTED.withDescription(cause.getMessage());
     }
     if (cause instanceof CancellationException) {
       return of(EtcdError.CONTEXT_CANCELED);

@@ -2,6 +2,7 @@ package io.cornerstone.server.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.raft.ClusterConfig;
 import io.cornerstone.server.raft.HardState;
 import io.cornerstone.server.raft.LogPosition;
@@ -41,7 +42,8 @@ class FirstElectionTest {
             Duration.ofSeconds(1),
             true,
             isFast,
-            new LogRetention(1, 1, 1)));
+            new LogRetention(1, 1, 1),
+            MemoryBudget.ofHeap()));
   }
 
   @Test

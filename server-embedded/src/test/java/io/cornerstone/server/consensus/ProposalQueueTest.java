@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.raft.ClusterConfig;
 import io.cornerstone.server.raft.Envelope;
 import io.cornerstone.server.raft.HardState;
@@ -28,7 +29,7 @@ class ProposalQueueTest {
   private static final ByteString COMMAND = ByteString.copyFromUtf8("command");
 
   private final Set<Long> connected = new HashSet<>();
-  private final PendingCommands pending = new PendingCommands();
+  private final PendingCommands pending = new PendingCommands(MemoryBudget.ofHeap());
   private final ProposalQueue queue = new ProposalQueue(pending, connected::contains);
   private final RaftCore core =
       RaftCore.start(

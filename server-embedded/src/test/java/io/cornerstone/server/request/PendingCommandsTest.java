@@ -7,6 +7,7 @@ import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.PutResponse;
 import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.apply.Outcome;
+import io.cornerstone.server.env.MemoryBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -14,7 +15,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class PendingCommandsTest {
-  private final PendingCommands pending = new PendingCommands();
+  private final MemoryBudget memory = new MemoryBudget(MemoryBudget.BYTES_MIN);
+  private final PendingCommands pending = new PendingCommands(memory);
 
   @Test
   void anAppliedCommandAnswersItsCallerAlone() {
@@ -110,7 +112,7 @@ class PendingCommandsTest {
 
   @Test
   void tooManyBytesAreRefusedUntilSomeLeave() {
-    final ByteString half = ByteString.copyFrom(new byte[(int) (PendingCommands.BYTES_MAX / 2)]);
+    final ByteString half = ByteString.copyFrom(new byte[(int) (memory.pendingBytes() / 2)]);
     assertThat(pending.add(proposal(1, half))).isTrue();
     assertThat(pending.add(proposal(2, half))).isTrue();
     assertThat(pending.add(proposal(3, half))).isFalse();

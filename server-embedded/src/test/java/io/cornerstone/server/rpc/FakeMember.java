@@ -345,6 +345,11 @@ final class FakeMember implements MemberApi, AutoCloseable {
   }
 
   @Override
+  public long indexBytes() {
+    return applier.indexBytes();
+  }
+
+  @Override
   public long storeBytes() {
     return 4096;
   }
