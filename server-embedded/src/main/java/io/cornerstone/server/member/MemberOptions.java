@@ -88,7 +88,8 @@ public record MemberOptions(
   }
 
   WatchHub.Options watchOptions() {
-    return new WatchHub.Options(limits.requestBytesMax(), tuning.progressInterval());
+    return new WatchHub.Options(
+        limits.requestBytesMax(), tuning.progressInterval(), limits.memory());
   }
 
   MembershipOptions membershipOptions() {

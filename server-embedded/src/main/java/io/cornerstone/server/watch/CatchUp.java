@@ -32,11 +32,12 @@ final class CatchUp {
     /** These watchers have reached the current revision. The listener becomes their owner. */
     void caughtUp(List<Watcher> watchers);
 
-    /** The next revision of this watcher is compacted; it is about to be canceled. */
-    void compacted(Watcher watcher);
+    /** The next revision of this watcher is compacted or too large; it is about to be canceled. */
+    void ending(Watcher watcher);
   }
 
   private final SerialExecutor executor;
+  private final EventLimit limit;
   private final Listener listener;
   private final ArrayDeque<Watcher> queue = new ArrayDeque<>();
   private MvccStore store;
@@ -46,7 +47,8 @@ final class CatchUp {
   // Set when the store turns out to be closed, until it is replaced.
   private boolean waitsForStore;
 
-  CatchUp(SerialExecutor executor, MvccStore store, Listener listener) {
+  CatchUp(SerialExecutor executor, MvccStore store, EventLimit limit, Listener listener) {
+    this.limit = limit;
     this.executor = executor;
     this.store = store;
     this.listener = listener;
@@ -143,7 +145,7 @@ final class CatchUp {
     if (watcher.from < compactRevision) {
       // Notify the listener first, so that the id is free by the time the client sees the
       // cancellation.
-      listener.compacted(watcher);
+      listener.ending(watcher);
       // etcd leaves the revision of this header at 0.
       stream.end(watcher, Responses.compacted(watcher.id, stream.header(0), compactRevision));
       return false;
@@ -157,7 +159,7 @@ final class CatchUp {
 
   private void advance(List<Watcher> group, long present) {
     long from = group.get(0).from;
-    Replay replay = new Replay(store, group);
+    Replay replay = new Replay(store, group, limit, listener::ending);
     try {
       replay.read(from, Math.min(present, from + Replay.REVISIONS_MAX - 1));
     } catch (RefusedException e) {

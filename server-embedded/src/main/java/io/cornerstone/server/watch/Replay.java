@@ -3,8 +3,10 @@ package io.cornerstone.server.watch;
 import io.cornerstone.protocol.Event;
 import io.cornerstone.server.mvcc.MvccStore;
 import io.cornerstone.server.watch.ClientStream.Offer;
+import io.cornerstone.server.watch.Collected.Stop;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * One bounded step through past events for a group of watchers. The store is read once for all of
@@ -23,17 +25,24 @@ final class Replay {
   private final MvccStore store;
   private final List<Watcher> group;
   private final Collector collector;
+  private final EventLimit limit;
+  private final Consumer<Watcher> onEnd;
 
   // The last revision that was collected completely, and the total size of the events.
   private long readUpTo;
   private long gatheredBytes;
 
-  Replay(MvccStore store, List<Watcher> group) {
+  /**
+   * @param onEnd is told of a watcher before it is cancelled
+   */
+  Replay(MvccStore store, List<Watcher> group, EventLimit limit, Consumer<Watcher> onEnd) {
+    this.limit = limit;
+    this.onEnd = onEnd;
     this.store = store;
     this.group = group;
     WatcherIndex index = new WatcherIndex();
     group.forEach(index::add);
-    this.collector = new Collector(index);
+    this.collector = new Collector(index, limit, group.get(0));
   }
 
   /**
@@ -46,7 +55,7 @@ final class Replay {
   long read(long from, long until) {
     try {
       readUpTo = from - 1;
-      while (readUpTo < until && gatheredBytes < BYTES_MAX) {
+      while (readUpTo < until && hasRoom()) {
         readChunk(until);
       }
       return readUpTo;
@@ -72,14 +81,14 @@ final class Replay {
               revision.add(event);
             });
     gather(revision);
-    if (gatheredBytes < BYTES_MAX) {
+    if (hasRoom()) {
       readUpTo = chunkUpTo;
     }
   }
 
   /** Collects the events of one complete revision, unless the step is already large enough. */
   private void gather(List<Event> revision) {
-    if (!revision.isEmpty() && gatheredBytes < BYTES_MAX) {
+    if (!revision.isEmpty() && hasRoom()) {
       for (Event event : revision) {
         gatheredBytes += event.getSerializedSize();
         collector.collect(new SharedEvent(store, event));
@@ -91,21 +100,35 @@ final class Replay {
 
   /**
    * Sends a watcher its collected events and advances it past the step. Does not advance it if the
-   * events were not accepted.
+   * events were not accepted. Cancels it at a revision that exceeds the limit.
    *
    * @param revision the revision for the response header
    */
   Offer deliver(Watcher watcher, long revision) {
-    List<Event> events = watcher.collected;
+    Collected collected = watcher.collected;
     watcher.collected = null;
-    if (events != null) {
-      Offer offer = watcher.stream.offerEvents(watcher, revision, events);
+    if (collected != null && !collected.events().isEmpty()) {
+      Offer offer = watcher.stream.offerEvents(watcher, revision, collected.events());
       if (offer != Offer.SENT) {
         return offer;
       }
     }
-    watcher.from = Math.max(watcher.from, readUpTo + 1);
-    return Offer.SENT;
+    if (collected == null || collected.stop() == Stop.NONE) {
+      watcher.from = Math.max(watcher.from, readUpTo + 1);
+      return Offer.SENT;
+    }
+    watcher.from = collected.revision();
+    if (collected.stop() == Stop.DEFERRED) {
+      return Offer.SENT;
+    }
+    ClientStream stream = watcher.stream;
+    onEnd.accept(watcher); // First, so that the id is free when the client sees the cancellation.
+    stream.end(watcher, Responses.tooLarge(watcher.id, stream.header(watcher.from), limit));
+    return Offer.ENDED;
+  }
+
+  private boolean hasRoom() {
+    return gatheredBytes + collector.prevKvBytes() < BYTES_MAX;
   }
 
   private void forgetAll() {

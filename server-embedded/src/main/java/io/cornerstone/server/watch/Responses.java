@@ -37,6 +37,14 @@ final class Responses {
     return response(watchId, header).setCanceled(true).setCompactRevision(compactRevision).build();
   }
 
+  /** Cancels a watcher at the revision in the header, of which it gets no event. */
+  static WatchResponse tooLarge(long watchId, ResponseHeader header, EventLimit limit) {
+    return response(watchId, header)
+        .setCanceled(true)
+        .setCancelReason(limit.reason(header.getRevision()))
+        .build();
+  }
+
   static WatchResponse progress(long watchId, ResponseHeader header) {
     return response(watchId, header).build();
   }

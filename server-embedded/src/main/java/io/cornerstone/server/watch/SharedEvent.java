@@ -29,6 +29,12 @@ final class SharedEvent {
     return plain.getType();
   }
 
+  /** The size of the previous version; 0 unless it was read. */
+  int prevKvBytes() {
+    Event full = withPrevKv;
+    return full == null ? 0 : full.getPrevKv().getSerializedSize();
+  }
+
   /** Returns the message with or without the previous version. */
   Event message(boolean prevKv) {
     if (!prevKv) {
@@ -36,7 +42,10 @@ final class SharedEvent {
     }
     Event full = withPrevKv;
     if (full == null) {
-      Optional<KeyValue> before = store.before(plain.getKv().getKey(), revision());
+      // An event that creates a key has none, also if its transaction has deleted the key before.
+      boolean creates = type() == EventType.PUT && plain.getKv().getCreateRevision() == revision();
+      Optional<KeyValue> before =
+          creates ? Optional.empty() : store.before(plain.getKv().getKey(), revision());
       full = before.map(kv -> plain.toBuilder().setPrevKv(kv).build()).orElse(plain);
       withPrevKv = full;
     }

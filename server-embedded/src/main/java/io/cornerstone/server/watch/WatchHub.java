@@ -7,6 +7,7 @@ import io.cornerstone.protocol.WatchCreateRequest;
 import io.cornerstone.protocol.WatchRequest;
 import io.cornerstone.protocol.WatchResponse;
 import io.cornerstone.server.env.Invariant;
+import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.server.mvcc.MvccStore;
 import io.cornerstone.server.watch.ClientStream.Offer;
@@ -51,14 +52,21 @@ public final class WatchHub implements AutoCloseable {
    * @param requestBytesMax etcd's max-request-bytes. For watchers that allow fragments, a response
    *     that exceeds it by more than 512 KiB is split
    * @param progressInterval interval between progress notifications; 10 minutes in etcd
+   * @param memory limits the events of one revision
    */
-  public record Options(int requestBytesMax, Duration progressInterval) {
+  public record Options(int requestBytesMax, Duration progressInterval, MemoryBudget memory) {
     public static final Options DEFAULT = new Options(1_572_864, Duration.ofMinutes(10));
+
+    /** With the default memory budget. */
+    public Options(int requestBytesMax, Duration progressInterval) {
+      this(requestBytesMax, progressInterval, MemoryBudget.ofHeap());
+    }
   }
 
   private final Executor apply;
   private final SerialExecutor catchUpExecutor;
   private final Options options;
+  private final EventLimit limit;
   private final CatchUp catchUp;
   private final WatchCounts counts = new WatchCounts();
 
@@ -79,7 +87,8 @@ public final class WatchHub implements AutoCloseable {
     this.apply = apply;
     this.catchUpExecutor = catchUp;
     this.options = options;
-    this.catchUp = new CatchUp(catchUp, store, new FromCatchUp());
+    this.limit = EventLimit.of(options.memory(), responseBytesMax());
+    this.catchUp = new CatchUp(catchUp, store, limit, new FromCatchUp());
   }
 
   /**
@@ -115,7 +124,7 @@ public final class WatchHub implements AutoCloseable {
     }
     Invariant.check(revision > published, "revision %s after %s", revision, published);
     published = revision;
-    Collector collector = new Collector(synced);
+    Collector collector = new Collector(synced, limit, null);
     for (Event event : events) {
       collector.collect(new SharedEvent(store, event));
     }
@@ -129,12 +138,17 @@ public final class WatchHub implements AutoCloseable {
     startCatchUp(blocked);
   }
 
-  /** Sends the collected events. Returns false if the client does not accept them now. */
+  /**
+   * Sends the collected events. Returns false if the watcher must catch up instead, which also
+   * cancels it if the revision is too large.
+   */
   private static boolean give(Watcher watcher, long revision) {
-    List<Event> events = watcher.collected;
+    Collected collected = watcher.collected;
     watcher.collected = null;
     watcher.active = true;
-    return events == null || watcher.stream.offerEvents(watcher, revision, events) != Offer.BLOCKED;
+    return collected == null
+        || (collected.stop() == Collected.Stop.NONE
+            && watcher.stream.offerEvents(watcher, revision, collected.events()) != Offer.BLOCKED);
   }
 
   /**
@@ -315,7 +329,7 @@ public final class WatchHub implements AutoCloseable {
     }
 
     @Override
-    public void compacted(Watcher watcher) {
+    public void ending(Watcher watcher) {
       apply.execute(() -> remove(watcher));
     }
   }
@@ -349,7 +363,7 @@ public final class WatchHub implements AutoCloseable {
       startCatchUp(late);
       return;
     }
-    Replay replay = new Replay(store, late);
+    Replay replay = new Replay(store, late, limit, this::remove);
     replay.read(from, published);
     List<Watcher> behind = new ArrayList<>();
     for (Watcher watcher : late) {

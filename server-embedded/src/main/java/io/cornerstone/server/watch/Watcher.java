@@ -1,11 +1,9 @@
 package io.cornerstone.server.watch;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.Event;
 import io.cornerstone.protocol.Event.EventType;
 import io.cornerstone.protocol.WatchCreateRequest;
 import io.cornerstone.protocol.WatchCreateRequest.FilterType;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +53,7 @@ final class Watcher {
   @Nullable Watcher previous;
 
   /** Events collected for the next response; null if there are none. */
-  @Nullable List<Event> collected;
+  @Nullable Collected collected;
 
   Watcher(ClientStream stream, long id, WatchCreateRequest request) {
     this.stream = stream;

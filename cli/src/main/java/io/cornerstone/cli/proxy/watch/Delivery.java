@@ -73,7 +73,12 @@ final class Delivery {
       feeds.close(pendingFeed);
       return;
     }
-    Feed existing = feeds.find(watcher.stream.caller, pendingFeed.span, watcher.next, Feed::isLive);
+    Feed existing =
+        feeds.find(
+            watcher.stream.caller,
+            pendingFeed.span,
+            watcher.next,
+            feed -> feed.isLive() && feed.suits(watcher.selection));
     if (existing == null) {
       feeds.share(pendingFeed, watcher.next);
       attach(watcher, pendingFeed);
@@ -94,13 +99,18 @@ final class Delivery {
 
   private void place(Watcher watcher, Predicate<Feed> isSuitable) {
     Span span = watcher.selection.span();
-    Feed feed = feeds.find(watcher.stream.caller, span, watcher.next, isSuitable);
+    boolean isExact = watcher.needsExactFeed;
+    watcher.needsExactFeed = false;
+    Predicate<Feed> serves =
+        other -> isExact ? other.isExactly(watcher.selection) : other.suits(watcher.selection);
+    Feed feed = feeds.find(watcher.stream.caller, span, watcher.next, isSuitable.and(serves));
     if (feed == null) {
       // Starts one revision early: a member reports no progress while a watch starts in its future.
       feed =
           feeds.open(
               watcher.stream.caller,
               span,
+              !isExact || watcher.selection.hasPrevKv(),
               Math.max(watcher.floor, watcher.next - 1),
               watcher.needsOwnLink);
       feeds.share(feed, watcher.next);
@@ -251,7 +261,11 @@ final class Delivery {
       place(feeds.close(feed));
     } else if (feed.hasAdvanced || feed.isLive()) {
       Feed target =
-          feeds.find(feed.link.caller, feed.span, from, other -> other != feed && other.isLive());
+          feeds.find(
+              feed.link.caller,
+              feed.span,
+              from,
+              other -> other != feed && other.isLive() && (other.hasPrevKv || !feed.hasPrevKv));
       if (target != null) {
         feeds.close(feed).forEach(watcher -> attach(watcher, target));
       }

@@ -17,6 +17,10 @@ final class Feed {
   final long id;
 
   final Span span;
+
+  /** False only for watchers that have lost a feed to a revision that was too large. */
+  final boolean hasPrevKv;
+
   final Link link;
   final Backlog backlog;
 
@@ -56,7 +60,8 @@ final class Feed {
     }
   }
 
-  Feed(long id, Span span, Link link) {
+  Feed(long id, Span span, boolean hasPrevKv, Link link) {
+    this.hasPrevKv = hasPrevKv;
     this.id = id;
     this.span = span;
     this.link = link;
@@ -70,6 +75,15 @@ final class Feed {
   /** Returns whether the feed has received all events from before its creation. */
   boolean isLive() {
     return isCreated() && backlog.next() > createdRevision;
+  }
+
+  boolean suits(Selection selection) {
+    return hasPrevKv || !selection.hasPrevKv();
+  }
+
+  /** Returns whether the feed asks the member for no more than this selection needs. */
+  boolean isExactly(Selection selection) {
+    return hasPrevKv == selection.hasPrevKv() && span.equals(selection.span());
   }
 
   int size() {

@@ -46,7 +46,7 @@ final class Feeds {
   }
 
   /** Creates a watch at a member, with the token of a caller. */
-  Feed open(Caller caller, Span span, long startRevision, boolean needsOwnLink) {
+  Feed open(Caller caller, Span span, boolean hasPrevKv, long startRevision, boolean needsOwnLink) {
     Link link = needsOwnLink ? null : newestLinks.get(caller);
     if (link == null || link.isCongested() || (startRevision != 0 && !link.acceptsHistory())) {
       link = new Link(caller, members.pick(), needsOwnLink, executor, listener);
@@ -56,7 +56,7 @@ final class Feeds {
         newestLinks.put(caller, link);
       }
     }
-    Feed feed = new Feed(++lastId, span, link);
+    Feed feed = new Feed(++lastId, span, hasPrevKv, link);
     link.add(feed, startRevision);
     counts.feeds.increment();
     return feed;

@@ -141,7 +141,7 @@ final class Link {
             .setKey(feed.span.key())
             .setRangeEnd(feed.span.rangeEnd())
             .setStartRevision(startRevision)
-            .setPrevKv(true)
+            .setPrevKv(feed.hasPrevKv)
             .setProgressNotify(true);
     stream.send(WatchRequest.newBuilder().setCreateRequest(create).build());
   }

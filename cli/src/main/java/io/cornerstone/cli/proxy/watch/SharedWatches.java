@@ -13,6 +13,7 @@ import io.cornerstone.protocol.WatchCreateRequest;
 import io.cornerstone.protocol.WatchRequest;
 import io.cornerstone.protocol.WatchResponse;
 import io.cornerstone.server.env.SerialExecutor;
+import io.cornerstone.server.watch.EventLimit;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -172,6 +173,7 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
         feeds.open(
             stream.caller,
             Span.of(request),
+            true,
             Math.min(0, request.getStartRevision()),
             stream.needsOwnLink);
     pendingFeed.creatingStream = stream;
@@ -312,6 +314,8 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
     public void onResponse(Feed feed, WatchResponse response) {
       if (response.getCompactRevision() != 0) {
         compacted(feed, response);
+      } else if (EventLimit.isReason(response.getCancelReason())) {
+        tooLarge(feed, response);
       } else if (response.getCanceled()) {
         endStreams(feed, NOT_RESUMED);
       } else if (response.getEventsCount() == 0) {
@@ -373,6 +377,27 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
           watcher.floor = revision;
           orphans.add(watcher);
         }
+      }
+    }
+
+    /**
+     * Cancels the watchers for which a member would refuse the revision too. The others get a feed
+     * that asks for less, or that starts after the revision.
+     */
+    private void tooLarge(Feed feed, WatchResponse response) {
+      long revision = response.getHeader().getRevision();
+      feed.watchers().forEach(delivery::sendNow);
+      delivery.flush();
+      for (Watcher watcher : feeds.close(feed)) {
+        if (Math.max(watcher.next, watcher.start) > revision) {
+          watcher.next = Math.max(watcher.next, revision + 1);
+          watcher.floor = Math.max(watcher.floor, revision + 1);
+        } else if (feed.isExactly(watcher.selection) && watcher.next >= feed.backlog.next()) {
+          cancel(watcher, response.toBuilder());
+          continue;
+        }
+        watcher.needsExactFeed = true;
+        orphans.add(watcher);
       }
     }
 

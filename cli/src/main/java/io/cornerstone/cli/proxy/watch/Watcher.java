@@ -38,6 +38,9 @@ final class Watcher {
   /** Whether an oversized message, possibly for another watcher, has ended its last link. */
   boolean needsOwnLink;
 
+  /** Whether a revision was too large for its last feed, which may have asked for more. */
+  boolean needsExactFeed;
+
   /**
    * @param revision revision of the store when the watcher was created
    */

@@ -1,0 +1,60 @@
+package io.cornerstone.server.watch;
+
+import io.cornerstone.protocol.Event;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The events for the next response of one watcher. It contains whole revisions only. */
+final class Collected {
+  /** Why the collection has stopped. */
+  enum Stop {
+    NONE,
+    /** The revision exceeds the limit for one watcher. */
+    TOO_LARGE,
+    /** Other watchers have used up the memory; the revision is read again later. */
+    DEFERRED
+  }
+
+  private final List<Event> events = new ArrayList<>(1);
+  private Stop stop = Stop.NONE;
+
+  // The revision that is being collected, the index of its first event, and its size so far.
+  private long revision;
+  private int revisionStart;
+  private long revisionBytes;
+
+  List<Event> events() {
+    return events;
+  }
+
+  Stop stop() {
+    return stop;
+  }
+
+  /** After a stop, the first revision that is missing. */
+  long revision() {
+    return revision;
+  }
+
+  /** Must precede each {@link #add} and {@link #stopWith}. */
+  void moveTo(long eventRevision) {
+    if (eventRevision != revision) {
+      revision = eventRevision;
+      revisionStart = events.size();
+      revisionBytes = 0;
+    }
+  }
+
+  /** Adds an event, and returns the size of its revision so far. */
+  long add(Event event) {
+    events.add(event);
+    revisionBytes += event.getSerializedSize();
+    return revisionBytes;
+  }
+
+  /** Drops the events of the current revision. */
+  void stopWith(Stop reason) {
+    stop = reason;
+    events.subList(revisionStart, events.size()).clear();
+  }
+}

@@ -1,0 +1,22 @@
+package io.cornerstone.server.watch;
+
+import io.cornerstone.server.env.MemoryBudget;
+
+/** Limits the encoded events that one watcher gets for one revision. */
+public record EventLimit(MemoryBudget memory, long bytesMax) {
+  private static final String USE = "the events of a watcher";
+
+  /** The limit always admits the largest write together with its previous value. */
+  static EventLimit of(MemoryBudget memory, int responseBytesMax) {
+    return new EventLimit(memory, Math.max(memory.watchBytes(), 2L * responseBytesMax));
+  }
+
+  /** Returns whether a watcher was cancelled for this limit. The header then has the revision. */
+  public static boolean isReason(String cancelReason) {
+    return cancelReason.endsWith(USE);
+  }
+
+  String reason(long revision) {
+    return "etcdserver: revision " + revision + " exceeds " + memory.describe(bytesMax, USE);
+  }
+}

@@ -1,0 +1,118 @@
+package io.cornerstone.server.watch;
+
+import static io.cornerstone.server.watch.HubFixture.bytes;
+import static io.cornerstone.server.watch.HubFixture.create;
+import static io.cornerstone.server.watch.HubFixture.watchKey;
+import static io.cornerstone.server.watch.HubFixture.watchRange;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.protocol.WatchCreateRequest;
+import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.server.env.MemoryBudget;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Revisions whose events exceed the memory for watchers, which is 1 MiB here. */
+class EventLimitTest {
+  private static final int KEYS = 8;
+  private static final long DELETE = KEYS + 2;
+  private static final String LARGE = "x".repeat(300_000);
+
+  private final HubFixture at =
+      new HubFixture(
+          new WatchHub.Options(
+              0, Duration.ofMinutes(10), new MemoryBudget(MemoryBudget.BYTES_MIN)));
+
+  @Test
+  void liveWatcherIsCancelledWithTheReason() {
+    fill();
+    RecordingSink previous = watch(watchRange("k", "l").setPrevKv(true));
+    RecordingSink plain = watch(watchRange("k", "l"));
+    deleteAll();
+
+    assertCancelledAfter(previous, 0);
+    assertThat(events(plain)).isEqualTo(KEYS);
+    assertThat(last(plain).getCanceled()).isFalse();
+  }
+
+  @Test
+  void watcherThatCatchesUpGetsAllEarlierRevisions() {
+    fill();
+    deleteAll();
+
+    assertCancelledAfter(watch(watchRange("k", "l").setPrevKv(true).setStartRevision(1)), KEYS);
+  }
+
+  @Test
+  void limitAlsoHoldsWithoutPreviousVersions() {
+    IntStream.range(0, KEYS).forEach(i -> at.put("k" + i + LARGE, ""));
+    RecordingSink live = watch(watchRange("k", "l"));
+    deleteAll();
+
+    assertCancelledAfter(live, 0);
+    assertCancelledAfter(watch(watchRange("k", "l").setStartRevision(1)), KEYS);
+  }
+
+  @Test
+  void watchersThatFitOnlyOneAfterTheOtherGetTheirEvents() {
+    fill();
+    List<RecordingSink> sinks =
+        IntStream.range(0, KEYS).mapToObj(i -> watch(watchKey("k" + i).setPrevKv(true))).toList();
+    at.change(txn -> txn.delete(bytes("k"), bytes("l")));
+    assertThat(sinks.stream().mapToInt(EventLimitTest::events).sum()).isEqualTo(4);
+
+    at.settle();
+
+    for (RecordingSink sink : sinks) {
+      assertThat(events(sink)).isEqualTo(1);
+      assertThat(last(sink).getEvents(0).getPrevKv().getValue().size()).isEqualTo(LARGE.length());
+    }
+  }
+
+  @Test
+  void eventThatCreatesAKeyHasNoPreviousVersion() {
+    at.put("b", "old");
+    RecordingSink sink = watch(watchKey("b").setPrevKv(true));
+    at.change(
+        txn -> {
+          txn.delete(bytes("a"), bytes("c"));
+          txn.set(bytes("b"), bytes("new"), 0);
+        });
+
+    assertThat(RecordingSink.text(last(sink))).isEqualTo("#0@3 -b<old/3 b=new/3");
+  }
+
+  private void fill() {
+    IntStream.range(0, KEYS).forEach(i -> at.put("k" + i, LARGE));
+  }
+
+  private void deleteAll() {
+    at.change(txn -> txn.delete(bytes("k"), bytes("l")));
+    at.settle();
+  }
+
+  private RecordingSink watch(WatchCreateRequest.Builder request) {
+    RecordingSink sink = new RecordingSink();
+    at.hub.open(sink).request(create(request));
+    at.settle();
+    return sink;
+  }
+
+  private static void assertCancelledAfter(RecordingSink sink, int events) {
+    assertThat(events(sink)).isEqualTo(events);
+    assertThat(last(sink).getCanceled()).isTrue();
+    assertThat(last(sink).getHeader().getRevision()).isEqualTo(DELETE);
+    assertThat(last(sink).getCancelReason())
+        .contains("revision " + DELETE, "1048576 bytes", "memory-budget-bytes=16777216");
+  }
+
+  private static int events(RecordingSink sink) {
+    return sink.all().stream().mapToInt(WatchResponse::getEventsCount).sum();
+  }
+
+  private static WatchResponse last(RecordingSink sink) {
+    return sink.all().get(sink.all().size() - 1);
+  }
+}
