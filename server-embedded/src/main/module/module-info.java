@@ -50,6 +50,8 @@ module io.cornerstone.server {
       io.cornerstone.testkit;
   exports io.cornerstone.server.token to
       io.cornerstone.testkit;
+  exports io.cornerstone.server.version to
+      io.cornerstone.testkit;
   exports io.cornerstone.server.wal to
       io.cornerstone.testkit;
   exports io.cornerstone.server.x509 to

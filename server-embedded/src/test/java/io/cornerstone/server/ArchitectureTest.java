@@ -52,6 +52,7 @@ class ArchitectureTest {
       List.of(
           Layer.of(
               "boot",
+              "version",
               "http",
               "rpc",
               "metrics",
@@ -70,6 +71,7 @@ class ArchitectureTest {
           Layer.of("metrics", "rpc", "member", "watch", "auth", "raft"),
           Layer.of(
               "rpc",
+              "version",
               "member",
               "membership",
               "watch",
@@ -83,6 +85,7 @@ class ArchitectureTest {
               "raft"),
           Layer.of(
               "member",
+              "version",
               "upkeep",
               "membership",
               "consensus",
@@ -103,6 +106,7 @@ class ArchitectureTest {
           Layer.of("membership", "datadir", "request", "peer", "apply", "auth", "raft"),
           Layer.of(
               "consensus",
+              "version",
               "replica",
               "datadir",
               "request",
@@ -126,17 +130,19 @@ class ArchitectureTest {
               "lease",
               "mvcc",
               "raft"),
-          Layer.of("datadir", "snapshot", "store", "wal", "apply", "auth", "mvcc", "raft"),
+          Layer.of(
+              "datadir", "version", "snapshot", "store", "wal", "apply", "auth", "mvcc", "raft"),
           Layer.of("request", "apply", "mvcc"),
           Layer.of("watch", "mvcc"),
-          Layer.of("backup", "bolt", "mvcc", "raft"),
-          Layer.of("peer", "snapshot", "auth", "raft"),
+          Layer.of("backup", "version", "apply", "bolt", "mvcc", "raft"),
+          Layer.of("peer", "version", "snapshot", "auth", "raft"),
           Layer.of("tls", "x509"),
           Layer.of("snapshot", "raft"),
           Layer.of("store", "mvcc", "raft"),
           Layer.of("wal", "raft"),
           Layer.of("token", "x509", "auth"),
           Layer.of("x509"),
+          Layer.of("version", "apply", "auth"),
           Layer.of("apply", "auth", "lease", "mvcc", "raft"),
           Layer.of("auth", "mvcc"),
           Layer.of("lease"),

@@ -131,6 +131,11 @@ final class FaultyPeers implements PeerNetwork {
     return call(leader, timeout, () -> network.promote(leader, memberId, caller, timeout));
   }
 
+  @Override
+  public CompletableFuture<Integer> version(long member, int mark, Duration timeout) {
+    return call(member, timeout, () -> network.version(member, mark, timeout));
+  }
+
   private <T> CompletableFuture<T> call(
       long to, Duration timeout, Supplier<CompletableFuture<T>> call) {
     Pair pair = lanes.apply(to);

@@ -1,6 +1,7 @@
 package io.cornerstone.server.apply;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Empty;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
@@ -70,6 +71,7 @@ public final class Applier {
   private final AuthCommands authCommands;
   private volatile LogPosition applied;
   private volatile long leaseCount;
+  private volatile int clusterVersion;
   private int uncommittedChanges;
   private long responseBytesMax; // Of the command that is being applied.
 
@@ -83,6 +85,7 @@ public final class Applier {
     this.authCommands = new AuthCommands(access);
     this.leaseCount = lessor.leases().size();
     this.applied = engine.committed();
+    this.clusterVersion = VersionRaise.stored(engine.state(VersionRaise.BUCKET));
   }
 
   /**
@@ -120,6 +123,11 @@ public final class Applier {
    */
   public List<Member> members() {
     return members.members();
+  }
+
+  /** The version that all members need for this state. Any thread. */
+  public int clusterVersion() {
+    return clusterVersion;
   }
 
   /** The active alarms. Immutable; any thread. */
@@ -212,6 +220,7 @@ public final class Applier {
             done(members.update(parse(MemberUpdateRequest.parser(), payload)), List.of());
         case MEMBER_REMOVE ->
             done(members.remove(parse(MemberRemoveRequest.parser(), payload)), List.of());
+        case VERSION_RAISE -> raise(VersionRaise.decode(payload));
         case AUTH_ENABLE,
             AUTH_DISABLE,
             AUTHENTICATE,
@@ -359,6 +368,11 @@ public final class Applier {
 
   private void keep(long leaseId, LeaseState state) {
     engine.putState(LEASE_BUCKET, Ids.encode(leaseId), state.encode());
+  }
+
+  private Outcome raise(VersionRaise raise) {
+    clusterVersion = raise.apply(engine, clusterVersion, members.members());
+    return done(Empty.getDefaultInstance(), List.of());
   }
 
   private Outcome alarm(AlarmRequest request, Identity sender) {

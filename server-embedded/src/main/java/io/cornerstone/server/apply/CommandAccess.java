@@ -40,7 +40,7 @@ final class CommandAccess {
           AUTH_ROLE_GRANT_PERMISSION,
           AUTH_ROLE_REVOKE_PERMISSION ->
           state.checkRoot(sender);
-      case MEMBER_PUBLISH, LEASE_CHECKPOINT, AUTHENTICATE ->
+      case MEMBER_PUBLISH, LEASE_CHECKPOINT, AUTHENTICATE, VERSION_RAISE ->
           throw new RefusedException(EtcdError.PERMISSION_DENIED); // Only for the server itself.
     }
   }

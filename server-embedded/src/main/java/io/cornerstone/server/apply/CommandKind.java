@@ -42,7 +42,12 @@ public enum CommandKind {
   AUTH_ROLE_ADD(23),
   AUTH_ROLE_DELETE(24),
   AUTH_ROLE_GRANT_PERMISSION(25),
-  AUTH_ROLE_REVOKE_PERMISSION(26);
+  AUTH_ROLE_REVOKE_PERMISSION(26),
+  /**
+   * Raises the cluster version; the payload is a {@link VersionRaise}. It depends on the members,
+   * so it is ordered with their changes.
+   */
+  VERSION_RAISE(27);
 
   private static final CommandKind[] ALL = values();
 
@@ -69,7 +74,8 @@ public enum CommandKind {
   /** Whether the command is a configuration change and must be proposed as one. */
   public boolean isConfig() {
     return switch (this) {
-      case MEMBER_ADD, LEARNER_ADD, MEMBER_PROMOTE, MEMBER_UPDATE, MEMBER_REMOVE -> true;
+      case MEMBER_ADD, LEARNER_ADD, MEMBER_PROMOTE, MEMBER_UPDATE, MEMBER_REMOVE, VERSION_RAISE ->
+          true;
       default -> false;
     };
   }

@@ -32,6 +32,15 @@ final class EtcdBuckets {
   static final String FINISHED_COMPACT = "finishedCompactRev";
   static final String STORAGE_VERSION = "storageVersion";
 
+  /** In the meta bucket, if the cluster version was raised. */
+  static final String CLUSTER_VERSION = "cornerstoneVersion";
+
+  /**
+   * The key of a lease with id and TTL 0, which accompanies {@link #CLUSTER_VERSION}. Programs that
+   * do not know that entry refuse the file for this lease, while etcd lets it expire.
+   */
+  static final ByteString VERSION_LEASE = ByteString.copyFrom(new byte[Long.BYTES]);
+
   private static final int REVISION_BYTES = 17;
   private static final byte TOMBSTONE_MARK = 't';
   private static final int LEASE_ID_FIELD = 1;

@@ -5,11 +5,13 @@ import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.KeyValue;
 import io.cornerstone.protocol.Member;
+import io.cornerstone.server.apply.VersionRaise;
 import io.cornerstone.server.bolt.BoltWriter;
 import io.cornerstone.server.bolt.FileLayout;
 import io.cornerstone.server.mvcc.Engine;
 import io.cornerstone.server.mvcc.Engine.Change;
 import io.cornerstone.server.mvcc.Revision;
+import io.cornerstone.server.version.Program;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -115,7 +117,14 @@ final class Export {
           EtcdBuckets.lease(StateNames.number(lease.getKey()), StateNames.number(lease.getValue()));
       entries.put(lease.getKey(), ByteString.copyFrom(value));
     }
+    if (clusterVersion() > Program.FIRST) {
+      entries.put(EtcdBuckets.VERSION_LEASE, ByteString.copyFrom(EtcdBuckets.lease(0, 0)));
+    }
     return entries;
+  }
+
+  private int clusterVersion() {
+    return VersionRaise.stored(view.state(VersionRaise.BUCKET));
   }
 
   private SortedMap<ByteString, ByteString> members() throws IOException {
@@ -160,6 +169,9 @@ final class Export {
         entries,
         EtcdBuckets.STORAGE_VERSION,
         SnapshotContent.STORAGE_VERSION.getBytes(StandardCharsets.UTF_8));
+    if (clusterVersion() > Program.FIRST) {
+      set(entries, EtcdBuckets.CLUSTER_VERSION, EtcdBuckets.number(clusterVersion()));
+    }
     ByteString compacted = view.state(StateNames.META).get(StateNames.COMPACT_REVISION);
     if (compacted != null) {
       Revision revision = new Revision(StateNames.number(compacted), 0);

@@ -4,15 +4,18 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.cornerstone.protocol.AlarmMember;
 import io.cornerstone.protocol.KeyValue;
+import io.cornerstone.server.apply.VersionRaise;
 import io.cornerstone.server.bolt.BoltReader;
 import io.cornerstone.server.mvcc.Engine;
 import io.cornerstone.server.mvcc.Revision;
 import io.cornerstone.server.raft.LogPosition;
+import io.cornerstone.server.version.Program;
 import java.io.IOException;
 
 /**
  * Loads a snapshot file into an empty engine: all revisions, the compact revision, leases, alarms,
- * users and roles. Skips the membership and the log position, which belong to the old cluster.
+ * users, roles and the cluster version. Skips the membership and the log position, which belong to
+ * the old cluster.
  */
 public final class Import {
   /** Interval of provisional commits, which let the engine seal its segments. */
@@ -24,12 +27,15 @@ public final class Import {
   private final SnapshotFile file;
   private final BoltReader reader;
   private final Engine engine;
+  private final Program program;
+  private int clusterVersion = Program.FIRST;
   private long compactRevision = -1;
   private long lastMain = FIRST_REVISION;
   private long uncommitted;
   private ByteString authRevision = ByteString.EMPTY;
 
-  private Import(SnapshotFile file, Engine engine) {
+  private Import(SnapshotFile file, Engine engine, Program program) {
+    this.program = program;
     this.file = file;
     this.reader = file.reader();
     this.engine = engine;
@@ -43,7 +49,13 @@ public final class Import {
    * @throws IOException with a message of one line, if the file cannot be used
    */
   public static void run(SnapshotFile file, Engine engine, long bumpRevisions) throws IOException {
-    new Import(file, engine).run(bumpRevisions);
+    run(file, engine, bumpRevisions, Program.CURRENT);
+  }
+
+  /** Like {@link #run(SnapshotFile, Engine, long)}, for a program of any version. */
+  public static void run(SnapshotFile file, Engine engine, long bumpRevisions, Program program)
+      throws IOException {
+    new Import(file, engine, program).run(bumpRevisions);
   }
 
   private void run(long bumpRevisions) throws IOException {
@@ -86,7 +98,21 @@ public final class Import {
     if (EtcdBuckets.is(key, EtcdBuckets.SCHEDULED_COMPACT)
         || EtcdBuckets.is(key, EtcdBuckets.FINISHED_COMPACT)) {
       compactRevision = Math.max(compactRevision, revision(value).revision().main());
+    } else if (EtcdBuckets.is(key, EtcdBuckets.CLUSTER_VERSION)) {
+      version(value);
     }
+  }
+
+  private void version(byte[] value) throws IOException {
+    long version = value.length == Long.BYTES ? StateNames.number(EtcdBuckets.bytes(value)) : 0;
+    if (version <= Program.FIRST || version > Integer.MAX_VALUE) {
+      throw refused("it has an invalid version");
+    }
+    clusterVersion = (int) version;
+    if (clusterVersion > program.version()) {
+      throw refused(program.tooOldFor("it", clusterVersion));
+    }
+    VersionRaise.store(engine, clusterVersion);
   }
 
   private EtcdBuckets.RevisionKey revision(byte[] key) throws IOException {
@@ -129,6 +155,10 @@ public final class Import {
   }
 
   private void lease(byte[] key, byte[] value) throws IOException {
+    if (clusterVersion > Program.FIRST
+        && EtcdBuckets.bytes(key).equals(EtcdBuckets.VERSION_LEASE)) {
+      return;
+    }
     long ttl;
     try {
       ttl = EtcdBuckets.leaseTtl(value);

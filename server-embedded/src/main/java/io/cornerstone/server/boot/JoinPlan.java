@@ -9,6 +9,7 @@ import io.cornerstone.server.member.MemberStart;
 import io.cornerstone.server.peer.ClusterIntroduction;
 import io.cornerstone.server.peer.EventLoops;
 import io.cornerstone.server.peer.SocketFiles;
+import io.cornerstone.server.version.Program;
 import io.cornerstone.server.wal.Wal;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -31,7 +32,12 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param members configured members, name to peer URLs, including this one
  */
-record JoinPlan(String name, Map<String, List<URI>> members, EventLoops loops, SerialExecutor timer)
+record JoinPlan(
+    String name,
+    Map<String, List<URI>> members,
+    Program program,
+    EventLoops loops,
+    SerialExecutor timer)
     implements MemberStart.Origin {
   private static final ServerLog log = ServerLog.of(JoinPlan.class);
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
@@ -50,7 +56,7 @@ record JoinPlan(String name, Map<String, List<URI>> members, EventLoops loops, S
     for (int round = 0; round < ROUNDS_MAX; round++) {
       for (URI peer : others()) {
         try {
-          return initial(ClusterIntroduction.ask(loops, peer, ANSWER_TIMEOUT));
+          return initial(ClusterIntroduction.ask(loops, peer, program, ANSWER_TIMEOUT));
         } catch (StartedBeforeException e) {
           throw e;
         } catch (IOException e) {

@@ -369,7 +369,8 @@ public final class ServerRun {
               random,
               disk,
               metrics.meter(),
-              TokenSetup.of(config.access(), seams.lifetimes(), random)),
+              TokenSetup.of(config.access(), seams.lifetimes(), random),
+              seams.program()),
           new MemberStart(
               dataDir,
               config.storage().walDir().orElse(null),
@@ -389,6 +390,7 @@ public final class ServerRun {
         ? new JoinPlan(
             config.name(),
             config.cluster().initialMembers(),
+            seams.program(),
             loops,
             scheduler.serial("join-" + config.name()))
         : () -> FoundingPlan.of(config, peerPort.urls());

@@ -9,6 +9,7 @@ import io.cornerstone.server.http.HttpExtension;
 import io.cornerstone.server.peer.EventLoops;
 import io.cornerstone.server.peer.PeerIdentity;
 import io.cornerstone.server.peer.PeerNetwork;
+import io.cornerstone.server.version.Program;
 import java.util.Optional;
 
 /**
@@ -27,6 +28,11 @@ public interface ServerSeams {
   /** Returns the clock for the lifetimes of leases and for the age of the history. */
   default Clock lifetimes() {
     return clock();
+  }
+
+  /** Returns the version that the member runs. */
+  default Program program() {
+    return Program.CURRENT;
   }
 
   default Disk disk() {

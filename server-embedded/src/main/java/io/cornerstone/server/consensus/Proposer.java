@@ -11,6 +11,7 @@ import io.cornerstone.server.env.Clock;
 import io.cornerstone.server.replica.Replica;
 import io.cornerstone.server.request.OpenRequests;
 import io.cornerstone.server.request.Proposal;
+import io.cornerstone.server.version.VersionGate;
 import java.util.concurrent.CompletableFuture;
 
 /** Proposes commands for callers that wait until this member has applied them. Any thread. */
@@ -20,9 +21,13 @@ public final class Proposer {
   private final RaftLoop raft;
   private final Replica replica;
   private final OpenRequests requests;
+  private final VersionGate versions;
+  private final VersionGate.Log log = this::append;
   private final Clock clock;
 
-  public Proposer(RaftLoop raft, Replica replica, OpenRequests requests, Clock clock) {
+  public Proposer(
+      RaftLoop raft, Replica replica, OpenRequests requests, VersionGate versions, Clock clock) {
+    this.versions = versions;
     this.raft = raft;
     this.replica = replica;
     this.requests = requests;
@@ -42,6 +47,11 @@ public final class Proposer {
 
   /** Like {@link #propose}, also with a backlog: for commands that keep leases alive. */
   public CompletableFuture<Outcome> proposeAnyway(
+      CommandKind kind, ByteString payload, Identity identity) {
+    return versions.propose(kind, payload, identity, log);
+  }
+
+  private CompletableFuture<Outcome> append(
       CommandKind kind, ByteString payload, Identity identity) {
     final long requestId = requests.ids().next();
     return submit(requestId, kind, new Command(requestId, kind, identity, payload).encode());

@@ -94,6 +94,10 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
+  public VersionMark versionMark() {
+    return stores.mark();
+  }
+
   public StoreDirectory stores() {
     return stores;
   }

@@ -3,6 +3,7 @@ package io.cornerstone.server.datadir;
 import io.cornerstone.server.env.Disk;
 import io.cornerstone.server.mvcc.Engine;
 import io.cornerstone.server.store.SegmentEngine;
+import io.cornerstone.server.version.Program;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -25,7 +26,7 @@ public final class OfflineStore implements AutoCloseable {
    * Opens the store.
    *
    * @throws IOException with a message of one line, if there is no store, a member uses it, or it
-   *     is damaged
+   *     is damaged or of a later version
    */
   public static OfflineStore open(Disk disk, Path dataDir) throws IOException {
     if (!disk.exists(dataDir.resolve("member"))) {
@@ -33,6 +34,7 @@ public final class OfflineStore implements AutoCloseable {
     }
     final DataDirectory directory = DataDirectory.lock(disk, dataDir, FileSizes.DEFAULT);
     try {
+      directory.versionMark().check(Program.CURRENT, dataDir);
       final Path store =
           directory
               .stores()

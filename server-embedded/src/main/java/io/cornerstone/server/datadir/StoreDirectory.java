@@ -30,18 +30,24 @@ public final class StoreDirectory {
   private final Disk disk;
   private final Path root;
   private final SegmentEngine.Options options;
+  private final VersionMark mark;
 
   StoreDirectory(Disk disk, Path root, SegmentEngine.Options options) {
     this.disk = disk;
     this.root = root;
     this.options = options;
+    this.mark = new VersionMark(disk, root);
+  }
+
+  VersionMark mark() {
+    return mark;
   }
 
   /** The store with the highest applied index; empty if there is none. */
   Optional<Path> mostAdvanced() throws IOException {
     final List<Path> stores =
         disk.list(root).stream()
-            .filter(name -> NAME.matcher(name).matches())
+            .filter(name -> NAME.matcher(name).matches() && !name.equals(VersionMark.NAME))
             .map(root::resolve)
             .toList();
     if (stores.size() <= 1) {
@@ -96,7 +102,9 @@ public final class StoreDirectory {
     try {
       content.fill(engine);
       engine.commit(LogPosition.ZERO);
-      Applier.open(engine).bootstrap(initial.members()); // Fails if the content makes no sense.
+      final Applier applier = Applier.open(engine); // Fails if the content makes no sense.
+      applier.bootstrap(initial.members());
+      mark.raise(applier.clusterVersion());
       engine.commit(start);
       engine.close();
     } finally {
@@ -164,7 +172,7 @@ public final class StoreDirectory {
   /** Deletes all other stores. */
   void deleteAllBut(Path directory) throws IOException {
     for (String name : disk.list(root)) {
-      if (!directory.equals(root.resolve(name))) {
+      if (!directory.equals(root.resolve(name)) && !name.equals(VersionMark.NAME)) {
         delete(root.resolve(name));
       }
     }

@@ -1,12 +1,17 @@
 package io.cornerstone.server.member;
 
+import io.cornerstone.server.apply.Applier;
 import io.cornerstone.server.datadir.DataDirectory;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.datadir.NewCluster;
 import io.cornerstone.server.env.Disk;
 import io.cornerstone.server.env.ServerLog;
+import io.cornerstone.server.membership.PeerUrls;
 import io.cornerstone.server.mvcc.Engine;
+import io.cornerstone.server.peer.PeerIdentity;
 import io.cornerstone.server.replica.Replica;
+import io.cornerstone.server.version.KnownVersions;
+import io.cornerstone.server.version.Program;
 import io.cornerstone.server.wal.Wal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,9 +30,10 @@ final class MemberFiles {
   }
 
   /** Locks the data directory, creates the member if it is empty, and opens the files. */
-  static MemberFiles open(Disk disk, MemberStart start) throws IOException {
+  static MemberFiles open(Disk disk, MemberStart start, Program program) throws IOException {
     final DataDirectory directory = lock(disk, start);
     try {
+      directory.versionMark().check(program, start.dataDir());
       if (directory.isFresh()) {
         directory.create(start.origin().find());
       }
@@ -73,6 +79,17 @@ final class MemberFiles {
               + " of cluster "
               + Long.toHexString(wanted.clusterId()));
     }
+  }
+
+  /** The member and its peers according to the state at the start. */
+  PeerIdentity peerIdentity(MemberOptions options, Program program) {
+    final long self = opened.identity().memberId();
+    final Applier applier = opened.stateMachine().applier();
+    final PeerUrls urls = PeerUrls.of(applier.members(), self, options.peerUrls());
+    final KnownVersions versions = new KnownVersions(program);
+    versions.clusterHas(applier.clusterVersion());
+    return new PeerIdentity(
+        options.name(), opened.identity().clusterId(), self, urls.own(), urls.others(), versions);
   }
 
   DataDirectory directory() {

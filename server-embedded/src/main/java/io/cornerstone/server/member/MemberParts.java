@@ -1,9 +1,11 @@
 package io.cornerstone.server.member;
 
+import io.cornerstone.server.apply.Applier;
 import io.cornerstone.server.consensus.RaftLoop;
 import io.cornerstone.server.consensus.RaftSeams;
 import io.cornerstone.server.datadir.DataDirectory;
 import io.cornerstone.server.datadir.SnapshotReceiver;
+import io.cornerstone.server.datadir.VersionMark;
 import io.cornerstone.server.env.Clock;
 import io.cornerstone.server.env.FailStop;
 import io.cornerstone.server.env.MemoryBudget;
@@ -20,6 +22,7 @@ import io.cornerstone.server.replica.Readers;
 import io.cornerstone.server.replica.ReplicaSeams;
 import io.cornerstone.server.replica.StoreSync;
 import io.cornerstone.server.request.OpenRequests;
+import io.cornerstone.server.version.KnownVersions;
 import io.cornerstone.server.watch.WatchHub;
 import java.util.List;
 
@@ -38,6 +41,7 @@ final class MemberParts {
   private final Readers readers;
   private final WatchHub watches;
   private final MembershipUpdater membershipUpdater;
+  private final VersionUpdater versions;
   private final ApplyLoop apply;
   private final RaftLoop raft;
   private final SnapshotReceiver snapshotReceiver;
@@ -78,6 +82,7 @@ final class MemberParts {
       MemberSeams seams,
       MemberFiles files,
       PeerNetwork peers,
+      KnownVersions known,
       OpenRequests requests,
       FailStop failStop) {
     final DataDirectory.Opened opened = files.opened();
@@ -98,23 +103,18 @@ final class MemberParts {
             options.watchOptions());
     this.membershipUpdater =
         new MembershipUpdater(opened.identity().memberId(), peers, threads.raft(), failStop);
+    final VersionMark mark = files.directory().versionMark();
+    this.versions = new VersionUpdater(known, mark, threads.snapshot(), requests.calls(), failStop);
     final StoreSync storeSync = new StoreSync(threads.sync(), failStop);
     this.apply =
         new ApplyLoop(
-            new ReplicaSeams(
-                threads.apply(),
-                storeSync,
-                background,
-                clock,
-                seams.lifetimes(),
-                meter,
-                seams.tokens()),
+            replicaSeams(seams, storeSync),
             options.replicaOptions(),
             opened.stateMachine(),
             requests,
             readers,
             watches,
-            membershipUpdater::update);
+            this::clusterChanged);
     this.raft =
         new RaftLoop(
             new RaftSeams(clock, seams.random(), meter, failStop),
@@ -144,6 +144,23 @@ final class MemberParts {
         memory.totalBytes(),
         memory.indexBytes(),
         opened.stateMachine().applier().indexBytes());
+  }
+
+  private ReplicaSeams replicaSeams(MemberSeams seams, StoreSync storeSync) {
+    return new ReplicaSeams(
+        threads.apply(),
+        storeSync,
+        background,
+        seams.clock(),
+        seams.lifetimes(),
+        seams.meter(),
+        seams.tokens());
+  }
+
+  /** The version comes first: the update of the links drops the peers that are too old for it. */
+  private void clusterChanged(Applier applier) {
+    versions.update(applier);
+    membershipUpdater.update(applier);
   }
 
   void start(PeerHandler handler) {
@@ -210,6 +227,10 @@ final class MemberParts {
 
   MembershipUpdater membershipUpdater() {
     return membershipUpdater;
+  }
+
+  VersionUpdater versions() {
+    return versions;
   }
 
   SnapshotReceiver snapshotReceiver() {

@@ -6,6 +6,7 @@ import io.cornerstone.server.env.Meter;
 import io.cornerstone.server.env.Scheduler;
 import io.cornerstone.server.token.NoTokens;
 import io.cornerstone.server.token.Tokens;
+import io.cornerstone.server.version.Program;
 import java.util.random.RandomGenerator;
 
 /**
@@ -16,6 +17,7 @@ import java.util.random.RandomGenerator;
  *     ahead without causing timeouts
  * @param random used by the raft thread, and before the member starts
  * @param tokens of logged-in users
+ * @param program the version that the member runs
  */
 public record MemberSeams(
     Clock clock,
@@ -24,7 +26,20 @@ public record MemberSeams(
     RandomGenerator random,
     Disk disk,
     Meter meter,
-    Tokens tokens) {
+    Tokens tokens,
+    Program program) {
+  /** Creates seams for the version of this program. */
+  public MemberSeams(
+      Clock clock,
+      Clock lifetimes,
+      Scheduler scheduler,
+      RandomGenerator random,
+      Disk disk,
+      Meter meter,
+      Tokens tokens) {
+    this(clock, lifetimes, scheduler, random, disk, meter, tokens, Program.CURRENT);
+  }
+
   /** Creates seams with one clock, without metrics and tokens. */
   public MemberSeams(Clock clock, Scheduler scheduler, RandomGenerator random, Disk disk) {
     this(clock, clock, scheduler, random, disk, Meter.NONE, new NoTokens());

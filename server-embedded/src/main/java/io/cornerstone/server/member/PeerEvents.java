@@ -30,6 +30,7 @@ record PeerEvents(
     LeaseCalls leases,
     HashCalls hashes,
     MembershipUpdater membership,
+    VersionUpdater versions,
     MembershipChanges changes)
     implements PeerHandler {
   @Override
@@ -49,7 +50,13 @@ record PeerEvents(
 
   @Override
   public IncomingSnapshot snapshot(long from, long term, SnapshotMeta meta) {
+    versions.snapshotArrives();
     return snapshots.begin(from, term, meta);
+  }
+
+  @Override
+  public CompletableFuture<Integer> version(int mark) {
+    return versions.markIfSupported(mark);
   }
 
   @Override

@@ -26,7 +26,6 @@ import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.server.membership.AttributePublisher;
 import io.cornerstone.server.membership.MembershipApi;
 import io.cornerstone.server.membership.MembershipChanges;
-import io.cornerstone.server.membership.PeerUrls;
 import io.cornerstone.server.mvcc.Engine;
 import io.cornerstone.server.mvcc.KvHash;
 import io.cornerstone.server.mvcc.RangeResult;
@@ -44,6 +43,7 @@ import io.cornerstone.server.request.OpenRequests;
 import io.cornerstone.server.request.PendingRead;
 import io.cornerstone.server.token.Tokens;
 import io.cornerstone.server.upkeep.HashCalls;
+import io.cornerstone.server.version.VersionGate;
 import io.cornerstone.server.wal.Wal;
 import io.cornerstone.server.watch.WatchHub;
 import java.io.IOException;
@@ -101,8 +101,12 @@ public final class RunningMember implements MemberApi {
     this.tokens = seams.tokens();
     this.parts = parts;
     this.replica = parts.apply().replica();
-    this.proposer = new Proposer(raft, replica, requests, clock);
     this.reads = new ReadDispatcher(raft, parts.readers(), calls, clock);
+    final GatedMember gated =
+        new GatedMember(identity.memberId(), parts, reads, calls, options.electionTimeout());
+    this.proposer =
+        new Proposer(
+            raft, replica, requests, new VersionGate(parts.versions().known(), gated), clock);
     this.local = new LocalMember(identity, options.name(), raft, replica, proposer, reads);
     final LeaderCalls leader =
         new LeaderCalls(raft::status, parts.background(), calls, timeout, clock);
@@ -140,28 +144,21 @@ public final class RunningMember implements MemberApi {
               onFailure.accept(cause);
             });
     final MemberFiles files =
-        MemberFiles.open(seams.disk(), start.within(options.limits().memory()));
+        MemberFiles.open(seams.disk(), start.within(options.limits().memory()), seams.program());
     final DataDirectory.Opened opened = files.opened();
     try {
-      final PeerNetwork peers = networks.connect(peerIdentity(options, opened));
+      final PeerIdentity self = files.peerIdentity(options, seams.program());
+      final PeerNetwork peers = networks.connect(self);
       return new RunningMember(
           options,
           seams,
           opened.identity(),
-          new MemberParts(options, seams, files, peers, requests, failStop),
+          new MemberParts(options, seams, files, peers, self.versions(), requests, failStop),
           requests);
     } catch (RuntimeException e) {
       files.abort(opened.stateMachine().engine());
       throw e;
     }
-  }
-
-  private static PeerIdentity peerIdentity(MemberOptions options, DataDirectory.Opened opened) {
-    final long self = opened.identity().memberId();
-    final PeerUrls urls =
-        PeerUrls.of(opened.stateMachine().applier().members(), self, options.peerUrls());
-    return new PeerIdentity(
-        options.name(), opened.identity().clusterId(), self, urls.own(), urls.others());
   }
 
   /** Starts the member's work. */
@@ -176,6 +173,7 @@ public final class RunningMember implements MemberApi {
             leaseCalls,
             hashCalls,
             parts.membershipUpdater(),
+            parts.versions(),
             membership));
   }
 

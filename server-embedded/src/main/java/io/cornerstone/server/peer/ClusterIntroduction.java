@@ -6,8 +6,11 @@ import io.cornerstone.protocol.Member;
 import io.cornerstone.server.peer.wire.IntroduceCall;
 import io.cornerstone.server.peer.wire.Introduction;
 import io.cornerstone.server.peer.wire.PeerGrpc;
+import io.cornerstone.server.version.Program;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -28,20 +31,33 @@ public record ClusterIntroduction(long clusterId, List<Member> members, List<Mem
     founders = List.copyOf(founders);
   }
 
+  /** Queries the member at {@code peerUrl} with the version of this program. Blocks. */
+  static ClusterIntroduction ask(EventLoops loops, URI peerUrl, Duration timeout)
+      throws IOException {
+    return ask(loops, peerUrl, Program.CURRENT, timeout);
+  }
+
   /**
    * Queries the member at {@code peerUrl}. Blocks.
    *
-   * @throws IOException if the member does not answer in time or the answer is malformed
+   * @throws IOException if the member does not answer in time, the answer is malformed, or the
+   *     program is too old for the cluster
    */
-  public static ClusterIntroduction ask(EventLoops loops, URI peerUrl, Duration timeout)
-      throws IOException {
+  public static ClusterIntroduction ask(
+      EventLoops loops, URI peerUrl, Program program, Duration timeout) throws IOException {
     final ManagedChannel channel = loops.channel(peerUrl, timeout).build();
     try {
       return decode(
           PeerGrpc.newBlockingStub(channel)
+              .withInterceptors(
+                  MetadataUtils.newAttachHeadersInterceptor(
+                      VersionHeaders.of(program.version(), Program.FIRST)))
               .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS)
               .introduce(IntroduceCall.getDefaultInstance()));
     } catch (StatusRuntimeException e) {
+      if (e.getStatus().getCode() == Status.Code.FAILED_PRECONDITION) {
+        throw new IOException(peerUrl + " refused: " + e.getStatus().getDescription(), e);
+      }
       throw new IOException(peerUrl + " did not answer: " + e.getStatus().getCode(), e);
     } finally {
       channel.shutdownNow();

@@ -1,5 +1,6 @@
 package io.cornerstone.server.peer;
 
+import com.google.protobuf.Int32Value;
 import io.cornerstone.protocol.LeaseTimeToLiveResponse;
 import io.cornerstone.protocol.MemberPromoteResponse;
 import io.cornerstone.server.auth.Identity;
@@ -15,10 +16,13 @@ import io.cornerstone.server.peer.wire.PromoteAnswer;
 import io.cornerstone.server.peer.wire.PromoteCall;
 import io.cornerstone.server.raft.Message;
 import io.cornerstone.server.snapshot.SnapshotSource;
+import io.cornerstone.server.version.KnownVersions;
 import io.grpc.Channel;
+import io.grpc.Context;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.net.URI;
@@ -42,10 +46,12 @@ public final class GrpcPeerNetwork implements PeerNetwork {
   private final PeerSeams seams;
   private final Duration heartbeat;
   private final PeerHeaders headers;
+  private final KnownVersions versions;
   private final Consumer<ServerServiceDefinition> serve;
   private final Set<SnapshotUpload> running = ConcurrentHashMap.newKeySet();
 
   private volatile @Nullable PeerService service; // null before the start.
+  private int linksVersion; // The cluster version at the last update.
 
   /**
    * @param heartbeat heartbeat interval; pauses between connection attempts and pings are multiples
@@ -65,6 +71,8 @@ public final class GrpcPeerNetwork implements PeerNetwork {
     this.uploads = seams.scheduler().serial("upload-" + self.name());
     this.heartbeat = heartbeat;
     this.headers = new PeerHeaders(self, table);
+    this.versions = self.versions();
+    this.linksVersion = versions.cluster();
     this.serve = serve;
     seams.meter().self(self.memberId());
   }
@@ -84,7 +92,7 @@ public final class GrpcPeerNetwork implements PeerNetwork {
   public void start(PeerHandler handler) {
     final PeerService started = new PeerService(handler, seams, this::streamOpened);
     service = started;
-    serve.accept(ServerInterceptors.intercept(started, headers));
+    serve.accept(ServerInterceptors.intercept(VersionCall.addTo(started, handler), headers));
     table.start(
         new PeerChannel.Surroundings(loops, timer, seams.random(), heartbeat, seams.meter()),
         handler,
@@ -105,6 +113,18 @@ public final class GrpcPeerNetwork implements PeerNetwork {
     final PeerService started = service;
     if (started != null) {
       started.dropRemoved(removed);
+      started.dropOlderThan(versions.cluster());
+    }
+    versions.forget(removed);
+    final int version = versions.cluster();
+    if (version > linksVersion) {
+      linksVersion = version;
+      for (long member : others.keySet()) {
+        final PeerLink link = table.link(member);
+        if (link != null) {
+          link.versionRaised(versions.of(member).orElse(version) >= version);
+        }
+      }
     }
   }
 
@@ -195,6 +215,23 @@ public final class GrpcPeerNetwork implements PeerNetwork {
             .build();
     return this.<PromoteAnswer, MemberPromoteResponse>call(
         leader, timeout, (stub, answers) -> stub.promote(request, answers), PromoteAnswers::decode);
+  }
+
+  @Override
+  public CompletableFuture<Integer> version(long member, int mark, Duration timeout) {
+    return VersionCall.orFirst(
+        this.<Int32Value, Integer>call(
+            member,
+            timeout,
+            (stub, answers) ->
+                // Not cancelled with the client's call that this thread may be handling.
+                Context.ROOT.run(
+                    () ->
+                        ClientCalls.asyncUnaryCall(
+                            stub.getChannel().newCall(VersionCall.METHOD, stub.getCallOptions()),
+                            Int32Value.of(mark),
+                            answers)),
+            Int32Value::getValue));
   }
 
   @Override

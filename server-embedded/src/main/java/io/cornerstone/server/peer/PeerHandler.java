@@ -6,6 +6,7 @@ import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.raft.Message;
 import io.cornerstone.server.raft.SnapshotMeta;
 import io.cornerstone.server.snapshot.IncomingSnapshot;
+import io.cornerstone.server.version.Program;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -30,6 +31,11 @@ public interface PeerHandler {
    * Reports that another member refused a call because this member was removed from the cluster.
    */
   void removed();
+
+  /** Answers {@link PeerNetwork#version}. The first version never marks a directory. */
+  default CompletableFuture<Integer> version(int mark) {
+    return CompletableFuture.completedFuture(Program.FIRST);
+  }
 
   /** Describes the cluster to a new member that is about to join. */
   CompletableFuture<ClusterIntroduction> introduce();

@@ -1,6 +1,7 @@
 package io.cornerstone.server.peer;
 
 import io.cornerstone.server.peer.wire.PeerGrpc;
+import io.cornerstone.server.version.Program;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Metadata;
@@ -18,13 +19,22 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Calls meant for another cluster or member are refused, since a reused port or a copied data
  * directory must never mix two logs. Calls of removed members are refused with a distinct status,
- * which tells them about their removal.
+ * which tells them about their removal. Calls between programs of which one is too old for the
+ * cluster are refused.
  */
 final class PeerHeaders implements ServerInterceptor {
   /** Context key for the id of the calling member. */
   static final Context.Key<Long> FROM = Context.key("cornerstone-from");
 
+  /** Context key for the version of the caller's program. */
+  static final Context.Key<Integer> VERSION =
+      Context.keyWithDefault("cornerstone-version", Program.FIRST);
+
   private static final Metadata.Key<String> CLUSTER = key("cornerstone-cluster");
+
+  /** Replaces {@link #CLUSTER} in a raised cluster, so that programs without versions refuse. */
+  private static final Metadata.Key<String> RAISED_CLUSTER = key("cornerstone-raised-cluster");
+
   private static final Metadata.Key<String> SENDER = key("cornerstone-from");
   private static final Metadata.Key<String> RECEIVER = key("cornerstone-to");
   private static final Metadata.Key<String> SENDER_URLS = key("cornerstone-from-urls");
@@ -50,8 +60,10 @@ final class PeerHeaders implements ServerInterceptor {
   }
 
   Metadata to(long member) {
-    final Metadata headers = new Metadata();
-    headers.put(CLUSTER, Long.toHexString(self.clusterId()));
+    final int version = self.versions().cluster();
+    final Metadata headers = VersionHeaders.of(self.versions().program().version(), version);
+    headers.put(
+        version == Program.FIRST ? CLUSTER : RAISED_CLUSTER, Long.toHexString(self.clusterId()));
     headers.put(SENDER, Long.toHexString(self.memberId()));
     headers.put(RECEIVER, Long.toHexString(member));
     if (!table.ownUrls().isEmpty()) {
@@ -63,32 +75,39 @@ final class PeerHeaders implements ServerInterceptor {
   @Override
   public <ReqT, RespT> ServerCall.Listener<ReqT> interceptCall(
       ServerCall<ReqT, RespT> call, Metadata headers, ServerCallHandler<ReqT, RespT> next) {
-    if (call.getMethodDescriptor().getFullMethodName().equals(OPEN_TO_ALL)) {
-      return next.startCall(call, headers);
-    }
-    final Status refusal = refusal(headers);
+    final boolean isOpenToAll = call.getMethodDescriptor().getFullMethodName().equals(OPEN_TO_ALL);
+    final Status refusal =
+        isOpenToAll ? VersionHeaders.refusal(headers, self.versions()) : refusal(headers);
     if (refusal != null) {
       call.close(refusal, new Metadata());
       return new ServerCall.Listener<>() {};
     }
+    if (isOpenToAll) {
+      return next.startCall(call, headers);
+    }
     final long from = id(headers, SENDER);
-    return Contexts.interceptCall(Context.current().withValue(FROM, from), call, headers, next);
+    final int version = VersionHeaders.program(headers);
+    self.versions().peerRuns(from, version);
+    self.versions().clusterHas(VersionHeaders.cluster(headers));
+    return Contexts.interceptCall(
+        Context.current().withValues(FROM, from, VERSION, version), call, headers, next);
   }
 
   private @Nullable Status refusal(Metadata headers) {
-    if (id(headers, CLUSTER) != self.clusterId()) {
+    if (id(headers, headers.containsKey(CLUSTER) ? CLUSTER : RAISED_CLUSTER) != self.clusterId()) {
       return mismatch("this member belongs to cluster " + Long.toHexString(self.clusterId()));
     }
     if (id(headers, RECEIVER) != self.memberId()) {
       return mismatch("this is member " + Long.toHexString(self.memberId()));
     }
     final long sender = id(headers, SENDER);
+    final Status tooOld = VersionHeaders.refusal(headers, self.versions());
     return switch (table.standing(sender)) {
-      case MEMBER -> null;
+      case MEMBER -> tooOld;
       case REMOVED -> removal(sender);
       case STRANGER ->
-          sender != 0 && table.meet(sender, urls(headers))
-              ? null
+          tooOld != null || (sender != 0 && table.meet(sender, urls(headers)))
+              ? tooOld
               : mismatch("the sender is not a member of this cluster");
     };
   }
@@ -129,7 +148,7 @@ final class PeerHeaders implements ServerInterceptor {
     }
   }
 
-  private static Metadata.Key<String> key(String name) {
+  static Metadata.Key<String> key(String name) {
     return Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
   }
 }

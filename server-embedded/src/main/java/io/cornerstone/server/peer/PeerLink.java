@@ -92,6 +92,21 @@ final class PeerLink {
         });
   }
 
+  /**
+   * Replaces a stream whose headers are from before a raise of the cluster version, since a program
+   * that is too old would accept it.
+   *
+   * @param isPeerCapable whether an open stream may stay
+   */
+  void versionRaised(boolean isPeerCapable) {
+    turns.execute(
+        () -> {
+          if (exchange != null && !(isOpen && isPeerCapable)) {
+            exchange.cancel("the cluster version was raised");
+          }
+        });
+  }
+
   void send(List<Message> messages) {
     turns.execute(() -> enqueue(messages));
   }

@@ -74,6 +74,14 @@ public interface PeerNetwork extends AutoCloseable {
     return CompletableFuture.failedFuture(new IOException("the leader cannot be reached"));
   }
 
+  /**
+   * Returns the version of a member's program. Fails if the member does not answer in time.
+   *
+   * @param mark if above the first version and supported by that member, the member durably marks
+   *     its data directory with it before it answers
+   */
+  CompletableFuture<Integer> version(long member, int mark, Duration timeout);
+
   /** Returns whether there is currently a connection for messages to this member. */
   boolean isConnected(long member);
 

@@ -21,6 +21,7 @@ import io.cornerstone.server.peer.wire.PromoteCall;
 import io.cornerstone.server.peer.wire.SnapshotPart;
 import io.cornerstone.server.peer.wire.SnapshotStored;
 import io.cornerstone.server.raft.Message;
+import io.cornerstone.server.version.Program;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -42,6 +43,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   private final LongConsumer onStream;
   private final Set<Inbound> inbound = ConcurrentHashMap.newKeySet();
   private volatile Set<Long> removed = Set.of();
+  private volatile int clusterVersion = Program.FIRST;
 
   /**
    * @param onStream receives the id of each member that opens a stream for its messages
@@ -55,10 +57,12 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   @Override
   public StreamObserver<PeerBatch> exchange(StreamObserver<PeerWelcome> answers) {
     answers.onNext(PeerWelcome.getDefaultInstance());
-    final Inbound stream = new Inbound(PeerHeaders.FROM.get(), answers);
+    final Inbound stream = new Inbound(PeerHeaders.FROM.get(), PeerHeaders.VERSION.get(), answers);
     inbound.add(stream);
     if (removed.contains(stream.from)) { // Since its headers were checked.
       stream.endRemoved();
+    } else if (stream.version < clusterVersion) {
+      stream.endTooOld();
     } else {
       onStream.accept(stream.from);
     }
@@ -74,6 +78,16 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     for (Inbound stream : inbound) {
       if (removedIds.contains(stream.from)) {
         stream.endRemoved();
+      }
+    }
+  }
+
+  /** Closes the streams of programs that cannot run this cluster version. Thread-safe. */
+  void dropOlderThan(int version) {
+    clusterVersion = version;
+    for (Inbound stream : inbound) {
+      if (stream.version < version) {
+        stream.endTooOld();
       }
     }
   }
@@ -156,7 +170,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     return response.build();
   }
 
-  private static <T, R> void answer(
+  static <T, R> void answer(
       CompletableFuture<T> result, Function<T, R> encoder, StreamObserver<R> answers) {
     result.whenComplete(
         (value, failure) -> {
@@ -173,10 +187,12 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   /** An incoming message stream of one peer. */
   private final class Inbound implements StreamObserver<PeerBatch> {
     private final long from;
+    private final int version;
     private final StreamObserver<PeerWelcome> answers;
     private final AtomicBoolean hasEnded = new AtomicBoolean();
 
-    Inbound(long from, StreamObserver<PeerWelcome> answers) {
+    Inbound(long from, int version, StreamObserver<PeerWelcome> answers) {
+      this.version = version;
       this.from = from;
       this.answers = answers;
     }
@@ -210,6 +226,12 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     @Override
     public void onCompleted() {
       end(answers::onCompleted);
+    }
+
+    void endTooOld() {
+      end(
+          () ->
+              answers.onError(VersionHeaders.tooOld(version, clusterVersion).asRuntimeException()));
     }
 
     void endRemoved() {

@@ -50,7 +50,7 @@ final class CommandTest {
   @Test
   void kindsKeepTheirNumbers() {
     assertThat(Arrays.stream(CommandKind.values()).map(CommandKind::number))
-        .containsExactlyElementsOf(IntStream.rangeClosed(1, 26).boxed().toList());
+        .containsExactlyElementsOf(IntStream.rangeClosed(1, 27).boxed().toList());
     for (CommandKind kind : CommandKind.values()) {
       assertThat(CommandKind.forNumber(kind.number())).contains(kind);
     }

@@ -136,6 +136,11 @@ class ReconfigCheckTest {
   /** A network of which only this matters: who is reached. */
   private final class Reached implements PeerNetwork {
     @Override
+    public CompletableFuture<Integer> version(long member, int mark, Duration timeout) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
     public boolean isConnected(long member) {
       return reached.contains(member);
     }

@@ -338,6 +338,11 @@ public final class SimNetwork {
       return ask(member, () -> handler(member).hash(revision));
     }
 
+    @Override
+    public CompletableFuture<Integer> version(long member, int mark, Duration timeout) {
+      return ask(member, () -> handler(member).version(mark));
+    }
+
     private <T> CompletableFuture<T> ask(long leader, Supplier<CompletableFuture<T>> question) {
       final CompletableFuture<T> result = new CompletableFuture<>();
       deliver(

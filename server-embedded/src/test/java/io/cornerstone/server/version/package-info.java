@@ -1,0 +1,4 @@
+@NullMarked
+package io.cornerstone.server.version;
+
+import org.jspecify.annotations.NullMarked;
