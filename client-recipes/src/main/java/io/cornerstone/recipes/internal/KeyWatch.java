@@ -1,11 +1,11 @@
 package io.cornerstone.recipes.internal;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Registration;
-import io.cornerstone.client.watch.Watch;
+import io.cornerstone.client.kv.GetOptions;
+import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
@@ -13,9 +13,16 @@ import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.protocol.StatusCode;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Waits for the first change of one or several keys, and then closes itself. */
+/**
+ * Waits for the first change of an existing key, and then closes itself.
+ *
+ * <p>The watcher starts at the current revision, and a read covers the revisions before it. etcd
+ * serves a watcher that starts in the past only every 100 ms, and before 3.4.36 and 3.5.18 omits
+ * the deletions of a compacted revision.
+ */
 public final class KeyWatch implements Registration {
   private final Client client;
   private final Listener listener;
@@ -25,10 +32,10 @@ public final class KeyWatch implements Registration {
   /** Receives at most one call, on the callback executor. */
   public interface Listener {
     /**
-     * A key has changed, or may have changed in a compacted or replaced history. The listener must
+     * The key has changed, or may have changed in a compacted or replaced history. The listener must
      * read the current state.
      *
-     * @param isDeleted whether a key was certainly deleted
+     * @param isDeleted whether the key was certainly deleted
      */
     void onChange(boolean isDeleted);
 
@@ -42,40 +49,50 @@ public final class KeyWatch implements Registration {
   }
 
   /**
-   * Starts with the events of this revision. Call it once. Has no effect if this watch is closed.
+   * Waits for a change at this revision or later. Call it once. Has no effect if this watch is
+   * closed.
+   *
+   * @param key exists at the revision before {@code from}
    */
   public void start(Bytes key, long from) {
-    start(client.watch().key(key), from);
-  }
-
-  /** As {@link #start(Bytes, long)}, but waits for the deletion of any key with a prefix. */
-  public void startForDeletions(Bytes prefix, long from) {
-    start(client.watch().prefix(prefix).withoutPuts(), from);
-  }
-
-  /**
-   * etcd before 3.4.36 and 3.5.18 omits the deletions of the compacted revision, also if it
-   * compacts while a watcher catches up. So a watcher that turns out to start in the past is
-   * replaced by one that starts a revision earlier, which ends as compacted instead. Starting all
-   * there would delay them: etcd serves the past only every 100 ms.
-   */
-  private void start(Watch watch, long from) {
+    Watcher started = client.watch().key(key).listen(new Events(from));
+    watcher.put(started::close);
     var unused =
-        listen(watch.from(from), from)
+        started
             .created()
             .thenAccept(
                 revision -> {
-                  if (revision >= from && !isOver.get()) {
-                    listen(watch.from(from - 1), from);
+                  if (revision != from - 1 && !isOver.get()) {
+                    recheck(key, from);
                   }
                 });
   }
 
-  @CanIgnoreReturnValue
-  private Watcher listen(Watch watch, long from) {
-    Watcher started = watch.listen(new Events(from));
-    watcher.put(started::close);
-    return started;
+  /** The failure that the end of a watcher means; empty if a new read and watcher can follow. */
+  public static Optional<EtcdException> refusal(WatchEnd end) {
+    return end instanceof WatchEnd.Refused refused && !refused.isHistoryChange()
+        ? Optional.of(
+            new EtcdException(
+                StatusCode.FAILED_PRECONDITION, refused.error().orElse(null), refused.reason()))
+        : Optional.empty();
+  }
+
+  private void recheck(Bytes key, long from) {
+    GetOptions keysOnly = GetOptions.DEFAULT.withKeysOnly();
+    var unused =
+        Retry.untilAnswered(client, () -> client.kv().get(key, keysOnly), failure -> isOver.get())
+            .whenComplete(
+                (read, failure) -> {
+                  // After a failure, the read of the listener meets it and reports it.
+                  if (failure != null || !isUnchanged(read, from)) {
+                    changed(false);
+                  }
+                });
+  }
+
+  private static boolean isUnchanged(GetResult read, long from) {
+    return read.revision() >= from - 1 // Otherwise the cluster was restored.
+        && read.first().filter(kv -> kv.modRevision() < from).isPresent();
   }
 
   private void changed(boolean isDeleted) {
@@ -112,13 +129,7 @@ public final class KeyWatch implements Registration {
       if (end instanceof WatchEnd.Closed || isOver.getAndSet(true)) {
         return;
       }
-      if (end instanceof WatchEnd.Refused refused && !refused.isHistoryChange()) {
-        listener.onRefused(
-            new EtcdException(
-                StatusCode.FAILED_PRECONDITION, refused.error().orElse(null), refused.reason()));
-      } else {
-        listener.onChange(false);
-      }
+      refusal(end).ifPresentOrElse(listener::onRefused, () -> listener.onChange(false));
     }
   }
 }

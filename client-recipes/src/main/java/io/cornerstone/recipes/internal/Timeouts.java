@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.client.Client;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /** Timeouts for futures. */
 public final class Timeouts {
@@ -15,6 +17,17 @@ public final class Timeouts {
       throw new IllegalArgumentException("timeout must be positive: " + timeout);
     }
     return timeout;
+  }
+
+  /**
+   * The failure of a wait for a hold.
+   *
+   * @param cause the last failure of a request, if there was one
+   */
+  public static TimeoutException notAcquired(Duration timeout, @Nullable Throwable cause) {
+    TimeoutException late = new TimeoutException("not acquired within " + timeout);
+    late.initCause(cause);
+    return late;
   }
 
   /**

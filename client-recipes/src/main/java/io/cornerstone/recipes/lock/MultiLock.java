@@ -5,11 +5,8 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.Names;
-import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.Contention;
 import io.cornerstone.recipes.internal.contention.JointAcquirer;
-import io.cornerstone.recipes.internal.contention.JointHold;
-import io.cornerstone.recipes.internal.contention.OwnedKey;
 import io.cornerstone.recipes.internal.contention.QueueRule;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
@@ -54,7 +51,7 @@ public final class MultiLock {
       throw new IllegalArgumentException(
           "there must be from 1 to " + NAMES_MAX + " names: " + rules.size());
     }
-    this.contention = new JointAcquirer(session.client(), () -> new NamesEntry(session, rules));
+    this.contention = new JointAcquirer(session.client(), () -> new SessionEntry(session, rules));
   }
 
   /** Waits until all names are free for this contender; see {@link Mutex#acquire()}. */
@@ -72,21 +69,4 @@ public final class MultiLock {
     return contention.tryAcquire();
   }
 
-  private record NamesEntry(Session session, List<QueueRule> rules) implements JointAcquirer.Entry {
-    @Override
-    public CompletableFuture<List<JointAcquirer.Part>> open() {
-      return CompletableFuture.completedFuture(
-          rules.stream()
-              .map(
-                  rule ->
-                      new JointAcquirer.Part(
-                          rule, new ContenderKey(session, rule.ownPrefix(), rule.value())))
-              .toList());
-    }
-
-    @Override
-    public Hold admitted(List<OwnedKey> keys) {
-      return new JointHold(session.client(), keys, () -> {});
-    }
-  }
 }

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +62,7 @@ public final class MutexLock implements Lock {
   public void lockInterruptibly() throws InterruptedException {
     local.lockInterruptibly();
     if (hold == null) {
-      acquired(() -> Optional.of(await(mutex.acquire())));
+      acquired(() -> Optional.of(await(mutex.acquire(), Hold::release)));
     }
   }
 
@@ -81,7 +82,10 @@ public final class MutexLock implements Lock {
     }
     long left = unit.toNanos(time) - (System.nanoTime() - start);
     return acquired(
-        () -> left > 0 ? awaitInTime(mutex.acquire(Duration.ofNanos(left))) : Optional.empty());
+        () ->
+            left > 0
+                ? awaitInTime(mutex.acquire(Duration.ofNanos(left)))
+                : await(mutex.tryAcquire(), tried -> tried.ifPresent(Hold::release)));
   }
 
   /**
@@ -138,12 +142,12 @@ public final class MutexLock implements Lock {
     return hold != null;
   }
 
-  private static Hold await(CompletableFuture<Hold> acquired) throws InterruptedException {
+  private static <T> T await(CompletableFuture<T> acquired, Consumer<T> release) throws InterruptedException {
     try {
       return acquired.get();
     } catch (InterruptedException e) {
       if (!acquired.cancel(true)) {
-        var unused = acquired.thenAccept(Hold::release); // It came at the same moment.
+        var unused = acquired.thenAccept(release); // It came at the same moment.
       }
       throw e;
     } catch (ExecutionException e) {
@@ -154,7 +158,7 @@ public final class MutexLock implements Lock {
   private static Optional<Hold> awaitInTime(CompletableFuture<Hold> acquired)
       throws InterruptedException {
     try {
-      return Optional.of(await(acquired));
+      return Optional.of(await(acquired, Hold::release));
     } catch (CompletionException e) {
       if (e.getCause() instanceof TimeoutException) {
         return Optional.empty();

@@ -1,16 +1,23 @@
 package io.cornerstone.recipes.lock;
 
 import io.cornerstone.client.Bytes;
+import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.contention.Acquirer;
+import io.cornerstone.recipes.internal.contention.Contention;
+import io.cornerstone.recipes.internal.contention.JointAcquirer;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
 import io.cornerstone.recipes.internal.contention.QueueRule;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 
 /**
  * A fair semaphore with a fixed number of permits for any number of processes. They get permits in
@@ -23,16 +30,32 @@ import java.util.concurrent.CompletableFuture;
  * }
  * }</pre>
  *
- * <p>When the session of a process ends, its permits become free. All processes must use the same
- * number of permits, since the cluster does not store it. The contenders are keys under the name
- * and a slash, like those of a {@link Mutex}; do not use one name for both. For threads, failures
- * and cancelling see {@link Mutex}.
+ * <p>When the session of a process ends, its permits become free. Until then, a dead process blocks
+ * the permits that it held or asked for, and no others.
+ *
+ * <p>All processes must use the same number of permits. Each contender stores its number in its
+ * key, and a request that finds another number in the queue fails with {@link
+ * IllegalStateException}. The number can change while there are no contenders. Keys without a
+ * number, which earlier versions of this library write, are counted but not checked.
+ *
+ * <p><b>Tokens.</b> The {@linkplain Hold#fencingToken token} of a permit is its position in the
+ * queue: unique, and greater for each later request. It is no fencing token, since holders with
+ * different tokens work at the same time, and a resource that refuses smaller tokens would refuse
+ * valid ones. A transaction that is guarded by the permit is safe.
+ *
+ * <p>The contenders are keys under the name and a slash, like those of a {@link Mutex}; do not use
+ * one name for both. For threads, failures and cancelling see {@link Mutex}.
  */
 public final class Semaphore {
-  /** The greatest number of permits. Each request reads that many keys at most. */
+  /** The greatest number of permits. A request that has to wait reads about that many keys. */
   public static final int PERMITS_MAX = 10_000;
 
-  private final Acquirer<Hold> acquirer;
+  /** The greatest number of permits in one request, which has a key for each. */
+  public static final int PERMITS_AT_ONCE_MAX = 100;
+
+  private final Session session;
+  private final Rule rule;
+  private final Contention<Hold> acquirer;
 
   /**
    * Creates a semaphore object for a session. Sends no request.
@@ -41,13 +64,14 @@ public final class Semaphore {
    * @param permits how many can be held at a time, from 1 to {@link #PERMITS_MAX}
    */
   public Semaphore(Session session, String name, int permits) {
-    Objects.requireNonNull(session, "session");
+    this.session = Objects.requireNonNull(session, "session");
     if (permits < 1 || permits > PERMITS_MAX) {
       throw new IllegalArgumentException(
           "permits must be from 1 to " + PERMITS_MAX + ": " + permits);
     }
     Bytes prefix = Bytes.of(Names.requireName(name) + "/");
-    this.acquirer = new Acquirer<>(session, new Rule(prefix, permits), OwnedKey::new);
+    this.rule = new Rule(prefix, permits, 1);
+    this.acquirer = new Acquirer<>(session, rule, OwnedKey::new);
   }
 
   /** Waits for a permit; see {@link Mutex#acquire()}. */
@@ -61,11 +85,94 @@ public final class Semaphore {
   }
 
   /**
+   * Waits for several permits, and takes all of them or none; see {@link Mutex#acquire()}. They are
+   * one hold. Later requests wait behind this one, even if there are enough permits for them, so it
+   * cannot starve, and two such requests cannot deadlock.
+   *
+   * @param permits from 1 to the number of permits, and at most {@link #PERMITS_AT_ONCE_MAX}
+   * @throws IllegalArgumentException if the number is outside of this range
+   */
+  public CompletableFuture<Hold> acquire(int permits) {
+    return contentionFor(permits).acquire();
+  }
+
+  /**
    * Acquires a permit if one is free and no other contender waits; see {@link Mutex#tryAcquire}.
    */
   public CompletableFuture<Optional<Hold>> tryAcquire() {
     return acquirer.tryAcquire();
   }
 
-  private record Rule(Bytes ownPrefix, int permits) implements QueueRule {}
+  /**
+   * As {@link #acquire(int)}, but waits for a limited time; empty after that.
+   *
+   * @param timeout zero takes the permits only if they are free, as {@link #tryAcquire()} does
+   * @throws IllegalArgumentException if the number is out of range, or the timeout is negative
+   */
+  public CompletableFuture<Optional<Hold>> tryAcquire(int permits, Duration timeout) {
+    Contention<Hold> contention = contentionFor(permits);
+    if (Objects.requireNonNull(timeout, "timeout").isZero()) {
+      return contention.tryAcquire();
+    }
+    CompletableFuture<Hold> acquired = contention.acquire(timeout);
+    CompletableFuture<Optional<Hold>> result = new CompletableFuture<>();
+    var unusedOutcome =
+        acquired.whenComplete(
+            (hold, failure) -> {
+              if (failure instanceof TimeoutException) {
+                result.complete(Optional.empty());
+              } else if (failure != null) {
+                result.completeExceptionally(Retry.unwrap(failure));
+              } else if (!result.complete(Optional.of(hold))) {
+                hold.release();
+              }
+            });
+    var unusedCancel = result.whenComplete((hold, failure) -> acquired.cancel(true));
+    return result;
+  }
+
+  private Contention<Hold> contentionFor(int permits) {
+    int max = Math.min(rule.permits(), PERMITS_AT_ONCE_MAX);
+    if (permits < 1 || permits > max) {
+      throw new IllegalArgumentException(
+          "the permits of one request must be from 1 to " + max + ": " + permits);
+    }
+    if (permits == 1) {
+      return acquirer;
+    }
+    List<QueueRule> rules =
+        Collections.nCopies(permits, new Rule(rule.ownPrefix(), rule.permits(), permits));
+    return new JointAcquirer(session.client(), () -> new SessionEntry(session, rules));
+  }
+
+  private record Rule(Bytes ownPrefix, int permits, int permitsWanted) implements QueueRule {
+    private static final Bytes LABEL = Bytes.of("permits=");
+
+    @Override
+    public Bytes value() {
+      return LABEL.concat(Bytes.of(Integer.toString(permits)));
+    }
+
+    @Override
+    public boolean readsValues() {
+      return true;
+    }
+
+    /** The oldest number counts: a newer key may be of a contender that is about to fail. */
+    @Override
+    public Optional<RuntimeException> conflictWith(List<KeyValue> newest) {
+      return newest.stream()
+          .filter(kv -> kv.value().startsWith(LABEL) && isRival(kv))
+          .reduce((newer, older) -> older)
+          .filter(kv -> !kv.value().equals(value()))
+          .map(
+              kv ->
+                  new IllegalStateException(
+                      "this semaphore has %d permits, but the contender %s uses %s"
+                          .formatted(
+                              permits,
+                              kv.key().utf8(),
+                              kv.value().substring(LABEL.size()).utf8())));
+    }
+  }
 }

@@ -9,20 +9,16 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseRequest;
-import io.cornerstone.recipes.TappedClient;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.testkit.junit.WithCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Locks that stay blocked after their hold, that are taken away, and that come together. */
 @WithCluster
@@ -135,29 +131,6 @@ class BlockedLocksIT {
     one.close();
     assertThatThrownBy(() -> new MultiLock(other, List.of()))
         .isInstanceOf(IllegalArgumentException.class);
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aFailedTryEndsAfterItsKeysAreRemoved(boolean isJoint) throws Exception {
-    Hold holder = get(new Mutex(session, "tried-b").acquire());
-    TappedClient tapped = new TappedClient(client);
-    try (Session slow = get(Session.open(tapped.client(), Duration.ofSeconds(60)))) {
-      CompletableFuture<Void> removed = new CompletableFuture<>();
-      CompletableFuture<Void> answer = tapped.holdNextAnswer("delete", removed);
-      CompletableFuture<Optional<Hold>> tried =
-          isJoint
-              ? new MultiLock(slow, List.of("tried-a", "tried-b")).tryAcquire()
-              : new Mutex(slow, "tried-b").tryAcquire();
-      CompletableFuture<Boolean> hasWaited = tried.thenApply(none -> answer.isDone());
-      get(removed);
-      answer.complete(null);
-
-      assertThat(get(tried)).isEmpty();
-      assertThat(get(hasWaited)).isTrue();
-      assertThat(get(client.kv().get(KeyRange.prefix("tried-"))).count()).isOne();
-    }
-    holder.close();
   }
 
   @Test

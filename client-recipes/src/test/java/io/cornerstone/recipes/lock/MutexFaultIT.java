@@ -231,11 +231,10 @@ class MutexFaultIT {
 
     heardWithKeys(mutex.acquire(Duration.ofMillis(100)), 1).get(30, SECONDS);
 
-    CompletableFuture<Void> refused = heardWithKeys(mutex.acquire(), 0);
-    Queues.await(client, "lock/", 2);
+    tapped.loseNextAnswer("commit", LOST);
     tapped.failNext("commit", DENIED);
+    heardWithKeys(mutex.acquire(), 1).get(30, SECONDS);
     holder.release().get(10, SECONDS);
-    refused.get(30, SECONDS);
   }
 
   /**
@@ -281,12 +280,9 @@ class MutexFaultIT {
 
   @Test
   void reportsARefusalOfATryForSeveralNames() {
-    CompletableFuture<Void> entered = tapped.holdNextAnswer("commit");
-    tapped.loseNextAnswer("commit", DENIED);
+    tapped.failNext("commit", DENIED);
     CompletableFuture<Optional<Hold>> attempt =
-        new MultiLock(session, List.of("lock")).tryAcquire();
-
-    entered.complete(null);
+        new MultiLock(session, List.of("lock", "other")).tryAcquire();
 
     assertThatThrownBy(() -> attempt.get(10, SECONDS)).hasCause(DENIED);
   }

@@ -3,9 +3,12 @@ package io.cornerstone.recipes.internal.contention;
 import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Acquires a lock, permit or leadership that needs one key.
@@ -28,17 +31,26 @@ public final class Acquirer<T> implements Contention<T> {
 
   @Override
   public CompletableFuture<T> acquire() {
-    return Contender.waiting(session, rule, hold).start();
+    return contender(held -> held, null).start();
   }
 
   @Override
   public CompletableFuture<T> acquire(Duration timeout) {
     Timeouts.requirePositive(timeout);
-    return Contender.waiting(session, rule, hold).start(timeout);
+    return contender(held -> held, null).start(timeout);
   }
 
   @Override
   public CompletableFuture<Optional<T>> tryAcquire() {
-    return Contender.trying(session, rule, hold).start(session.client().config().callTimeout());
+    return contender(Optional::of, Optional.<T>empty())
+        .start(session.client().config().callTimeout());
+  }
+
+  private <R> Contender<R> contender(Function<T, R> whenAdmitted, @Nullable R whenBlocked) {
+    ContenderKey key = new ContenderKey(session, rule.ownPrefix(), rule.value());
+    return new Contender<>(
+        List.of(new JointAcquirer.Part(rule, key)),
+        revision -> whenAdmitted.apply(hold.apply(key, revision)),
+        whenBlocked);
   }
 }

@@ -2,9 +2,7 @@ package io.cornerstone.recipes.internal.contention;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
-import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Registration;
-import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
@@ -12,312 +10,378 @@ import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.Delays;
-import io.cornerstone.recipes.internal.KeyWatch;
 import io.cornerstone.recipes.internal.Retry;
-import io.cornerstone.recipes.internal.Slot;
+import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.Timeouts;
+import io.cornerstone.recipes.internal.contention.JointAcquirer.Part;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiFunction;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request for a lock, permit or leadership, from the first transaction to the admission or the
- * end of the wait.
+ * One request for locks, permits or a leadership, from the first transaction to the admission or
+ * the end of the wait. One transaction creates all its keys, and a {@link QueuePosition} follows
+ * each queue that they join.
  *
- * <p>One transaction reads the newest rivals and creates the key of this contender. The contender
- * is admitted if fewer rivals are older than there are places (one for a lock). Otherwise it waits
- * until a certain rival leaves, and reads again. Each contender watches another key, so a release
- * wakes only one of them:
+ * <p>A try creates its keys only on the condition that no key has joined its queues since it saw
+ * room there, so a failed try writes nothing. If others get in between repeatedly, it enters as a
+ * waiting contender does, and leaves if it is not admitted.
  *
- * <ul>
- *   <li>With one place, a contender watches the rival right before it.
- *   <li>With several places, the first waiting contender watches for any deletion. The others watch
- *       the rival right before them, which writes its key again when it is admitted after a wait.
- * </ul>
+ * <pre>
+ * NEW         start                             ENTERING; a try: PROBING
+ * PROBING     keys created                      DONE, admitted
+ *             condition failed                  SURVEYING
+ * SURVEYING   room in all queues                PROBING or ENTERING
+ * ENTERING    keys created                      QUEUED
+ * QUEUED      room in all queues                DONE, admitted; several keys: CONFIRMING
+ *             key deleted                       ENTERING; several keys: DONE, failed
+ * CONFIRMING  all keys exist, or not            DONE, admitted or failed
+ * PROBING, ENTERING   cancelled, late, session ended   WITHDRAWING, until the response; then DONE
+ * others      the same, a refusal, or a try without room   DONE
+ * </pre>
  *
- * <p>A contender either has one pending request or waits. The caller can complete {@link #result}
- * at any time, for example by cancelling it. The key is then removed immediately if the contender
- * waits, and otherwise after the response to the pending request, which may create it.
- *
- * <p>If the contender fails, it first sends the request that removes its key, and then completes
- * the result. The callbacks of the caller run during the completion, and could block or contend for
- * the same name.
+ * <p>The caller can complete the result at any time, for example by cancelling it. A contender that
+ * fails first sends the requests that remove its keys, and then completes the result: the callbacks
+ * of the caller could block, or contend for the same name.
  *
  * @param <T> what the caller gets
  */
-public final class Contender<T> {
-  private final Session session;
-  private final Client client;
-  private final QueueRule rule;
-  private final ContenderKey place;
-  private final long enteredAt; // The create revision of a key that exists from the start, or 0.
-  private final BiFunction<ContenderKey, Long, T> whenAdmitted;
-  private final @Nullable Supplier<T> whenBlocked; // Null for a contender that waits.
-  private final CompletableFuture<T> result = new CompletableFuture<>();
-  private final AtomicBoolean waits = new AtomicBoolean();
-  private final Slot watch = new Slot(); // Of the rival, or rivals, that it waits for.
-  private volatile @Nullable Throwable lastFailure; // Of a request that is tried again.
+final class Contender<T> {
+  /** The default limit of a server for the operations of a transaction. */
+  private static final int OPERATIONS_MAX = 128;
 
-  private Contender(
-      Session session,
-      QueueRule rule,
-      ContenderKey place,
-      long enteredAt,
-      BiFunction<ContenderKey, Long, T> whenAdmitted,
-      @Nullable Supplier<T> whenBlocked) {
-    this.session = session;
-    this.client = session.client();
-    this.rule = rule;
-    this.place = place;
-    this.enteredAt = enteredAt;
+  /** How often a try attempts to create its keys on a condition. */
+  private static final int PROBES_MAX = 4;
+
+  private enum State {
+    NEW,
+    PROBING,
+    SURVEYING,
+    ENTERING,
+    QUEUED,
+    CONFIRMING,
+    WITHDRAWING,
+    DONE
+  }
+
+  private final Client client;
+  private final SerialExecutor steps;
+  private final List<ContenderKey> keys;
+  private final List<Session> sessions;
+  private final Map<QueueRule, ContenderKey> queues = new LinkedHashMap<>(); // With the first key.
+  private final LongFunction<T> whenAdmitted;
+  private final @Nullable T whenBlocked; // Null for a contender that waits.
+  private final CompletableFuture<T> result = new CompletableFuture<>();
+  private final List<Registration> sessionEnds = new ArrayList<>();
+
+  private State state = State.NEW;
+  private List<QueuePosition> positions = List.of(); // In the order of the queues.
+  private long createRevision; // Of the keys, from QUEUED on.
+  private int probes;
+  private @Nullable Throwable lastFailure; // Of a request that is repeated.
+
+  /**
+   * @param parts keys that do not exist yet
+   * @param whenAdmitted makes the result from the create revision of the keys
+   * @param whenBlocked the result of a try that finds no room; null for a contender that waits
+   */
+  Contender(List<Part> parts, LongFunction<T> whenAdmitted, @Nullable T whenBlocked) {
+    this.keys = parts.stream().map(Part::place).toList();
+    this.sessions = keys.stream().map(ContenderKey::session).distinct().toList();
+    this.client = sessions.get(0).client();
+    this.steps = Steps.withoutHandOff(client);
     this.whenAdmitted = whenAdmitted;
     this.whenBlocked = whenBlocked;
+    parts.forEach(part -> queues.putIfAbsent(part.rule(), part.place()));
   }
 
   /**
-   * A contender that waits until it is admitted.
-   *
-   * @param whenAdmitted makes the hold from its key and the key's create revision
+   * Starts to contend. Call it once. If there are several keys and one is deleted before the
+   * admission, the result fails with {@link HoldLostException}.
    */
-  public static <T> Contender<T> waiting(
-      Session session, QueueRule rule, BiFunction<ContenderKey, Long, T> whenAdmitted) {
-    return new Contender<>(session, rule, placeOf(session, rule), 0, whenAdmitted, null);
-  }
-
-  /** A contender that does not wait: its result is empty if it is not admitted immediately. */
-  public static <T> Contender<Optional<T>> trying(
-      Session session, QueueRule rule, BiFunction<ContenderKey, Long, T> whenAdmitted) {
-    return new Contender<>(
-        session,
-        rule,
-        placeOf(session, rule),
-        0,
-        (place, revision) -> Optional.of(whenAdmitted.apply(place, revision)),
-        Optional::empty);
-  }
-
-  /**
-   * A contender whose key was created before, together with others. If the key is deleted while it
-   * waits, it fails with {@link HoldLostException}: a new key would be behind the others.
-   *
-   * @param enteredAt the create revision of the key
-   * @param waits whether it waits; otherwise its result is empty if it is not admitted immediately
-   */
-  static Contender<Optional<OwnedKey>> entered(
-      QueueRule rule, ContenderKey place, long enteredAt, boolean waits) {
-    return new Contender<>(
-        place.session(),
-        rule,
-        place,
-        enteredAt,
-        (own, revision) -> Optional.of(new OwnedKey(own, revision)),
-        waits ? null : Optional::empty);
-  }
-
-  private static ContenderKey placeOf(Session session, QueueRule rule) {
-    return new ContenderKey(session, rule.ownPrefix(), rule.value());
-  }
-
-  /** Starts to contend. Call it once. */
   @CanIgnoreReturnValue
-  public CompletableFuture<T> start() {
-    Registration sessionEnd =
-        session.onEnded(last -> result.completeExceptionally(session.expired()));
-    var unused =
-        result.whenComplete(
-            (value, failure) -> {
-              sessionEnd.close();
-              leave();
-            });
-    if (enteredAt == 0) {
-      enter();
-    } else {
-      look(enteredAt);
-    }
+  CompletableFuture<T> start() {
+    steps.execute(this::begin);
+    steps.whenDone(result, value -> withdraw(), failure -> withdraw());
     return result;
   }
 
   /** Starts to contend for a limited time; the result then fails with {@link TimeoutException}. */
-  public CompletableFuture<T> start(Duration timeout) {
+  CompletableFuture<T> start(Duration timeout) {
     start();
-    Timeouts.limit(client, result, timeout, () -> giveUp(timeout));
+    Timeouts.limit(
+        client,
+        result,
+        timeout,
+        () -> steps.execute(() -> fail(Timeouts.notAcquired(timeout, lastFailure))));
     return result;
   }
 
-  private void giveUp(Duration timeout) {
-    TimeoutException late = new TimeoutException("not acquired within " + timeout);
-    late.initCause(lastFailure);
-    leave();
-    result.completeExceptionally(late);
-  }
-
-  /** Removes the key if the contender waits. Otherwise this happens after the pending request. */
-  private void leave() {
-    if (waits.compareAndSet(true, false)) {
-      watch.close();
-      place.abandon();
+  private void begin() {
+    for (Session session : sessions) {
+      sessionEnds.add(session.onEnded(last -> steps.execute(() -> fail(session.expired()))));
+    }
+    if (whenBlocked == null) {
+      enter();
+    } else {
+      probe();
     }
   }
 
-  /** Whether a failed request must not be retried, because the result is complete. */
-  private boolean isPointless(Throwable failure) {
-    lastFailure = failure;
-    return result.isDone();
+  private void probe() {
+    List<Compare> conditions = new ArrayList<>();
+    for (QueueRule rule : queues.keySet()) {
+      long readAt = probes == 0 ? 0 : positions.get(conditions.size()).readAt();
+      conditions.add(new Compare.CreateRevision(rule.rivals(), Relation.LESS, readAt + 1));
+    }
+    probes++;
+    moveTo(State.PROBING);
+    awaitWrite(
+        ContenderKey.enterIf(keys, conditions, firstPages(), this::shouldAbort), this::probed);
+  }
+
+  private void probed(TxnResult probed) {
+    if (probed.succeeded()) {
+      admit(probed.revision());
+    } else if (!probed.get(0).kvs().isEmpty()) { // From an attempt whose response was lost.
+      admit(probed.get(0).kvs().get(0).createRevision());
+    } else {
+      createRevision = 0;
+      follow(State.SURVEYING);
+      for (int i = 0; i < queues.size() && state == State.SURVEYING; i++) {
+        positions.get(i).start(probed.get(i + 1), probed.revision());
+      }
+    }
   }
 
   private void enter() {
-    Predecessors rivals = new Predecessors(rule);
-    var unused =
-        place
-            .enter(List.of(rivals.newest()), this::isPointless)
-            .whenComplete(
-                (entered, failure) -> {
-                  if (goesOn(failure)) {
-                    entered(entered, rivals);
-                  }
-                });
+    boolean hasPages = queues.size() + keys.size() <= OPERATIONS_MAX;
+    moveTo(State.ENTERING);
+    awaitWrite(
+        ContenderKey.enter(keys, hasPages ? firstPages() : List.of(), this::shouldAbort),
+        entered -> entered(entered, hasPages && entered.succeeded()));
   }
 
-  private void entered(TxnResult entered, Predecessors rivals) {
-    if (enteredAt > 0) { // The attempt only showed that the session still lives.
-      place.abandon();
-      result.completeExceptionally(
-          new HoldLostException("deleted before it was held: " + place.key()));
-    } else if (entered.succeeded()) {
-      rivals.add(entered.get(0), entered.revision());
-      decide(entered.revision(), rivals, true);
-    } else { // The key exists, from a request whose answer was lost.
-      look(ContenderKey.createRevision(entered));
+  private void entered(TxnResult entered, boolean hasPages) {
+    createRevision = ContenderKey.createRevision(entered);
+    follow(State.QUEUED);
+    for (int i = 0; i < queues.size() && state == State.QUEUED; i++) {
+      if (hasPages) {
+        positions.get(i).start(entered.get(i), entered.revision());
+      } else {
+        positions.get(i).recheck();
+      }
     }
   }
 
-  /** Whether to continue after a request. If not, removes the key. */
-  private boolean goesOn(@Nullable Throwable failure) {
-    // The session may have ended after the response if the process was suspended.
-    boolean isExpired = session.state().isFinal();
-    if (failure == null && !isExpired && !result.isDone()) {
-      return true;
-    }
-    place.abandon();
-    if (isExpired) {
-      result.completeExceptionally(session.expired());
-    } else if (failure != null) {
-      result.completeExceptionally(failure);
-    }
-    return false;
+  private List<Op> firstPages() {
+    return queues.keySet().stream().map(Predecessors::newest).toList();
   }
 
-  /** Reads the older rivals anew. */
-  private void look(long revision) {
-    Predecessors rivals = new Predecessors(rule);
-    look(revision, rivals, readOwnKey().then(rivals.newestBefore(revision)));
+  /** The keys cannot be removed before the response to a request that may create them. */
+  private void awaitWrite(CompletableFuture<TxnResult> write, Consumer<TxnResult> next) {
+    steps.whenDone(
+        write,
+        response -> {
+          if (state == State.WITHDRAWING) {
+            removeKeys();
+          } else {
+            next.accept(response);
+          }
+        },
+        failure -> {
+          removeKeys();
+          deliverFailure(failure);
+        });
+  }
+
+  private void follow(State next) {
+    moveTo(next);
+    QueuePosition.Owner owner = new PositionEvents();
+    positions =
+        queues.entrySet().stream()
+            .map(
+                queue ->
+                    new QueuePosition(
+                        steps, queue.getKey(), queue.getValue(), createRevision, owner))
+            .toList();
+  }
+
+  private void hasRoomEverywhere() {
+    if (state == State.SURVEYING) {
+      if (probes == PROBES_MAX || positions.stream().allMatch(QueuePosition::hasAmpleRoom)) {
+        enter();
+      } else {
+        probe();
+      }
+    } else if (positions.stream().noneMatch(QueuePosition::hasReadAgain)) {
+      admit(createRevision);
+    } else if (keys.size() == 1) {
+      admitAfterWait();
+    } else {
+      confirm();
+    }
+  }
+
+  /** A position checks one key, and only until it has room. */
+  private void confirm() {
+    moveTo(State.CONFIRMING);
+    steps.whenDone(
+        Retry.untilAnswered(client, ifKeysExist()::commit, this::shouldAbort),
+        confirmed -> {
+          if (state == State.CONFIRMING && confirmed.succeeded()) {
+            admitAfterWait();
+          } else {
+            fail(keyDeleted());
+          }
+        },
+        this::fail);
+  }
+
+  private Txn ifKeysExist() {
+    return client
+        .txn()
+        .when(
+            keys.stream()
+                .map(key -> Compare.createRevision(key.key(), Relation.EQUAL, createRevision))
+                .toList());
+  }
+
+  private HoldLostException keyDeleted() {
+    return new HoldLostException("deleted before it was held: " + keys.get(0).key());
   }
 
   /**
-   * @param revision the create revision of the own key
+   * The waiter behind a permit's key may watch only that key, so it is written again. That comes
+   * first, since the callbacks of the caller may block.
    */
-  private void look(long revision, Predecessors rivals, Txn reads) {
-    var unused =
-        Retry.untilAnswered(client, reads::commit, this::isPointless)
-            .whenComplete(
-                (seen, failure) -> {
-                  if (!goesOn(failure)) {
-                    return;
-                  }
-                  if (seen.get(0).kvs().stream().anyMatch(kv -> kv.createRevision() == revision)) {
-                    rivals.add(seen);
-                    decide(revision, rivals, false);
-                  } else {
-                    enter(); // The key was deleted, by hand or with the session: queue up again.
-                  }
-                });
-  }
-
-  private Txn readOwnKey() {
-    return client.txn().then(Op.get(place.key())).otherwise(Op.get(place.key()));
-  }
-
-  private void decide(long revision, Predecessors rivals, boolean isFirstLook) {
-    if (!rivals.isDecided()) {
-      look(revision, rivals, rivals.next(readOwnKey()));
-    } else if (!rivals.areFewEnough()) {
-      blocked(rivals, revision);
-    } else {
-      if (rule.permits() > 1 && !isFirstLook) {
-        touch(revision); // First, since the caller's callbacks may block.
-      }
-      if (!result.complete(whenAdmitted.apply(place, revision))) {
-        place.abandon();
-      }
+  private void admitAfterWait() {
+    if (queues.keySet().stream().anyMatch(rule -> rule.permits() > 1)) {
+      Txn touch = ifKeysExist().then(keys.stream().map(ContenderKey::put).toList());
+      var unused = // After a refusal, the waiter continues when the key is deleted.
+          Retry.untilAnswered(client, touch::commit, failure -> endedSession().isPresent());
     }
+    admit(createRevision);
   }
 
-  /** Changes the key, to notify the next contender that this one no longer waits. */
-  private void touch(long revision) {
-    PutOptions attached = PutOptions.DEFAULT.withLease(session.leaseId());
-    Txn put =
-        client
-            .txn()
-            .when(Compare.createRevision(place.key(), Relation.EQUAL, revision))
-            .then(Op.put(place.key(), rule.value(), attached));
-    var unused = Retry.untilAnswered(client, put::commit, failure -> session.state().isFinal());
-  }
-
-  private void blocked(Predecessors rivals, long revision) {
-    if (whenBlocked != null) {
-      T none = whenBlocked.get();
-      afterRemoval(client, place.abandon(), () -> result.complete(none));
+  private void admit(long revision) {
+    // The session may have ended after the response if the process was suspended.
+    Optional<Session> ended = endedSession();
+    if (ended.isPresent()) {
+      removeKeys();
+      deliverFailure(ended.get().expired());
       return;
     }
-    KeyWatch next = new KeyWatch(client, new Wake(revision));
-    watch.put(next);
-    waits.set(true);
-    if (rivals.isNextInLine()) {
-      next.startForDeletions(rule.rivalPrefix(), rivals.watchFrom());
-    } else {
-      next.start(rivals.newestRival().key(), rivals.watchFrom());
-    }
-    if (result.isDone()) {
-      leave();
-    }
+    moveTo(State.DONE);
+    steps.deliver(
+        () -> {
+          if (result.isDone() || !result.complete(whenAdmitted.apply(revision))) {
+            keys.forEach(ContenderKey::abandon);
+          }
+        });
   }
 
   /**
-   * Ends a failed try once its keys are removed: etcd may reorder requests, and the keys would
-   * block the caller's next one. The try does not wait out an outage; the removal then goes on.
+   * Ends a failed try once its keys, if it has any, are removed: etcd may reorder requests, and the
+   * keys would block the caller's next one. The try does not wait out an outage.
    */
-  static void afterRemoval(Client client, CompletableFuture<?> removal, Runnable end) {
-    CompletableFuture<Void> over = removal.handle((done, failure) -> null);
-    Delays.limit(over, null, client.config().callTimeout().dividedBy(4), client.callbackExecutor());
-    var unused = over.thenRunAsync(end, client.callbackExecutor());
+  private void refuse(T none) {
+    CompletableFuture<Void> removal = removeKeys();
+    Duration limit = client.config().callTimeout().dividedBy(4);
+    Delays.limit(removal, null, limit, client.callbackExecutor());
+    var unused = removal.thenRunAsync(() -> result.complete(none), client.callbackExecutor());
   }
 
-  /** Ends a wait. */
-  private final class Wake implements KeyWatch.Listener {
-    private final long revision;
-
-    Wake(long revision) {
-      this.revision = revision;
+  private void fail(Throwable failure) {
+    if (!isOver()) {
+      withdraw();
+      deliverFailure(failure);
     }
+  }
 
+  private void deliverFailure(Throwable failure) {
+    Throwable reported = endedSession().<Throwable>map(Session::expired).orElse(failure);
+    steps.deliver(() -> result.completeExceptionally(reported));
+  }
+
+  private void withdraw() {
+    if (state == State.PROBING || state == State.ENTERING) {
+      moveTo(State.WITHDRAWING);
+    } else if (!isOver()) {
+      removeKeys();
+    }
+  }
+
+  @CanIgnoreReturnValue
+  private CompletableFuture<Void> removeKeys() {
+    moveTo(State.DONE);
+    return CompletableFuture.allOf(
+        keys.stream().map(ContenderKey::abandon).toArray(CompletableFuture<?>[]::new));
+  }
+
+  private void moveTo(State next) {
+    state = next;
+    positions.forEach(QueuePosition::close);
+    if (isOver()) {
+      sessionEnds.forEach(Registration::close);
+    }
+  }
+
+  private boolean isOver() {
+    return state == State.WITHDRAWING || state == State.DONE;
+  }
+
+  private Optional<Session> endedSession() {
+    return sessions.stream().filter(session -> session.state().isFinal()).findFirst();
+  }
+
+  /** Whether a failed request must not be repeated. Called outside of the steps. */
+  private boolean shouldAbort(Throwable failure) {
+    steps.execute(() -> lastFailure = failure);
+    return result.isDone() || endedSession().isPresent();
+  }
+
+  private final class PositionEvents implements QueuePosition.Owner {
     @Override
-    public void onChange(boolean isDeleted) {
-      if (waits.compareAndSet(true, false)) {
-        look(revision);
+    public void onRoom() {
+      if (positions.stream().allMatch(QueuePosition::hasRoom)) {
+        hasRoomEverywhere();
       }
     }
 
     @Override
-    public void onRefused(EtcdException reason) {
-      leave();
-      result.completeExceptionally(reason);
+    public void onBlocked() {
+      if (whenBlocked != null) {
+        refuse(whenBlocked);
+      }
+    }
+
+    @Override
+    public void onKeyDeleted() {
+      if (keys.size() == 1) {
+        enter(); // Fails if the key was deleted with the session.
+      } else {
+        fail(keyDeleted()); // A new key would be behind the others.
+      }
+    }
+
+    @Override
+    public void onFailure(Throwable failure) {
+      fail(failure);
+    }
+
+    @Override
+    public boolean shouldAbort(Throwable failure) {
+      return Contender.this.shouldAbort(failure);
     }
   }
 }

@@ -18,12 +18,12 @@ import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.internal.Delays;
 import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,6 +35,12 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The session reuses the name after the key was removed. It does not if a delayed request could
  * still arrive, which would create or delete the key of the next contender.
+ *
+ * <pre>
+ * ABSENT   a request has created the key, or may have   PRESENT
+ *          remove                                       REMOVED
+ * PRESENT  a deletion succeeded, or the session ended   REMOVED
+ * </pre>
  */
 public final class ContenderKey {
   private static final Logger LOG = LoggerFactory.getLogger(ContenderKey.class);
@@ -54,16 +60,18 @@ public final class ContenderKey {
   private final Bytes key;
   private final Bytes value;
 
-  /** Whether the key may have been created. */
-  private volatile boolean mayExist;
+  private final SerialExecutor steps;
 
-  /** Whether a delayed request may still create the key. */
-  private volatile boolean isPutInDoubt;
+  private enum State {
+    ABSENT,
+    PRESENT,
+    REMOVED
+  }
 
-  /** Whether a delayed request may still delete the key. */
-  private volatile boolean isDeleteInDoubt;
-
-  private final AtomicBoolean isReturned = new AtomicBoolean();
+  private State state = State.ABSENT;
+  private boolean isPutInDoubt; // A delayed request may still create the key.
+  private boolean isDeleteInDoubt; // A delayed request may still delete the key.
+  private boolean ownsSuffix = true; // The session has handed it out, and does not have it back.
 
   /** A place whose key, {@code prefix} and a suffix of the session, does not exist yet. */
   public ContenderKey(Session session, Bytes prefix, Bytes value) {
@@ -76,12 +84,13 @@ public final class ContenderKey {
     this.suffix = suffix;
     this.key = prefix.concat(Bytes.of(suffix));
     this.value = value;
+    this.steps = Steps.withoutHandOff(client);
   }
 
   /** A place for the only key of a session, which has the lease id alone as its suffix. */
   public static ContenderKey single(Session session, Bytes prefix, Bytes value) {
     ContenderKey place = new ContenderKey(session, prefix, session.leaseId().hex(), value);
-    place.isReturned.set(true); // The session did not hand out this suffix.
+    place.ownsSuffix = false;
     return place;
   }
 
@@ -89,8 +98,8 @@ public final class ContenderKey {
   public static ContenderKey existing(Session session, Bytes prefix, Bytes key) {
     ContenderKey place =
         new ContenderKey(session, prefix, key.substring(prefix.size()).utf8(), Bytes.EMPTY);
-    place.mayExist = true;
-    place.isReturned.set(true); // The session did not hand out this suffix.
+    place.state = State.PRESENT;
+    place.ownsSuffix = false;
     return place;
   }
 
@@ -104,6 +113,13 @@ public final class ContenderKey {
     return key;
   }
 
+  /** Whether another key under the same prefix belongs to this process and session. */
+  boolean isOfSameProcess(KeyValue other) {
+    String name = other.key().utf8();
+    return other.lease().equals(session.leaseId())
+        && !session.isInherited(name.substring(name.lastIndexOf('/') + 1));
+  }
+
   /**
    * Creates the key unless it exists. The results are those of {@code before}, which run before the
    * key is created, and that of the put; if the key existed, the only result is the key.
@@ -111,53 +127,103 @@ public final class ContenderKey {
    * <p>If the cluster reports that the lease does not exist, the session ends. If the session has
    * already ended, no request is sent and the future fails.
    */
-  public CompletableFuture<TxnResult> enter(List<Op> before, Predicate<Throwable> isPointless) {
-    return enter(List.of(this), before, isPointless);
+  public CompletableFuture<TxnResult> enter(List<Op> before, Predicate<Throwable> shouldAbort) {
+    return enter(List.of(this), before, shouldAbort);
   }
 
-  /** As {@link #enter(List, Predicate)}, for several places at one revision: all or none. */
+  /** As {@link #enter(List, Predicate)}, for several keys at one revision: all or none. */
   static CompletableFuture<TxnResult> enter(
-      List<ContenderKey> places, List<Op> before, Predicate<Throwable> isPointless) {
-    Optional<Session> over =
-        places.stream().filter(ContenderKey::isSessionOver).map(ContenderKey::session).findFirst();
+      List<ContenderKey> keys, List<Op> before, Predicate<Throwable> shouldAbort) {
+    Txn entry =
+        keys.get(0)
+            .client
+            .txn()
+            .when(keys.stream().map(own -> Compare.missing(own.key)).toList())
+            .then(before)
+            .then(keys.stream().map(ContenderKey::put).toList())
+            .otherwise(keys.stream().map(own -> Op.get(own.key)).toList());
+    return send(keys, entry, result -> true, shouldAbort);
+  }
+
+  /**
+   * Creates the keys if they do not exist and the conditions hold. Otherwise the results are the
+   * first key, if it exists, and those of {@code otherwise}.
+   */
+  static CompletableFuture<TxnResult> enterIf(
+      List<ContenderKey> keys,
+      List<Compare> conditions,
+      List<Op> otherwise,
+      Predicate<Throwable> shouldAbort) {
+    ContenderKey first = keys.get(0);
+    Txn entry =
+        first
+            .client
+            .txn()
+            .when(Compare.missing(first.key))
+            .when(conditions)
+            .then(keys.stream().map(ContenderKey::put).toList())
+            .otherwise(Op.get(first.key))
+            .otherwise(otherwise);
+    return send(keys, entry, TxnResult::succeeded, shouldAbort);
+  }
+
+  private static CompletableFuture<TxnResult> send(
+      List<ContenderKey> keys,
+      Txn entry,
+      Predicate<TxnResult> showsKeys,
+      Predicate<Throwable> shouldAbort) {
+    List<Session> sessions = keys.stream().map(ContenderKey::session).distinct().toList();
+    Optional<Session> over = sessions.stream().filter(one -> one.state().isFinal()).findFirst();
     if (over.isPresent()) {
       return CompletableFuture.failedFuture(over.get().expired());
     }
-    Client client = places.get(0).client;
-    boolean isOneLease = places.stream().map(ContenderKey::session).distinct().count() == 1;
-    Txn entry =
-        client
-            .txn()
-            .when(places.stream().map(place -> Compare.missing(place.key)).toList())
-            .then(before)
-            .then(places.stream().map(ContenderKey::put).toList())
-            .otherwise(places.stream().map(place -> Op.get(place.key)).toList());
     return Retry.untilAnswered(
-        client,
-        () ->
-            entry
-                .commit()
-                .whenComplete(
-                    (done, failure) -> {
-                      places.forEach(place -> place.answered(failure));
-                      if (isOneLease && isLeaseGone(failure)) {
-                        places.get(0).session.leaseIsGone();
-                      }
-                    }),
-        isPointless);
+            keys.get(0).client,
+            () ->
+                entry
+                    .commit()
+                    .whenComplete(
+                        (result, failure) -> {
+                          if (failure == null ? showsKeys.test(result) : isInDoubt(failure)) {
+                            keys.forEach(own -> own.steps.execute(() -> own.created(failure)));
+                          }
+                        }),
+            shouldAbort)
+        .exceptionallyCompose(
+            failure ->
+                isLeaseGone(failure)
+                    ? endSessionsWithoutLease(sessions)
+                        .thenCompose(ended -> CompletableFuture.<TxnResult>failedFuture(failure))
+                    : CompletableFuture.failedFuture(failure));
   }
 
-  private Op put() {
+  /** The refusal of a transaction does not say which of its leases is gone. */
+  private static CompletableFuture<Void> endSessionsWithoutLease(List<Session> sessions) {
+    if (sessions.size() == 1) {
+      sessions.get(0).leaseIsGone();
+      return CompletableFuture.completedFuture(null);
+    }
+    return CompletableFuture.allOf(
+        sessions.stream()
+            .map(
+                one ->
+                    one.client()
+                        .leases()
+                        .keepAliveOnce(one.leaseId())
+                        .handle(
+                            (renewed, failure) ->
+                                isLeaseGone(failure) ? endSessionsWithoutLease(List.of(one)) : null))
+            .toArray(CompletableFuture<?>[]::new));
+  }
+
+  /** Writes the key. */
+  Op put() {
     return Op.put(key, value, PutOptions.DEFAULT.withLease(session.leaseId()));
   }
 
-  private void answered(@Nullable Throwable failure) {
-    if (isInDoubt(failure)) {
-      isPutInDoubt = true;
-    }
-    if (failure == null || isPutInDoubt) {
-      mayExist = true;
-    }
+  private void created(@Nullable Throwable unknownOutcome) {
+    state = State.PRESENT;
+    isPutInDoubt |= unknownOutcome != null;
   }
 
   /** When the keys were created, from the result of {@link #enter}. */
@@ -191,30 +257,28 @@ public final class ContenderKey {
    */
   public CompletableFuture<Boolean> remove() {
     CompletableFuture<Boolean> removed = new CompletableFuture<>();
-    if (!mayExist || isSessionOver()) {
-      returnSuffix();
-      removed.complete(false);
-      return removed;
+    steps.execute(() -> remove(removed));
+    return removed;
+  }
+
+  private void remove(CompletableFuture<Boolean> removed) {
+    if (state != State.PRESENT || isSessionOver()) {
+      gone(removed, false);
+      return;
     }
-    var unused =
-        Retry.untilAnswered(client, this::delete, failure -> isSessionOver())
-            .whenComplete(
-                (deleted, failure) -> {
-                  if (failure == null) {
-                    returnSuffix();
-                  }
-                  if (failure == null) {
-                    removed.complete(deleted.deleted() > 0 || isDeleteInDoubt);
-                  } else if (isSessionOver() || isClientClosed(failure)) {
-                    removed.complete(false);
-                  } else {
-                    removed.completeExceptionally(failure);
-                  }
-                });
+    steps.whenDone(
+        Retry.untilAnswered(client, this::delete, failure -> isSessionOver()),
+        deleted -> gone(removed, deleted.deleted() > 0 || isDeleteInDoubt),
+        failure -> {
+          if (isSessionOver() || isClientClosed(failure)) {
+            steps.deliver(() -> removed.complete(false));
+          } else {
+            steps.deliver(() -> removed.completeExceptionally(failure));
+          }
+        });
     if (isPutInDoubt) {
       removeLater(LATE_SECONDS_FIRST);
     }
-    return removed;
   }
 
   private CompletableFuture<DeleteResult> delete() {
@@ -224,15 +288,18 @@ public final class ContenderKey {
         .whenComplete(
             (deleted, failure) -> {
               if (isInDoubt(failure)) {
-                isDeleteInDoubt = true;
+                steps.execute(() -> isDeleteInDoubt = true);
               }
             });
   }
 
-  private void returnSuffix() {
-    if (!isPutInDoubt && !isDeleteInDoubt && isReturned.compareAndSet(false, true)) {
+  private void gone(CompletableFuture<Boolean> removed, boolean hasExisted) {
+    state = State.REMOVED;
+    if (ownsSuffix && !isPutInDoubt && !isDeleteInDoubt) {
+      ownsSuffix = false;
       session.returnSuffix(suffix);
     }
+    steps.deliver(() -> removed.complete(hasExisted));
   }
 
   /** Deletes the key. The returned future never fails: a failure is logged. */

@@ -2,15 +2,14 @@ package io.cornerstone.recipes.internal.contention;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.recipes.Hold;
-import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.Timeouts;
-import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.session.SessionExpiredException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Acquires a hold that consists of several keys, all of them or none.
  *
  * <p>One transaction creates all keys, so they have the same create revision. Two contenders are
- * therefore in the same order in all queues that they share, and there is no deadlock.
+ * therefore in the same order in all queues that they share, and there is no deadlock. If a key is
+ * deleted during the wait, the request starts again with a new entry, at the end of the queues.
  */
 public final class JointAcquirer implements Contention<Hold> {
   private final Client client;
@@ -27,7 +27,7 @@ public final class JointAcquirer implements Contention<Hold> {
 
   /** One request: the keys to create, and the actions when it is admitted or withdrawn. */
   public interface Entry {
-    /** The keys to create, none of which exists yet. */
+    /** The keys to create, none of which exists yet. The first has the session of the caller. */
     CompletableFuture<List<Part>> open();
 
     /** Makes the hold once all keys are admitted. */
@@ -50,7 +50,7 @@ public final class JointAcquirer implements Contention<Hold> {
 
   @Override
   public CompletableFuture<Hold> acquire() {
-    return new Request<Hold>(entries.get(), hold -> hold, null).start();
+    return new Request<Hold>(hold -> hold, null).start();
   }
 
   @Override
@@ -64,7 +64,7 @@ public final class JointAcquirer implements Contention<Hold> {
   @Override
   public CompletableFuture<Optional<Hold>> tryAcquire() {
     CompletableFuture<Optional<Hold>> result =
-        new Request<Optional<Hold>>(entries.get(), Optional::of, Optional::empty).start();
+        new Request<Optional<Hold>>(Optional::of, Optional.empty()).start();
     limit(result, client.config().callTimeout());
     return result;
   }
@@ -74,111 +74,116 @@ public final class JointAcquirer implements Contention<Hold> {
         client,
         result,
         timeout,
-        () -> result.completeExceptionally(new TimeoutException("not acquired within " + timeout)));
+        () -> result.completeExceptionally(Timeouts.notAcquired(timeout, null)));
   }
 
-  /** The caller may complete the result at any time, for example by cancelling it. */
+  private enum State {
+    OPENING,
+    CONTENDING,
+    DONE
+  }
+
+  /**
+   * The caller may complete the result at any time, for example by cancelling it.
+   *
+   * <pre>
+   * OPENING     entry opened                             CONTENDING
+   *             entry failed, or opened too late         DONE
+   * CONTENDING  a key or a further session was lost      OPENING
+   *             admitted, blocked, failed, cancelled     DONE
+   * </pre>
+   */
   private final class Request<T> {
-    private final Entry entry;
+    private final SerialExecutor steps = Steps.withoutHandOff(client);
     private final Function<Hold, T> whenAdmitted;
-    private final @Nullable Supplier<T> whenBlocked; // Null for a request that waits.
+    private final @Nullable T whenBlocked; // Null for a request that waits.
     private final CompletableFuture<T> result = new CompletableFuture<>();
 
-    Request(Entry entry, Function<Hold, T> whenAdmitted, @Nullable Supplier<T> whenBlocked) {
-      this.entry = entry;
+    private State state = State.OPENING;
+    private @Nullable CompletableFuture<Long> admission; // Of the last contender.
+
+    Request(Function<Hold, T> whenAdmitted, @Nullable T whenBlocked) {
       this.whenAdmitted = whenAdmitted;
       this.whenBlocked = whenBlocked;
     }
 
     CompletableFuture<T> start() {
-      var unused =
-          entry
-              .open()
-              .whenComplete(
-                  (parts, failure) -> {
-                    if (failure == null && !result.isDone()) {
-                      enter(parts);
-                    } else {
-                      end(failure);
-                    }
-                  });
+      steps.execute(this::open);
+      steps.whenDone(result, value -> cancel(), failure -> cancel());
       return result;
     }
 
-    private void enter(List<Part> parts) {
-      List<ContenderKey> places = parts.stream().map(Part::place).toList();
-      var unused =
-          ContenderKey.enter(
-                  places, List.of(), failure -> result.isDone() || over(places).isPresent())
-              .whenComplete(
-                  (entered, failure) -> {
-                    if (failure == null && !result.isDone()) {
-                      contend(parts, ContenderKey.createRevision(entered));
-                    } else {
-                      places.forEach(ContenderKey::abandon);
-                      end(over(places).<Throwable>map(Session::expired).orElse(failure));
-                    }
-                  });
+    private void open() {
+      state = State.OPENING;
+      Entry entry = entries.get();
+      steps.whenDone(entry.open(), parts -> contend(entry, parts), failure -> end(entry, failure));
     }
 
-    private static Optional<Session> over(List<ContenderKey> places) {
-      return places.stream()
-          .map(ContenderKey::session)
-          .filter(session -> session.state().isFinal())
-          .findFirst();
-    }
-
-    /** Waits in all queues at once. Each contender removes its key unless it is admitted. */
-    private void contend(List<Part> parts, long enteredAt) {
-      boolean waits = whenBlocked == null;
-      List<CompletableFuture<Optional<OwnedKey>>> admissions = new ArrayList<>();
-      for (Part part : parts) {
-        var admission = Contender.entered(part.rule(), part.place(), enteredAt, waits).start();
-        admissions.add(admission);
-        var unused =
-            admission.whenComplete(
-                (key, failure) -> {
-                  if (failure != null) { // Ends the others, too.
-                    result.completeExceptionally(Retry.unwrap(failure));
-                  }
-                });
-      }
-      var unusedEnd =
-          result.whenComplete((done, failure) -> admissions.forEach(other -> other.cancel(true)));
-      var unused =
-          CompletableFuture.allOf(admissions.toArray(CompletableFuture<?>[]::new))
-              .whenComplete((done, failure) -> decided(admissions, failure));
-    }
-
-    private void decided(
-        List<CompletableFuture<Optional<OwnedKey>>> admissions, @Nullable Throwable failure) {
-      List<OwnedKey> keys =
-          admissions.stream()
-              .filter(admission -> !admission.isCompletedExceptionally())
-              .flatMap(admission -> admission.join().stream())
-              .toList();
-      if (keys.size() < admissions.size() || result.isDone()) {
-        CompletableFuture<?>[] releases =
-            keys.stream().map(OwnedKey::release).toArray(CompletableFuture<?>[]::new);
-        if (result.isDone()) {
-          end(failure);
-        } else {
-          Contender.afterRemoval(client, CompletableFuture.allOf(releases), () -> end(failure));
-        }
+    private void contend(Entry entry, List<Part> parts) {
+      if (result.isDone()) {
+        parts.forEach(part -> part.place().abandon());
+        end(entry, null);
         return;
       }
-      Hold hold = entry.admitted(keys);
-      if (!result.complete(whenAdmitted.apply(hold))) {
-        hold.release();
+      state = State.CONTENDING;
+      admission =
+          new Contender<Long>(parts, revision -> revision, whenBlocked == null ? null : 0L).start();
+      steps.whenDone(
+          admission,
+          revision -> {
+            if (revision == 0) {
+              end(entry, null);
+            } else {
+              admit(entry, parts, revision);
+            }
+          },
+          failure -> failed(entry, parts, failure));
+    }
+
+    private void admit(Entry entry, List<Part> parts, long revision) {
+      if (result.isDone()) {
+        parts.forEach(part -> part.place().abandon());
+        end(entry, null);
+        return;
+      }
+      state = State.DONE;
+      steps.deliver(
+          () -> {
+            Hold hold =
+                entry.admitted(
+                    parts.stream().map(part -> new OwnedKey(part.place(), revision)).toList());
+            if (!result.complete(whenAdmitted.apply(hold))) {
+              hold.release();
+            }
+          });
+    }
+
+    private void failed(Entry entry, List<Part> parts, Throwable failure) {
+      boolean isEntryLost =
+          failure instanceof HoldLostException
+              || (failure instanceof SessionExpiredException
+                  && !parts.get(0).place().session().state().isFinal());
+      if (isEntryLost && !result.isDone()) {
+        entry.withdrawn();
+        open();
+      } else {
+        end(entry, failure);
       }
     }
 
-    private void end(@Nullable Throwable failure) {
+    private void cancel() {
+      if (state == State.CONTENDING && admission != null) {
+        admission.cancel(true);
+      }
+    }
+
+    private void end(Entry entry, @Nullable Throwable failure) {
+      state = State.DONE;
       entry.withdrawn();
       if (failure != null) {
-        result.completeExceptionally(Retry.unwrap(failure));
+        steps.deliver(() -> result.completeExceptionally(failure));
       } else if (whenBlocked != null) {
-        result.complete(whenBlocked.get());
+        steps.deliver(() -> result.complete(whenBlocked));
       }
     }
   }

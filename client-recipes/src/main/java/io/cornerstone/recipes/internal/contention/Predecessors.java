@@ -3,7 +3,6 @@ package io.cornerstone.recipes.internal.contention;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
-import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetOptions.SortOrder;
 import io.cornerstone.client.kv.GetOptions.SortTarget;
@@ -18,12 +17,16 @@ import io.cornerstone.client.txn.TxnResult;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a contender is admitted, and otherwise which rival it waits for. Reads the older
- * rivals in pages, newest first, until the decision is possible.
+ * Decides whether a contender is admitted, and otherwise which rivals it waits for. Reads the older
+ * rivals in pages, newest first, until the decision is possible. A small page is enough if the
+ * number of all keys under the prefix leaves room. Pure.
  *
  * <p>Pages have no values, and on etcd 3.7 no leases either. A key that has the name of a rival and
  * shows no lease is therefore in doubt, and is read in full if the decision depends on it.
@@ -41,9 +44,21 @@ final class Predecessors {
   /** How many keys one transaction reads in full, at most. Servers allow 128 by default. */
   private static final int CHECKS_MAX = 64;
 
+  /** So many free permits are unlikely to be taken within one request. */
+  private static final int ROOM_AMPLE = 16;
+
+  /** How many keys one contender watches, at most. */
+  private static final int WATCHES_MAX = 16;
+
+  /** A watch of one key costs about as many messages as this number of events. */
+  private static final int EVENTS_PER_WATCH = 4;
+
   private final QueueRule rule;
-  private final List<KeyValue> found = new ArrayList<>();
+  private final int room; // The contender is admitted behind at most this many rivals.
+  private final Map<Bytes, KeyValue> found = new LinkedHashMap<>(); // Newest first.
   private long readAt; // The revision of the first page; 0 before it.
+  private int ownKeys; // How many keys of the contender the first page counts.
+  private long otherKeys; // All others under the prefix at the first page, of any age and kind.
 
   /** The possible rivals of the last page that are not in {@link #found}. The first is in doubt. */
   private final Deque<KeyValue> candidates = new ArrayDeque<>();
@@ -53,16 +68,18 @@ final class Predecessors {
 
   Predecessors(QueueRule rule) {
     this.rule = rule;
+    this.room = rule.permits() - rule.permitsWanted();
   }
 
-  /** Reads the newest keys. */
-  Op newest() {
-    return read(GetOptions.DEFAULT, firstPage());
+  /** Reads the newest keys, before those of the contender exist. */
+  static Op newest(QueueRule rule) {
+    return read(rule, GetOptions.DEFAULT, PAGE_FIRST);
   }
 
-  /** Reads the newest keys that were created before a revision. */
+  /** Reads the newest keys that were created before those of the contender. */
   Op newestBefore(long revision) {
-    return before(revision, firstPage());
+    ownKeys = rule.permitsWanted();
+    return before(revision, PAGE_FIRST);
   }
 
   /**
@@ -86,27 +103,22 @@ final class Predecessors {
   }
 
   private Op before(long revision, int limit) {
-    return read(GetOptions.DEFAULT.withCreateRevision(0, revision - 1), limit);
-  }
-
-  private int firstPage() {
-    return Math.max(PAGE_FIRST, needed() + 1);
+    return read(rule, GetOptions.DEFAULT.withCreateRevision(0, revision - 1), limit);
   }
 
   /**
-   * The number of older rivals that is sufficient for the decision. With one place, one rival is.
-   * With more places, as many rivals as places make this contender the first waiting one, and one
-   * more means that another one waits before it.
+   * The number of older rivals that is sufficient for the decision. With one permit, one rival is.
+   * With more, one rival more than permits shows that the newest one waits, too.
    */
   private int needed() {
     return rule.permits() == 1 ? 1 : rule.permits() + 1;
   }
 
-  private Op read(GetOptions filter, int limit) {
+  private static Op read(QueueRule rule, GetOptions filter, int limit) {
     GetOptions options =
         filter.withLimit(limit).withSort(SortTarget.CREATE_REVISION, SortOrder.DESCENDING);
     return Op.get(
-        KeyRange.prefix(rule.rivalPrefix()), rule.readsValues() ? options : options.withKeysOnly());
+        rule.rivals(), rule.readsValues() ? options : options.withKeysOnly());
   }
 
   /** Adds the result of {@link #newestBefore} or {@link #next}, after one other operation. */
@@ -122,7 +134,7 @@ final class Predecessors {
         seen.get(i)
             .first()
             .filter(kv -> kv.createRevision() == created && rule.isRival(kv))
-            .ifPresent(found::add);
+            .ifPresent(kv -> found.put(kv.key(), kv));
       }
     }
     takeCertainRivals();
@@ -134,11 +146,16 @@ final class Predecessors {
    * @param seenAt the revision at which it was read
    */
   void add(GetResult page, long seenAt) {
-    readAt = readAt == 0 ? seenAt : readAt;
+    int nextSize = Math.max(PAGE_NEXT, 2 * page.kvs().size());
+    if (readAt == 0) {
+      readAt = seenAt;
+      otherKeys = page.count() - ownKeys;
+      nextSize = rule.permits() > 1 ? needed() + PAGE_FIRST : nextSize;
+    }
     // One transaction can create several keys, and the page may have ended between them. So the
     // next page includes all keys of the last revision of this one.
     long end = page.more() ? lastRevision(page) : 0;
-    nextPage = page.more() ? before(end + 1, Math.max(PAGE_NEXT, 2 * page.kvs().size())) : null;
+    nextPage = page.more() ? before(end + 1, nextSize) : null;
     page.kvs().stream()
         .filter(kv -> kv.createRevision() > end)
         .filter(kv -> rule.isRival(kv) || isInDoubt(kv))
@@ -158,36 +175,68 @@ final class Predecessors {
 
   private void takeCertainRivals() {
     while (found.size() < needed() && !candidates.isEmpty() && rule.isRival(candidates.element())) {
-      found.add(candidates.remove());
+      KeyValue rival = candidates.remove();
+      found.put(rival.key(), rival);
     }
   }
 
   /** Whether enough is known. Keys in doubt do not matter if there is room for all of them. */
   boolean isDecided() {
-    boolean isRoomForAll = found.size() + candidates.size() < rule.permits();
-    return found.size() >= needed() || (nextPage == null && (candidates.isEmpty() || isRoomForAll));
+    boolean isRoomForAll = found.size() + candidates.size() <= room;
+    return isRoomByCount()
+        || found.size() >= needed()
+        || (nextPage == null && (candidates.isEmpty() || isRoomForAll));
   }
 
-  /** Whether the contender is admitted. */
+  /** With one permit, the own keys may be more than one, or under another prefix. */
+  private boolean isRoomByCount() {
+    return rule.permits() > 1 && otherKeys <= room;
+  }
+
+  /** Whether the rivals that are known leave room. Right after the decision: all rivals do. */
   boolean areFewEnough() {
-    return found.size() < rule.permits();
+    return found.size() <= room;
+  }
+
+  /** Whether there is room even if several contenders arrive first. */
+  boolean hasAmpleRoom() {
+    return otherKeys + ROOM_AMPLE <= room && rule.permits() > 1;
+  }
+
+  /** Whether there are no older rivals than those that were read. */
+  boolean areAllKnown() {
+    return nextPage == null && candidates.isEmpty();
+  }
+
+  /** Takes the deletion of a key after {@link #readAt} into account. */
+  void remove(Bytes key) {
+    found.remove(key);
+  }
+
+  /** The revision of the first page. */
+  long readAt() {
+    return readAt;
   }
 
   /**
-   * Whether this contender is the first waiting one, so that it waits until any older rival leaves.
-   * Always false with one place, where the contender watches the newest rival.
+   * The rivals of which one must change before a blocked contender can be admitted. Empty if it is
+   * cheaper or faster to watch all deletions in the queue.
+   *
+   * @param isOfSameProcess whether a key belongs to this process, which cannot die separately
    */
-  boolean isNextInLine() {
-    return rule.permits() > 1 && found.size() == rule.permits();
-  }
-
-  /** The first revision that a waiting contender must watch. */
-  long watchFrom() {
-    return readAt + 1;
-  }
-
-  /** The rival right before the contender. */
-  KeyValue newestRival() {
-    return found.get(0);
+  List<KeyValue> keysToWatch(Predicate<KeyValue> isOfSameProcess) {
+    List<KeyValue> rivals = List.copyOf(found.values());
+    if (rule.permits() == 1) { // A rival can also give way by changing its value.
+      return areAllKnown() && !rule.readsValues() ? List.of() : rivals;
+    }
+    if (rivals.size() > rule.permits() && isOfSameProcess.test(rivals.get(0))) {
+      return rivals.subList(0, 1); // It waits, and writes its key again when it is admitted.
+    }
+    int watches = room + 1; // Of any so many rivals, one has to leave.
+    boolean isFar =
+        !areAllKnown()
+            && otherKeys - room > (long) EVENTS_PER_WATCH * watches
+            && rivals.stream().allMatch(rival -> rival.version() == 1);
+    return isFar && watches <= WATCHES_MAX ? rivals.subList(0, watches) : List.of();
   }
 }

@@ -1,7 +1,10 @@
 package io.cornerstone.recipes.internal.contention;
 
 import io.cornerstone.client.Bytes;
+import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.KeyValue;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Defines the key of a contender, and the older keys that it waits for. Pure.
@@ -22,22 +25,41 @@ public interface QueueRule {
     return ownPrefix();
   }
 
+  /** The keys under the {@link #rivalPrefix}. */
+  default KeyRange rivals() {
+    return KeyRange.prefix(rivalPrefix());
+  }
+
   /** Whether a key under the {@link #rivalPrefix} is a rival. */
   default boolean isRival(KeyValue kv) {
     return ContenderNames.isContender(rivalPrefix(), kv);
   }
 
-  /** Whether {@link #isRival} looks at the values of keys. */
+  /** Whether {@link #isRival} or {@link #conflictWith} looks at the values of keys. */
   default boolean readsValues() {
     return false;
   }
 
-  /** The contender is admitted when fewer older rivals than this are left. */
+  /** How many keys at the front of the queue are admitted. */
   default int permits() {
     return 1;
   }
 
-  /** A rule with one place and the prefix {@code name/}, as in etcd's own lock and election. */
+  /** How many of the {@link #permits} the contender needs. It has a key for each. */
+  default int permitsWanted() {
+    return 1;
+  }
+
+  /**
+   * The failure of a contender that finds rivals with another rule.
+   *
+   * @param newest the last keys that were created before its own, newest first
+   */
+  default Optional<RuntimeException> conflictWith(List<KeyValue> newest) {
+    return Optional.empty();
+  }
+
+  /** A rule with one permit and the prefix {@code name/}, as in etcd's own lock and election. */
   static QueueRule exclusive(String name, Bytes value) {
     return new Exclusive(Bytes.of(name + "/"), value);
   }

@@ -45,7 +45,7 @@ class PredecessorsIT {
     Predecessors rivals = decide(firstPage(1));
 
     assertThat(rivals.areFewEnough()).isFalse();
-    assertThat(rivals.newestRival().key()).isEqualTo(newest);
+    assertThat(rivals.keysToWatch(kv -> false)).extracting(KeyValue::key).containsExactly(newest);
     assertThat(requests).isEqualTo(1);
   }
 
@@ -68,7 +68,7 @@ class PredecessorsIT {
 
     assertThat(decide(firstPage(3)).areFewEnough()).isTrue();
     assertThat(requests).isZero();
-    assertThat(decide(firstPage(2)).isNextInLine()).isTrue();
+    assertThat(decide(firstPage(2)).areFewEnough()).isFalse();
   }
 
   @ParameterizedTest
@@ -91,9 +91,10 @@ class PredecessorsIT {
     return key;
   }
 
-  private Predecessors firstPage(int places) {
-    Predecessors rivals = new Predecessors(new Rule(Bytes.of("a/"), places));
-    GetResult page = client.txn().then(rivals.newest()).commit().join().get(0);
+  private Predecessors firstPage(int permits) {
+    Rule rule = new Rule(Bytes.of("a/"), permits);
+    Predecessors rivals = new Predecessors(rule);
+    GetResult page = client.txn().then(Predecessors.newest(rule)).commit().join().get(0);
     List<KeyValue> keys = page.kvs().stream().map(PredecessorsIT::withoutLease).toList();
     rivals.add(new GetResult(page.header(), keys, page.more(), page.count()), page.revision());
     return rivals;

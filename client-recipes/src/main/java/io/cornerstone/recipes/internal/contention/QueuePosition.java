@@ -1,0 +1,319 @@
+package io.cornerstone.recipes.internal.contention;
+
+import io.cornerstone.client.Client;
+import io.cornerstone.client.EtcdException;
+import io.cornerstone.client.kv.GetResult;
+import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.client.txn.Txn;
+import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.client.watch.WatchBatch;
+import io.cornerstone.client.watch.WatchEnd;
+import io.cornerstone.client.watch.WatchEvent;
+import io.cornerstone.client.watch.WatchListener;
+import io.cornerstone.client.watch.Watcher;
+import io.cornerstone.recipes.internal.KeyWatch;
+import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.SerialExecutor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows one queue until it has room for a contender. Runs on the steps of the {@link Contender}.
+ *
+ * <p>Far from the front, it watches the keys that {@link Predecessors#keysToWatch} selects, and
+ * reads again when one changes. Near the front, it watches all deletions in the queue. These arrive
+ * in order and include its own key, so it needs no read once it knows all predecessors. No wait
+ * depends on an action of another process, which may be dead.
+ *
+ * <pre>
+ * READING  few enough predecessors                          HAS_ROOM
+ *          too many                                         WAITING
+ * WAITING  enough of all predecessors deleted               HAS_ROOM
+ *          other change that matters, or a gap in events    READING
+ * any      close                                            CLOSED
+ * </pre>
+ */
+final class QueuePosition {
+  /** Called in a step, and never after {@link #close}. Each method may close the position. */
+  interface Owner {
+    void onRoom();
+
+    /** The position is about to wait. */
+    void onBlocked();
+
+    void onKeyDeleted();
+
+    void onFailure(Throwable failure);
+
+    /** Whether a failed read must not be repeated. Called on any thread, at any time. */
+    boolean shouldAbort(Throwable failure);
+  }
+
+  private enum State {
+    READING,
+    WAITING,
+    HAS_ROOM,
+    CLOSED
+  }
+
+  private final SerialExecutor steps;
+  private final Client client;
+  private final QueueRule rule;
+  private final ContenderKey own;
+  private final long createRevision;
+  private final Owner owner;
+  private final List<KeyWatch> keyWatches = new ArrayList<>();
+
+  private State state = State.READING;
+  private Predecessors predecessors;
+  private @Nullable Deletions deletions;
+  private boolean hasReadAgain;
+  private boolean isRuleChecked;
+
+  /**
+   * @param createRevision that of the own key; 0 for a try that has no key yet
+   */
+  QueuePosition(
+      SerialExecutor steps, QueueRule rule, ContenderKey own, long createRevision, Owner owner) {
+    this.steps = steps;
+    this.client = own.session().client();
+    this.rule = rule;
+    this.own = own;
+    this.createRevision = createRevision;
+    this.owner = owner;
+    this.predecessors = new Predecessors(rule);
+  }
+
+  /** Starts with the result of {@link Predecessors#newest}, read without the own keys. */
+  void start(GetResult firstPage, long readAt) {
+    if (agreesWith(firstPage)) {
+      predecessors.add(firstPage, readAt);
+      decide();
+    }
+  }
+
+  /** Reads the predecessors anew. */
+  void recheck() {
+    closeKeyWatches();
+    predecessors = new Predecessors(rule);
+    read(readOwnKey().then(predecessors.newestBefore(createRevision)));
+  }
+
+  boolean hasRoom() {
+    return state == State.HAS_ROOM;
+  }
+
+  /** See {@link Predecessors#hasAmpleRoom}. */
+  boolean hasAmpleRoom() {
+    return predecessors.hasAmpleRoom();
+  }
+
+  /** Whether the decision rests on a later state than that of the first page. */
+  boolean hasReadAgain() {
+    return hasReadAgain;
+  }
+
+  /** All keys that were created up to this revision are taken into account. */
+  long readAt() {
+    return predecessors.readAt();
+  }
+
+  void close() {
+    stop(State.CLOSED);
+  }
+
+  private Txn readOwnKey() {
+    return client.txn().then(Op.get(own.key())).otherwise(Op.get(own.key()));
+  }
+
+  private void read(Txn reads) {
+    state = State.READING;
+    hasReadAgain = true;
+    steps.whenDone(
+        Retry.untilAnswered(client, reads::commit, owner::shouldAbort),
+        this::onRead,
+        failure -> {
+          if (state == State.READING) {
+            owner.onFailure(failure);
+          }
+        });
+  }
+
+  private void onRead(TxnResult seen) {
+    if (state != State.READING) {
+      return;
+    }
+    long found = seen.get(0).first().map(KeyValue::createRevision).orElse(0L);
+    if (createRevision > 0 && found != createRevision) {
+      owner.onKeyDeleted();
+      return;
+    }
+    if (isRuleChecked || agreesWith(seen.get(1))) {
+      predecessors.add(seen);
+      decide();
+    }
+  }
+
+  private boolean agreesWith(GetResult firstPage) {
+    isRuleChecked = true;
+    Optional<RuntimeException> conflict = rule.conflictWith(firstPage.kvs());
+    conflict.ifPresent(owner::onFailure);
+    return conflict.isEmpty();
+  }
+
+  private void decide() {
+    if (!predecessors.isDecided()) {
+      read(predecessors.next(readOwnKey()));
+    } else if (predecessors.areFewEnough()) {
+      reportRoom();
+    } else {
+      owner.onBlocked();
+      if (state != State.CLOSED) {
+        await();
+      }
+    }
+  }
+
+  private void reportRoom() {
+    stop(State.HAS_ROOM);
+    owner.onRoom();
+  }
+
+  private void await() {
+    state = State.WAITING;
+    hasReadAgain = true;
+    List<KeyValue> watched = predecessors.keysToWatch(own::isOfSameProcess);
+    if (!watched.isEmpty()) {
+      closeDeletions();
+      for (KeyValue kv : watched) {
+        KeyWatch watch = new KeyWatch(client, new KeyEvents(predecessors));
+        keyWatches.add(watch);
+        watch.start(kv.key(), readAt() + 1);
+      }
+    } else if (deletions == null) {
+      deletions = new Deletions();
+      deletions.start();
+    } else {
+      apply(deletions);
+    }
+  }
+
+  private void apply(Deletions watch) {
+    if (state != State.WAITING || watch != deletions || watch.startedAt == 0) {
+      return;
+    }
+    boolean isUncertain = watch.startedAt > readAt(); // Events in between are missing.
+    for (WatchEvent deletion : watch.pending) {
+      if (deletion.modRevision() > readAt()) {
+        isUncertain |= deletion.key().equals(own.key());
+        predecessors.remove(deletion.key());
+      }
+    }
+    watch.pending.clear();
+    if (isUncertain) {
+      recheck();
+    } else if (predecessors.areFewEnough()) {
+      if (predecessors.areAllKnown() && own.session().isAlive()) {
+        reportRoom();
+      } else {
+        recheck();
+      }
+    }
+  }
+
+  private void stop(State next) {
+    state = next;
+    closeKeyWatches();
+    closeDeletions();
+  }
+
+  private void closeKeyWatches() {
+    keyWatches.forEach(KeyWatch::close);
+    keyWatches.clear();
+  }
+
+  private void closeDeletions() {
+    if (deletions != null && deletions.watcher != null) {
+      deletions.watcher.close();
+    }
+    deletions = null;
+  }
+
+  /** Ends the wait for the predecessors of one read. */
+  private final class KeyEvents implements KeyWatch.Listener {
+    private final Predecessors awaited;
+
+    KeyEvents(Predecessors awaited) {
+      this.awaited = awaited;
+    }
+
+    @Override
+    public void onChange(boolean isDeleted) {
+      ifAwaited(QueuePosition.this::recheck);
+    }
+
+    @Override
+    public void onRefused(EtcdException reason) {
+      ifAwaited(() -> owner.onFailure(reason));
+    }
+
+    private void ifAwaited(Runnable step) {
+      steps.execute(
+          () -> {
+            if (state == State.WAITING && predecessors == awaited) {
+              step.run();
+            }
+          });
+    }
+  }
+
+  /** The deletions in the queue, from now on for the reason that {@link KeyWatch} gives. */
+  private final class Deletions implements WatchListener {
+    final List<WatchEvent> pending = new ArrayList<>(); // Those that arrived during a read.
+    long startedAt; // All later deletions arrive. 0 until the server has accepted the watcher.
+    @Nullable Watcher watcher;
+
+    void start() {
+      watcher = client.watch().range(rule.rivals()).withoutPuts().listen(this);
+      steps.whenDone(
+          watcher.created(),
+          revision -> {
+            startedAt = revision;
+            apply(this);
+          },
+          cancelled -> {}); // The end of the watcher follows.
+    }
+
+    @Override
+    public void onEvents(WatchBatch batch) {
+      steps.execute(
+          () -> {
+            pending.addAll(batch.events());
+            apply(this);
+          });
+    }
+
+    @Override
+    public void onClosed(WatchEnd end) {
+      if (!(end instanceof WatchEnd.Closed)) { // If the client is closed, the session ends.
+        steps.execute(() -> ended(end));
+      }
+    }
+
+    private void ended(WatchEnd end) {
+      if (deletions != this) {
+        return;
+      }
+      deletions = null;
+      Optional<EtcdException> refusal = KeyWatch.refusal(end);
+      if (refusal.isPresent()) {
+        owner.onFailure(refusal.get());
+      } else if (state == State.WAITING) {
+        recheck();
+      }
+    }
+  }
+}
