@@ -32,8 +32,8 @@ public final class KeyWatch implements Registration {
   /** Receives at most one call, on the callback executor. */
   public interface Listener {
     /**
-     * The key has changed, or may have changed in a compacted or replaced history. The listener must
-     * read the current state.
+     * The key has changed, or may have changed in a compacted or replaced history. The listener
+     * must read the current state.
      *
      * @param isDeleted whether the key was certainly deleted
      */

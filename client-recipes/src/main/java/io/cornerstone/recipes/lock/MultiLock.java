@@ -68,5 +68,4 @@ public final class MultiLock {
   public CompletableFuture<Optional<Hold>> tryAcquire() {
     return contention.tryAcquire();
   }
-
 }

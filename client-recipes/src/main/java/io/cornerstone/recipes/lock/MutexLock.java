@@ -142,7 +142,8 @@ public final class MutexLock implements Lock {
     return hold != null;
   }
 
-  private static <T> T await(CompletableFuture<T> acquired, Consumer<T> release) throws InterruptedException {
+  private static <T> T await(CompletableFuture<T> acquired, Consumer<T> release)
+      throws InterruptedException {
     try {
       return acquired.get();
     } catch (InterruptedException e) {

@@ -29,6 +29,9 @@ import java.util.concurrent.CompletableFuture;
  * reader cannot become a writer, because two readers that tried this would wait for each other
  * forever. It must release the lock and then acquire it for writing.
  *
+ * <p>Only the {@linkplain Hold#fencingToken token} of a writer is a fencing token. That of a reader
+ * is its position in the queue: readers with different tokens hold the lock at the same time.
+ *
  * <p>The lock is not reentrant. The contenders of lock {@code a} are keys under {@code a/read/} and
  * {@code a/write/}; the lock does not exclude holders of a {@link Mutex} named {@code a}. For
  * threads, failures and cancelling see {@link Mutex}.

@@ -204,16 +204,21 @@ public final class ContenderKey {
       return CompletableFuture.completedFuture(null);
     }
     return CompletableFuture.allOf(
-        sessions.stream()
-            .map(
-                one ->
-                    one.client()
-                        .leases()
-                        .keepAliveOnce(one.leaseId())
-                        .handle(
-                            (renewed, failure) ->
-                                isLeaseGone(failure) ? endSessionsWithoutLease(List.of(one)) : null))
-            .toArray(CompletableFuture<?>[]::new));
+        sessions.stream().map(ContenderKey::endIfLeaseIsGone).toArray(CompletableFuture<?>[]::new));
+  }
+
+  private static CompletableFuture<Void> endIfLeaseIsGone(Session session) {
+    return session
+        .client()
+        .leases()
+        .keepAliveOnce(session.leaseId())
+        .handle(
+            (renewed, failure) -> {
+              if (isLeaseGone(failure)) {
+                session.leaseIsGone();
+              }
+              return null;
+            });
   }
 
   /** Writes the key. */

@@ -4,6 +4,7 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Compare;
+import io.cornerstone.client.txn.Relation;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseOutcome;
@@ -24,6 +25,9 @@ import java.util.function.Supplier;
  * them.
  */
 public final class JointHold implements Hold {
+  /** A server accepts 128 conditions in a transaction by default, and the caller needs some. */
+  private static final int KEYS_COMPARED_IN_FULL_MAX = 50;
+
   private final Client client;
   private final List<OwnedKey> keys;
   private final Runnable afterRelease;
@@ -50,7 +54,13 @@ public final class JointHold implements Hold {
 
   @Override
   public List<Compare> compares() {
-    return keys.stream().flatMap(key -> key.compares().stream()).toList();
+    if (keys.size() <= KEYS_COMPARED_IN_FULL_MAX) {
+      return keys.stream().flatMap(key -> key.compares().stream()).toList();
+    }
+    // The create revision shows each deletion, but not that another client has changed the lease.
+    return keys.stream()
+        .map(key -> Compare.createRevision(key.key(), Relation.EQUAL, key.fencingToken()))
+        .toList();
   }
 
   @Override

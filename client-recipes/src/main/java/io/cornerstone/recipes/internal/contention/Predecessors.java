@@ -15,7 +15,6 @@ import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -117,8 +116,7 @@ final class Predecessors {
   private static Op read(QueueRule rule, GetOptions filter, int limit) {
     GetOptions options =
         filter.withLimit(limit).withSort(SortTarget.CREATE_REVISION, SortOrder.DESCENDING);
-    return Op.get(
-        rule.rivals(), rule.readsValues() ? options : options.withKeysOnly());
+    return Op.get(rule.rivals(), rule.readsValues() ? options : options.withKeysOnly());
   }
 
   /** Adds the result of {@link #newestBefore} or {@link #next}, after one other operation. */

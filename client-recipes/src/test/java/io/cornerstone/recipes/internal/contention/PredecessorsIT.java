@@ -29,6 +29,7 @@ class PredecessorsIT {
   private Client client;
   private LeaseId lease;
   private int requests;
+  private int firstPageKeys;
   private long valueBytes;
 
   @BeforeEach
@@ -85,6 +86,24 @@ class PredecessorsIT {
     assertThat(valueBytes).isZero();
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {10, 100})
+  void oneSmallPageAdmitsWhateverNumberOfPermitsIsInUse(int inUse) {
+    PutOptions attached = PutOptions.DEFAULT.withLease(lease);
+    List<Op> puts =
+        IntStream.range(0, inUse)
+            .mapToObj(i -> Op.put("a/" + lease.hex() + "-" + i, "", attached))
+            .toList();
+    puts.stream()
+        .map(put -> client.txn().then(put).commit())
+        .toList()
+        .forEach(written -> written.join());
+
+    assertThat(decide(firstPage(inUse + 1)).areFewEnough()).isTrue();
+    assertThat(requests).isZero();
+    assertThat(firstPageKeys).isEqualTo(8);
+  }
+
   private Bytes contend(int number) {
     Bytes key = Bytes.of("a/" + lease.hex() + "-" + number);
     client.kv().put(key, Bytes.EMPTY, PutOptions.DEFAULT.withLease(lease)).join();
@@ -96,6 +115,7 @@ class PredecessorsIT {
     Predecessors rivals = new Predecessors(rule);
     GetResult page = client.txn().then(Predecessors.newest(rule)).commit().join().get(0);
     List<KeyValue> keys = page.kvs().stream().map(PredecessorsIT::withoutLease).toList();
+    firstPageKeys = keys.size();
     rivals.add(new GetResult(page.header(), keys, page.more(), page.count()), page.revision());
     return rivals;
   }
