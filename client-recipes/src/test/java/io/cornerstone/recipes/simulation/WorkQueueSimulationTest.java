@@ -13,6 +13,7 @@ import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.World;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -35,16 +36,27 @@ class WorkQueueSimulationTest {
     }
     Client client = cluster.newClient();
     WorkQueue<String> queue = open(client);
+    List<String> stored = new ArrayList<>();
+    List<String> failed = new ArrayList<>();
     world.randomFaults();
     for (int i = 0; i < ITEMS; i++) {
-      var unused = queue.put("item " + i);
+      String result = "results/item " + i;
+      // A put whose session is lost fails, and its item may or may not be stored.
+      var unused =
+          queue
+              .put("item " + i)
+              .whenComplete((id, failure) -> (failure == null ? stored : failed).add(result));
       world.advance(Duration.ofSeconds(1));
     }
     world.heal();
     for (int i = 0; i < 60 && results(world, client).size() < ITEMS; i++) {
       world.advance(Duration.ofSeconds(1));
     }
-    assertThat(results(world, client)).hasSize(ITEMS).allMatch(result -> result.version() == 1);
+    assertThat(stored).hasSize(ITEMS - failed.size()).hasSizeGreaterThan(ITEMS / 2);
+    assertThat(results(world, client))
+        .allMatch(result -> result.version() == 1)
+        .extracting(result -> result.key().utf8())
+        .containsAll(stored);
   }
 
   private static List<KeyValue> results(World world, Client client) {
