@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Futures of the client complete with this exception; {@code join()} wraps it in a {@link
  * java.util.concurrent.CompletionException}.
  */
-public class EtcdException extends RuntimeException {
+public class EtcdException extends CornerstoneException {
   private static final long serialVersionUID = 1;
 
   private final StatusCode code;

@@ -2,8 +2,10 @@ package io.cornerstone.client.watch;
 
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.client.CornerstoneException;
+
 /** Signals to a subscriber that the watch has ended for a reason other than a close. */
-public final class WatchEndedException extends RuntimeException {
+public final class WatchEndedException extends CornerstoneException {
   private static final long serialVersionUID = 1;
 
   private final transient WatchEnd end;
