@@ -74,6 +74,8 @@
     <maven-checkstyle-plugin.version>3.6.0</maven-checkstyle-plugin.version>
     <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
     <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
+    <jackson2.version>2.21.4</jackson2.version>
+    <jackson3.version>3.1.8</jackson3.version>
     <gson.version>2.14.0</gson.version>
     <picocli.version>4.7.7</picocli.version>
     <jose4j.version>0.9.6</jose4j.version>

@@ -58,6 +58,24 @@
       <artifactId>snakeyaml-engine</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- For one codec of the package json each. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>${jackson2.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>${jackson3.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- For the packages observe.micrometer and observe.opentelemetry alone; who uses one adds it. -->
     <dependency>
       <groupId>io.micrometer</groupId>

@@ -11,11 +11,14 @@ module io.cornerstone.client {
   requires java.naming;
   requires jdk.jfr;
   requires org.slf4j;
+  requires static com.fasterxml.jackson.databind;
   requires static com.google.errorprone.annotations;
+  requires static com.google.gson;
   requires static io.opentelemetry.api;
   requires static io.opentelemetry.context;
   requires static micrometer.core;
   requires static org.snakeyaml.engine.v2;
+  requires static tools.jackson.databind;
   requires static transitive org.jspecify;
 
   exports io.cornerstone.client;
@@ -24,6 +27,7 @@ module io.cornerstone.client {
   exports io.cornerstone.client.cluster;
   exports io.cornerstone.client.codec;
   exports io.cornerstone.client.election;
+  exports io.cornerstone.client.json;
   exports io.cornerstone.client.kv;
   exports io.cornerstone.client.lease;
   exports io.cornerstone.client.lock;

@@ -27,6 +27,7 @@ class ArchitectureTest {
   private static final JavaClasses CLASSES = PublicApi.ALL_CLASSES;
 
   private static final String MICROMETER = "io.cornerstone.client.observe.micrometer";
+  private static final String JSON = "io.cornerstone.client.json";
   private static final String OPEN_TELEMETRY = "io.cornerstone.client.observe.opentelemetry";
 
   private static final Set<String> PROTOCOL_IN_PUBLIC =
@@ -36,7 +37,7 @@ class ArchitectureTest {
   void publicSignaturesUseNoLibraryTypes() {
     classes()
         .that()
-        .resideOutsideOfPackages("..internal..", MICROMETER, OPEN_TELEMETRY)
+        .resideOutsideOfPackages("..internal..", MICROMETER, OPEN_TELEMETRY, JSON)
         .and()
         .arePublic()
         .should(haveCleanSignatures())
@@ -45,6 +46,13 @@ class ArchitectureTest {
 
   @Test
   void onlyOnePackageUsesEachOptionalLibrary() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage(JSON)
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("com.fasterxml..", "tools.jackson..", "com.google.gson..", JSON)
+        .check(CLASSES);
     noClasses()
         .that()
         .resideOutsideOfPackage(MICROMETER)

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.internal.input.Typed;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
 
 /**
@@ -53,5 +54,51 @@ public interface Codec<T> {
         return decode.apply(bytes);
       }
     };
+  }
+
+  /**
+   * Creates a codec from two functions that throw checked exceptions. The codec throws them as the
+   * cause of an {@link IllegalArgumentException}.
+   *
+   * <pre>{@code
+   * Codec<Order> orders =
+   *     Codec.ofChecked(
+   *         order -> Bytes.of(order.toByteArray()), bytes -> Order.parseFrom(bytes.toByteArray()));
+   * }</pre>
+   */
+  static <T> Codec<T> ofChecked(
+      CheckedEncoder<? super T> encoder, CheckedDecoder<? extends T> decoder) {
+    requireNonNull(encoder, "encoder");
+    requireNonNull(decoder, "decoder");
+    return of(
+        value -> unchecked("encode", () -> encoder.encode(value)),
+        bytes -> Codec.<T>unchecked("decode", () -> decoder.decode(bytes)));
+  }
+
+  private static <R> R unchecked(String verb, Callable<R> conversion) {
+    try {
+      return conversion.call();
+    } catch (RuntimeException e) {
+      throw e;
+    } catch (Exception e) {
+      if (e instanceof InterruptedException) {
+        Thread.currentThread().interrupt();
+      }
+      throw new IllegalArgumentException("cannot " + verb + " the value: " + e, e);
+    }
+  }
+
+  /** The first function of {@link #ofChecked}. */
+  @FunctionalInterface
+  interface CheckedEncoder<T> {
+    /** Converts a value to bytes. */
+    Bytes encode(T value) throws Exception;
+  }
+
+  /** The second function of {@link #ofChecked}. */
+  @FunctionalInterface
+  interface CheckedDecoder<T> {
+    /** Converts bytes to a value. */
+    T decode(Bytes bytes) throws Exception;
   }
 }

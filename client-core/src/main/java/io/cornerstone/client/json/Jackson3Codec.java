@@ -1,0 +1,64 @@
+package io.cornerstone.client.json;
+
+import static java.util.Objects.requireNonNull;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.codec.Codec;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * JSON codecs on Jackson 3 ({@code tools.jackson.core:jackson-databind}).
+ *
+ * <pre>{@code
+ * Codec<Order> orders = Jackson3Codec.of(Order.class);
+ * }</pre>
+ */
+public final class Jackson3Codec {
+  private Jackson3Codec() {}
+
+  /**
+   * A codec with the Jackson modules on the class path. It ignores unknown properties, so that a
+   * process can read what a newer version of the application wrote.
+   */
+  public static <T> Codec<T> of(Class<T> type) {
+    return of(Defaults.MAPPER, type);
+  }
+
+  /** A codec with the application's mapper. */
+  public static <T> Codec<T> of(ObjectMapper mapper, Class<T> type) {
+    requireNonNull(mapper, "mapper");
+    return codec(mapper, mapper.constructType(requireNonNull(type, "type")));
+  }
+
+  /** A codec for a generic type, such as {@code new TypeReference<List<Order>>() {}}. */
+  public static <T> Codec<T> of(ObjectMapper mapper, TypeReference<T> type) {
+    requireNonNull(mapper, "mapper");
+    return codec(mapper, mapper.constructType(requireNonNull(type, "type").getType()));
+  }
+
+  private static <T> Codec<T> codec(ObjectMapper mapper, JavaType type) {
+    ObjectReader reader =
+        mapper.readerFor(type).with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    // The declared type has the arguments of a container; a subclass has more properties.
+    ObjectWriter writer = type.hasGenericTypes() ? mapper.writerFor(type) : mapper.writer();
+    return new JsonCodec<>(
+        type.toCanonical(),
+        value -> Bytes.of(writer.writeValueAsBytes(value)),
+        bytes -> reader.<T>readValue(bytes.toByteArray()));
+  }
+
+  /** Created on first use, because a mapper is slow to build. */
+  private static final class Defaults {
+    static final ObjectMapper MAPPER =
+        JsonMapper.builder()
+            .findAndAddModules()
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .build();
+  }
+}
