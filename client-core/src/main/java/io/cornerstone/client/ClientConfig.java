@@ -45,6 +45,7 @@ public final class ClientConfig {
   private final Duration memberSyncInterval;
   private final @Nullable Duration tokenTtl;
   private final int watchStreamsMax;
+  private final String keyPrefix;
 
   /** The settings of a configuration that is being created, with their defaults. */
   private static final class Draft {
@@ -61,6 +62,7 @@ public final class ClientConfig {
     Duration memberSyncInterval = Duration.ZERO;
     @Nullable Duration tokenTtl;
     int watchStreamsMax = WatchStreamBounds.DEFAULT;
+    String keyPrefix = "";
   }
 
   private ClientConfig(Draft draft) {
@@ -77,6 +79,7 @@ public final class ClientConfig {
     memberSyncInterval = draft.memberSyncInterval;
     tokenTtl = draft.tokenTtl;
     watchStreamsMax = draft.watchStreamsMax;
+    keyPrefix = draft.keyPrefix;
   }
 
   private Draft draft() {
@@ -94,6 +97,7 @@ public final class ClientConfig {
     draft.memberSyncInterval = memberSyncInterval;
     draft.tokenTtl = tokenTtl;
     draft.watchStreamsMax = watchStreamsMax;
+    draft.keyPrefix = keyPrefix;
     return draft;
   }
 
@@ -103,11 +107,11 @@ public final class ClientConfig {
    * <p>The names are {@code endpoints} (separated by commas), {@code user}, {@code password},
    * {@code call-timeout}, {@code connect-timeout}, {@code ping-interval}, {@code ping-timeout},
    * {@code backoff-first}, {@code backoff-max}, {@code member-sync-interval}, {@code token-ttl},
-   * {@code watch-streams-max}, {@code trusted-ca-file}, {@code cert-file} and {@code key-file}. A
-   * missing name or an empty value means the default, but empty {@code endpoints} are an error.
-   * Spaces and quotes around a value are ignored, except in the password. A duration is written as
-   * {@code 500ms}, {@code 1.5s}, {@code 1h30m} or {@code 0}, or in the format of {@link
-   * Duration#parse}.
+   * {@code watch-streams-max}, {@code key-prefix}, {@code trusted-ca-file}, {@code cert-file} and
+   * {@code key-file}. A missing name or an empty value means the default, but empty {@code
+   * endpoints} are an error. Spaces and quotes around a value are ignored, except in the password.
+   * A duration is written as {@code 500ms}, {@code 1.5s}, {@code 1h30m} or {@code 0}, or in the
+   * format of {@link Duration#parse}.
    *
    * @throws IllegalArgumentException if a name is unknown, or a value is malformed or out of
    *     bounds. The message has the name and the bounds
@@ -317,6 +321,26 @@ public final class ClientConfig {
     Draft draft = draft();
     draft.watchStreamsMax = watchStreamsMax;
     return new ClientConfig(draft);
+  }
+
+  /**
+   * Sets a prefix, such as {@code "shop/"}, that the client adds to all keys in its calls and
+   * removes from all keys in results and events. Default: none.
+   *
+   * <p>The keys under the prefix are then the whole store for this client and for all recipes,
+   * views and guards on it; a hold guards only transactions of clients with the same prefix.
+   * Revisions, leases, compaction, maintenance and the permissions of {@link Client#auth} concern
+   * the cluster, and get no prefix. See {@link io.cornerstone.client.view.Namespace} for ranges.
+   */
+  public ClientConfig withKeyPrefix(String keyPrefix) {
+    Draft draft = draft();
+    draft.keyPrefix = requireNonNull(keyPrefix, "keyPrefix");
+    return new ClientConfig(draft);
+  }
+
+  /** The prefix of all keys; empty for none. See {@link #withKeyPrefix}. */
+  public String keyPrefix() {
+    return keyPrefix;
   }
 
   /** The endpoints. See {@link #withEndpoints}. */

@@ -23,6 +23,7 @@ final class ConfigReader {
                   "trusted-ca-file",
                   "cert-file",
                   "key-file",
+                  "key-prefix",
                   "watch-streams-max"),
               Stream.of(DurationBounds.values()).map(DurationBounds::key))
           .sorted()
@@ -33,7 +34,7 @@ final class ConfigReader {
 
   /** Settings that accept any text, and that logs and later errors print. */
   private static final List<String> FREE_TEXTS =
-      List.of("user", "trusted-ca-file", "cert-file", "key-file");
+      List.of("user", "trusted-ca-file", "cert-file", "key-file", "key-prefix");
 
   private static final Pattern PASSWORD = Pattern.compile("password\\h*[:=]");
 
@@ -68,6 +69,7 @@ final class ConfigReader {
     ClientConfig config =
         withBackoff(withCredentials(withEndpoints(defaults)))
             .withTls(tls())
+            .withKeyPrefix(source.values().getOrDefault("key-prefix", ""))
             .withCallTimeout(duration(DurationBounds.CALL_TIMEOUT, defaults.callTimeout()))
             .withConnectTimeout(duration(DurationBounds.CONNECT_TIMEOUT, defaults.connectTimeout()))
             .withPing(

@@ -2,6 +2,8 @@ package io.cornerstone.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.Gson;
+import com.google.gson.reflect.TypeToken;
 import io.cornerstone.client.cache.Cache;
 import io.cornerstone.client.cache.CacheListener;
 import io.cornerstone.client.codec.Codec;
@@ -47,6 +49,8 @@ class NullArgumentsTest {
           CallObserver.class,
           ClientObserver.class,
           Codec.class,
+          Codec.CheckedDecoder.class,
+          Codec.CheckedEncoder.class,
           KeepAlive.Listener.class,
           WatchListener.class);
 
@@ -57,12 +61,15 @@ class NullArgumentsTest {
   /** Needs no server: a null must be refused before a request is sent. */
   private final Client client = Client.connect("http://127.0.0.1:1");
 
+  private final Client prefixed = Client.connect(client.config().withKeyPrefix("x/"));
+
   private final Cache<String> cache = Cache.open(client, "x", Codec.UTF8);
   private final Samples samples = new Samples(objects());
 
   @AfterEach
   void close() {
     cache.close();
+    prefixed.close();
     client.close();
   }
 
@@ -153,6 +160,7 @@ class NullArgumentsTest {
       objects.addAll(
           List.of(keyspace, keyspace.kv(), keyspace.txn(), keyspace.watch(), keyspace.leases()));
     }
+    objects.addAll(List.of(prefixed.txn(), prefixed.lockService(), prefixed.electionService()));
     objects.addAll(
         List.of(
             client.cluster(),
@@ -163,6 +171,13 @@ class NullArgumentsTest {
             cache,
             Stm.of(client),
             transaction(),
+            String.class,
+            new com.fasterxml.jackson.databind.ObjectMapper(),
+            new com.fasterxml.jackson.core.type.TypeReference<String>() {},
+            new tools.jackson.databind.ObjectMapper(),
+            new tools.jackson.core.type.TypeReference<String>() {},
+            new Gson(),
+            TypeToken.get(String.class),
             new SimpleMeterRegistry()));
     return objects;
   }

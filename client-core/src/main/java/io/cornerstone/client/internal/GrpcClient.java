@@ -2,10 +2,12 @@ package io.cornerstone.client.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Diagnosis;
 import io.cornerstone.client.EtcdException;
+import io.cornerstone.client.Keyspace;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.auth.Auth;
 import io.cornerstone.client.cluster.Cluster;
@@ -16,6 +18,8 @@ import io.cornerstone.client.internal.env.Env;
 import io.cornerstone.client.internal.env.OwnThreads;
 import io.cornerstone.client.internal.env.SystemEnv;
 import io.cornerstone.client.internal.lease.LeaseKeeper;
+import io.cornerstone.client.internal.prefix.ConfinedTxn;
+import io.cornerstone.client.internal.prefix.KeyPrefix;
 import io.cornerstone.client.internal.rpc.GrpcAuth;
 import io.cornerstone.client.internal.rpc.GrpcCluster;
 import io.cornerstone.client.internal.rpc.GrpcElectionService;
@@ -35,6 +39,7 @@ import io.cornerstone.client.maintenance.Maintenance;
 import io.cornerstone.client.observe.ClientObserver;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
+import io.cornerstone.client.view.Namespace;
 import io.cornerstone.client.watch.Watch;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.protocol.library.LibraryCheck;
@@ -65,6 +70,7 @@ public final class GrpcClient implements Client {
   private final Transport transport;
   private final LeaseKeeper keeper;
   private final WatchService watches;
+  private final KeyPrefix prefix;
   private final Kv kv;
   private final Leases leases;
   private final Cluster cluster;
@@ -84,15 +90,29 @@ public final class GrpcClient implements Client {
     this.transport = transport;
     this.keeper = new LeaseKeeper(transport);
     Duration timeout = config.callTimeout();
-    this.kv = new GrpcKv(transport, timeout);
-    this.watches = new WatchService(transport, kv);
-    this.leases = new GrpcLeases(transport, keeper, timeout);
+    Kv storeKv = new GrpcKv(transport, timeout);
+    this.watches = new WatchService(transport, storeKv);
     this.cluster = new GrpcCluster(transport, timeout);
     this.maintenance = new GrpcMaintenance(transport, timeout);
     this.auth = new GrpcAuth(transport, timeout);
-    this.emptyTxn = new GrpcTxn(transport, timeout, new Op.Nested(List.of(), List.of(), List.of()));
-    this.emptyWatch = GrpcWatch.all(watches);
+    Keyspace store =
+        new WholeStore(
+            storeKv,
+            new GrpcTxn(transport, timeout, new Op.Nested(List.of(), List.of(), List.of())),
+            GrpcWatch.all(watches),
+            new GrpcLeases(transport, keeper, timeout),
+            callbacks);
+    boolean hasPrefix = !config.keyPrefix().isEmpty();
+    Keyspace keys = hasPrefix ? Namespace.of(store, config.keyPrefix()) : store;
+    this.prefix = new KeyPrefix(Bytes.of(config.keyPrefix()));
+    this.kv = keys.kv();
+    this.leases = keys.leases();
+    this.emptyTxn = hasPrefix ? new ConfinedTxn(keys.txn()) : keys.txn();
+    this.emptyWatch = keys.watch();
   }
+
+  private record WholeStore(Kv kv, Txn txn, Watch watch, Leases leases, Executor callbackExecutor)
+      implements Keyspace {}
 
   /** Starts a client with the system's clock and threads. */
   public static GrpcClient start(ClientConfig config) {
@@ -196,12 +216,12 @@ public final class GrpcClient implements Client {
 
   @Override
   public LockService lockService() {
-    return new GrpcLockService(transport, config.callTimeout());
+    return new GrpcLockService(transport, config.callTimeout(), prefix);
   }
 
   @Override
   public ElectionService electionService() {
-    return new GrpcElectionService(transport, config.callTimeout());
+    return new GrpcElectionService(transport, config.callTimeout(), prefix);
   }
 
   @Override

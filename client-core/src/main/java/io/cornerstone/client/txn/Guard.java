@@ -8,6 +8,8 @@ import java.util.List;
  *
  * <p>The keys of a guard are keys of the whole store. Therefore a guard has the same meaning in
  * every view: a lock also guards a transaction of a {@link io.cornerstone.client.view.Namespace}.
+ * For a client with a {@linkplain io.cornerstone.client.ClientConfig#withKeyPrefix key prefix}, the
+ * whole store is the keys under that prefix.
  */
 public interface Guard {
   /** The conditions that hold exactly while the state holds. */

@@ -1,5 +1,6 @@
 package io.cornerstone.client.view;
 
+import io.cornerstone.client.internal.callback.ClientFuture;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
@@ -33,6 +34,12 @@ final class MappedFuture {
           }
         });
     return result;
+  }
+
+  /** As {@link #of}, for a short function without side effects. It saves a switch of threads. */
+  static <A, B> CompletableFuture<B> ofPure(
+      CompletableFuture<A> call, Function<? super A, ? extends B> map) {
+    return call instanceof ClientFuture<A> own ? own.replaceBy(map) : of(call, map);
   }
 
   static Throwable unwrap(Throwable failure) {

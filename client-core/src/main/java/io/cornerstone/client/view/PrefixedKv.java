@@ -21,7 +21,7 @@ import java.util.concurrent.Flow;
 record PrefixedKv(Kv kv, Prefix prefix) implements Kv {
   @Override
   public CompletableFuture<GetResult> get(KeyRange range, GetOptions options) {
-    return MappedFuture.of(kv.get(prefix.add(range), options), prefix::strip);
+    return MappedFuture.ofPure(kv.get(prefix.add(range), options), prefix::strip);
   }
 
   @Override
@@ -32,12 +32,12 @@ record PrefixedKv(Kv kv, Prefix prefix) implements Kv {
 
   @Override
   public CompletableFuture<PutResult> put(Bytes key, Bytes value, PutOptions options) {
-    return MappedFuture.of(kv.put(prefix.add(key), value, options), prefix::strip);
+    return MappedFuture.ofPure(kv.put(prefix.add(key), value, options), prefix::strip);
   }
 
   @Override
   public CompletableFuture<DeleteResult> delete(KeyRange range, DeleteOptions options) {
-    return MappedFuture.of(kv.delete(prefix.add(range), options), prefix::strip);
+    return MappedFuture.ofPure(kv.delete(prefix.add(range), options), prefix::strip);
   }
 
   @Override

@@ -25,7 +25,7 @@ record PrefixedLeases(Leases leases, Prefix prefix) implements Leases {
 
   @Override
   public CompletableFuture<TimeToLiveResult> timeToLive(LeaseId id, boolean withKeys) {
-    return MappedFuture.of(leases.timeToLive(id, withKeys), this::strip);
+    return MappedFuture.ofPure(leases.timeToLive(id, withKeys), this::strip);
   }
 
   @Override

@@ -35,6 +35,6 @@ record PrefixedTxn(Txn txn, Prefix prefix) implements Txn {
 
   @Override
   public CompletableFuture<TxnResult> commit() {
-    return MappedFuture.of(txn.commit(), prefix::strip);
+    return MappedFuture.ofPure(txn.commit(), prefix::strip);
   }
 }

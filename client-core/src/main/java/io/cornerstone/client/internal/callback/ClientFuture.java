@@ -1,12 +1,14 @@
 package io.cornerstone.client.internal.callback;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,7 @@ public final class ClientFuture<T> extends CompletableFuture<T> {
   private volatile @Nullable CompletableFuture<Runnable> waiter;
 
   private volatile @Nullable Runnable onAbandoned;
+  private volatile @Nullable Mapping<T, ?> mapping;
 
   public ClientFuture(Executor callbacks) {
     this.callbacks = callbacks;
@@ -46,12 +49,63 @@ public final class ClientFuture<T> extends CompletableFuture<T> {
 
   /** Completes on the callback executor or on the waiting thread. */
   public void succeed(T value) {
-    dispatch(() -> complete(value));
+    Mapping<T, ?> next = mapping;
+    if (next != null) {
+      next.succeed(value);
+    } else {
+      dispatch(() -> complete(value));
+    }
   }
 
   /** Fails on the callback executor or on the waiting thread. */
   public void fail(Throwable failure) {
-    dispatch(() -> super.completeExceptionally(failure));
+    Mapping<T, ?> next = mapping;
+    if (next != null) {
+      next.result().fail(failure);
+    } else {
+      dispatch(() -> super.completeExceptionally(failure));
+    }
+  }
+
+  /**
+   * Returns a future that takes the place of this one, which nobody else may use. A thread that
+   * waits for it is woken directly, too.
+   *
+   * @param map runs on the thread that received the answer, so it must not be code of the user
+   */
+  public <U> ClientFuture<U> replaceBy(Function<? super T, ? extends U> map) {
+    Mapping<T, U> next = new Mapping<>(map, new ClientFuture<>(callbacks));
+    next.result().onAbandoned(() -> cancel(false));
+    mapping = next;
+    // For an outcome that is already on its way.
+    var unused =
+        whenComplete(
+            (value, failure) -> {
+              if (failure == null) {
+                next.succeed(value);
+              } else {
+                next.result().fail(unwrap(failure));
+              }
+            });
+    return next.result();
+  }
+
+  private static Throwable unwrap(Throwable failure) {
+    Throwable cause = failure.getCause();
+    return failure instanceof CompletionException && cause != null ? cause : failure;
+  }
+
+  private record Mapping<T, U>(Function<? super T, ? extends U> map, ClientFuture<U> result) {
+    void succeed(T value) {
+      U mapped;
+      try {
+        mapped = map.apply(value);
+      } catch (RuntimeException | Error e) {
+        result.fail(e);
+        return;
+      }
+      result.succeed(mapped);
+    }
   }
 
   private void dispatch(Runnable completion) {

@@ -8,10 +8,12 @@ import io.cornerstone.client.Header;
 import io.cornerstone.client.election.CampaignResult;
 import io.cornerstone.client.election.ElectionService;
 import io.cornerstone.client.election.LeaderResult;
+import io.cornerstone.client.internal.prefix.KeyPrefix;
 import io.cornerstone.client.internal.transport.CallSpec;
 import io.cornerstone.client.internal.transport.Transport;
 import io.cornerstone.client.internal.wire.ByteStrings;
 import io.cornerstone.client.internal.wire.KvWire;
+import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.protocol.CampaignRequest;
 import io.cornerstone.protocol.CampaignResponse;
@@ -29,19 +31,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** {@link ElectionService} over gRPC. */
-public record GrpcElectionService(Transport transport, Duration timeout)
+public record GrpcElectionService(Transport transport, Duration timeout, KeyPrefix prefix)
     implements ElectionService {
   /** No limit: an election may not change for years. Pings detect a dead connection. */
   private static final Duration ANY_SILENCE = Duration.ofDays(36_500);
 
-  private static final CallSpec<CampaignRequest, CampaignResponse, CampaignResult> CAMPAIGN =
-      CallSpec.write(
-          ElectionGrpc.getCampaignMethod(),
-          a -> new CampaignResult(KvWire.header(a.getHeader()), leader(a.getLeader())));
   private static final CallSpec<ProclaimRequest, ProclaimResponse, Header> PROCLAIM =
       CallSpec.write(ElectionGrpc.getProclaimMethod(), a -> KvWire.header(a.getHeader()));
-  private static final CallSpec<LeaderRequest, LeaderResponse, LeaderResult> LEADER =
-      CallSpec.read(ElectionGrpc.getLeaderMethod(), GrpcElectionService::leads);
   private static final CallSpec<ResignRequest, ResignResponse, Header> RESIGN =
       CallSpec.write(ElectionGrpc.getResignMethod(), a -> KvWire.header(a.getHeader()));
 
@@ -49,11 +45,12 @@ public record GrpcElectionService(Transport transport, Duration timeout)
   public CompletableFuture<CampaignResult> campaign(Bytes name, LeaseId lease, Bytes value) {
     CampaignRequest request =
         CampaignRequest.newBuilder()
-            .setName(ByteStrings.of(requireNonNull(name, "name")))
+            .setName(ByteStrings.of(prefix.add(requireNonNull(name, "name"))))
             .setLease(requireNonNull(lease, "lease").value())
             .setValue(ByteStrings.of(requireNonNull(value, "value")))
             .build();
-    return transport.call(CAMPAIGN, request, timeout);
+    return transport.call(
+        CallSpec.write(ElectionGrpc.getCampaignMethod(), this::won), request, timeout);
   }
 
   @Override
@@ -69,7 +66,10 @@ public record GrpcElectionService(Transport transport, Duration timeout)
 
   @Override
   public CompletableFuture<LeaderResult> leader(Bytes name) {
-    return transport.call(LEADER, leaderRequest(requireNonNull(name, "name")), timeout);
+    return transport.call(
+        CallSpec.read(ElectionGrpc.getLeaderMethod(), this::leads),
+        leaderRequest(requireNonNull(name, "name")),
+        timeout);
   }
 
   @Override
@@ -106,30 +106,43 @@ public record GrpcElectionService(Transport transport, Duration timeout)
 
   @Override
   public ElectionService withTimeout(Duration timeout) {
-    return new GrpcElectionService(transport, requireNonNull(timeout, "timeout"));
+    return new GrpcElectionService(transport, requireNonNull(timeout, "timeout"), prefix);
   }
 
-  private static LeaderRequest leaderRequest(Bytes name) {
-    return LeaderRequest.newBuilder().setName(ByteStrings.of(name)).build();
+  private LeaderRequest leaderRequest(Bytes name) {
+    return LeaderRequest.newBuilder().setName(ByteStrings.of(prefix.add(name))).build();
   }
 
-  private static LeaderResult leads(LeaderResponse answer) {
-    return new LeaderResult(KvWire.header(answer.getHeader()), KvWire.keyValue(answer.getKv()));
+  private CampaignResult won(CampaignResponse answer) {
+    return new CampaignResult(KvWire.header(answer.getHeader()), leader(answer.getLeader()));
   }
 
-  private static LeaderKey key(io.cornerstone.client.election.LeaderKey leader) {
+  private LeaderResult leads(LeaderResponse answer) {
+    KeyValue kv = KvWire.keyValue(answer.getKv());
+    return new LeaderResult(
+        KvWire.header(answer.getHeader()),
+        new KeyValue(
+            prefix.strip(kv.key()),
+            kv.value(),
+            kv.createRevision(),
+            kv.modRevision(),
+            kv.version(),
+            kv.lease()));
+  }
+
+  private LeaderKey key(io.cornerstone.client.election.LeaderKey leader) {
     return LeaderKey.newBuilder()
-        .setName(ByteStrings.of(leader.name()))
-        .setKey(ByteStrings.of(leader.key()))
+        .setName(ByteStrings.of(prefix.add(leader.name())))
+        .setKey(ByteStrings.of(prefix.add(leader.key())))
         .setRev(leader.revision())
         .setLease(leader.lease().value())
         .build();
   }
 
-  private static io.cornerstone.client.election.LeaderKey leader(LeaderKey won) {
+  private io.cornerstone.client.election.LeaderKey leader(LeaderKey won) {
     return new io.cornerstone.client.election.LeaderKey(
-        ByteStrings.from(won.getName()),
-        ByteStrings.from(won.getKey()),
+        prefix.strip(ByteStrings.from(won.getName())),
+        prefix.strip(ByteStrings.from(won.getKey())),
         won.getRev(),
         KvWire.leaseId(won.getLease()));
   }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Header;
+import io.cornerstone.client.internal.prefix.KeyPrefix;
 import io.cornerstone.client.internal.transport.CallSpec;
 import io.cornerstone.client.internal.transport.Transport;
 import io.cornerstone.client.internal.wire.ByteStrings;
@@ -20,11 +21,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /** {@link LockService} over gRPC. */
-public record GrpcLockService(Transport transport, Duration timeout) implements LockService {
-  private static final CallSpec<LockRequest, LockResponse, LockResult> LOCK =
-      CallSpec.write(
-          LockGrpc.getLockMethod(),
-          a -> new LockResult(KvWire.header(a.getHeader()), ByteStrings.from(a.getKey())));
+public record GrpcLockService(Transport transport, Duration timeout, KeyPrefix prefix)
+    implements LockService {
   private static final CallSpec<UnlockRequest, UnlockResponse, Header> UNLOCK =
       CallSpec.write(LockGrpc.getUnlockMethod(), a -> KvWire.header(a.getHeader()));
 
@@ -32,22 +30,29 @@ public record GrpcLockService(Transport transport, Duration timeout) implements 
   public CompletableFuture<LockResult> lock(Bytes name, LeaseId lease) {
     LockRequest request =
         LockRequest.newBuilder()
-            .setName(ByteStrings.of(requireNonNull(name, "name")))
+            .setName(ByteStrings.of(prefix.add(requireNonNull(name, "name"))))
             .setLease(requireNonNull(lease, "lease").value())
             .build();
-    return transport.call(LOCK, request, timeout);
+    return transport.call(CallSpec.write(LockGrpc.getLockMethod(), this::locked), request, timeout);
+  }
+
+  private LockResult locked(LockResponse answer) {
+    return new LockResult(
+        KvWire.header(answer.getHeader()), prefix.strip(ByteStrings.from(answer.getKey())));
   }
 
   @Override
   public CompletableFuture<Header> unlock(Bytes key) {
     return transport.call(
         UNLOCK,
-        UnlockRequest.newBuilder().setKey(ByteStrings.of(requireNonNull(key, "key"))).build(),
+        UnlockRequest.newBuilder()
+            .setKey(ByteStrings.of(prefix.add(requireNonNull(key, "key"))))
+            .build(),
         timeout);
   }
 
   @Override
   public LockService withTimeout(Duration timeout) {
-    return new GrpcLockService(transport, requireNonNull(timeout, "timeout"));
+    return new GrpcLockService(transport, requireNonNull(timeout, "timeout"), prefix);
   }
 }
