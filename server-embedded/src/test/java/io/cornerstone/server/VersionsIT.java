@@ -75,7 +75,9 @@ class VersionsIT {
     compact();
 
     start("m2", Program.CURRENT);
-    put();
+    for (int i = 0; i < 30; i++) {
+      put(); // The log is cut, so that m2 gets the version with a snapshot.
+    }
     assertThat(member("m2").leaderId()).isZero();
     assertThat(member("m2").member().currentRevision()).isEqualTo(missed);
 
@@ -125,7 +127,12 @@ class VersionsIT {
 
   private void start(String name, Program program) {
     final ServerConfig config =
-        ServerConfig.singleMember(root.resolve(name))
+        ServerConfig.DEFAULT
+            .withStorage(
+                StorageConfig.DEFAULT
+                    .withDataDir(root.resolve(name))
+                    .withSnapshotCount(10)
+                    .withSnapshotCatchUpEntries(5))
             .withName(name)
             .withListeners(
                 ListenerConfig.DEFAULT.withPeerUrls(founders.getOrDefault(name, List.of())))
