@@ -1,7 +1,10 @@
 package io.cornerstone.cli.server;
 
+import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -10,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -18,7 +22,9 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +49,22 @@ final class SharedArchive {
 
   private static final String FINISHED = ".jsa";
 
+  /**
+   * The memory limit that leaves room for the rehearsal beside a process that only waits for it.
+   */
+  private static final long PREPARE_BYTES_MIN = HAS_PROFILES ? 1L << 30 : 512L << 20;
+
+  /** The same beside a member, whose heap may grow meanwhile. */
+  private static final long BACKGROUND_BYTES_MIN = 1L << 30;
+
+  /** By default, the rehearsal would size its heap as if it had the machine to itself. */
+  private static final List<String> SMALL_JVM = List.of("-Xms16m", "-Xmx128m", "-XX:+UseSerialGC");
+
+  /** These are meant for the member, and could undo or contradict {@link #SMALL_JVM}. */
+  private static final Set<String> OPTION_VARIABLES =
+      Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
+
+  private final LongSupplier memoryBytes;
   private final Path place; // Common prefix of all file names.
   private final Path directory;
   private final Path lock;
@@ -51,10 +73,12 @@ final class SharedArchive {
   private volatile boolean isCancelled;
 
   /**
-   * @param place path of the archive without its suffix, which contains the file size: the launcher
-   *     recognizes a truncated archive by it
+   * @param place path of the archive without its suffix, which contains checksum and size: the
+   *     launcher recognizes a damaged archive by them
+   * @param memoryBytes the memory of the machine, or the limit of the container
    */
-  SharedArchive(Path place) {
+  SharedArchive(Path place, LongSupplier memoryBytes) {
+    this.memoryBytes = memoryBytes;
     this.place = place.toAbsolutePath();
     this.directory = Objects.requireNonNull(this.place.getParent(), "a directory");
     this.lock = sibling(".lock");
@@ -70,7 +94,11 @@ final class SharedArchive {
     final String place = System.getProperty(KEY);
     return place == null || place.isEmpty()
         ? Optional.empty()
-        : Optional.of(new SharedArchive(Path.of(place)));
+        : Optional.of(new SharedArchive(Path.of(place), SharedArchive::memoryLimit));
+  }
+
+  private static long memoryLimit() {
+    return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
   }
 
   /** The {@code prepare} command: creates the archive and prints its path. */
@@ -81,7 +109,7 @@ final class SharedArchive {
       return Main.EXIT_USAGE;
     }
     try {
-      final Optional<Path> made = wanted.get().make(List.of());
+      final Optional<Path> made = wanted.get().make(List.of(), PREPARE_BYTES_MIN);
       if (made.isPresent()) {
         out.println(made.get());
         return Main.EXIT_OK;
@@ -96,7 +124,7 @@ final class SharedArchive {
   /** Creates the archive at the lowest CPU priority; blocks until it is complete. */
   void makeQuietly() {
     try {
-      make(List.of("nice", "-n", "19"))
+      make(List.of("nice", "-n", "19"), BACKGROUND_BYTES_MIN)
           .ifPresent(
               file -> log.info("created class-data archive for faster starts: file={}", file));
     } catch (IOException e) {
@@ -121,7 +149,13 @@ final class SharedArchive {
   }
 
   /** Returns the archive, creating it if needed; empty if another process is creating it. */
-  private Optional<Path> make(List<String> prefix) throws IOException {
+  Optional<Path> make(List<String> prefix, long memoryBytesMin) throws IOException {
+    final long limit = memoryBytes.getAsLong();
+    if (limit < memoryBytesMin) {
+      throw new IOException(
+          "it needs %d MiB of memory, and the limit is %d MiB"
+              .formatted(memoryBytesMin >> 20, limit >> 20));
+    }
     if (!takeLock()) {
       return Optional.empty();
     }
@@ -150,13 +184,31 @@ final class SharedArchive {
   }
 
   /** Syncs the archive before giving it its final name. */
-  private Path finish() throws IOException {
+  private Path finish() throws IOException, InterruptedException {
+    Files.setPosixFilePermissions(unfinished, PosixFilePermissions.fromString("r--r--r--"));
     try (FileChannel file = FileChannel.open(unfinished, StandardOpenOption.READ)) {
       file.force(true);
     }
-    final Path archive = sibling("-" + Files.size(unfinished) + FINISHED);
+    final Path archive = sibling("-" + checksumAndSize() + FINISHED);
     Files.move(unfinished, archive, StandardCopyOption.ATOMIC_MOVE);
     return archive;
+  }
+
+  /** Uses the same tool as the launcher; the JDK does not have its kind of CRC. */
+  private String checksumAndSize() throws IOException, InterruptedException {
+    final Process cksum =
+        new ProcessBuilder("cksum")
+            .redirectInput(unfinished.toFile())
+            .redirectErrorStream(true)
+            .start();
+    final String printed;
+    try (InputStream out = cksum.getInputStream()) {
+      printed = new String(out.readAllBytes(), StandardCharsets.US_ASCII).strip();
+    }
+    if (cksum.waitFor() != 0 || !printed.matches("[0-9]+\\s+[0-9]+")) {
+      throw new IOException("cksum failed: " + printed);
+    }
+    return printed.replaceAll("\\s+", "-");
   }
 
   private Optional<Path> find() throws IOException {
@@ -171,9 +223,12 @@ final class SharedArchive {
     final List<String> command = new ArrayList<>(prefix);
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add((HAS_PROFILES ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=") + unfinished);
+    command.addAll(SMALL_JVM);
     command.add("-Xlog:disable");
     command.addAll(List.of("-jar", System.getProperty("java.class.path"), "rehearse"));
-    return new ProcessBuilder(command)
+    final ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().keySet().removeAll(OPTION_VARIABLES);
+    return builder
         .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
         .redirectError(ProcessBuilder.Redirect.DISCARD)

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -149,7 +150,7 @@ class LauncherIT {
   }
 
   @Test
-  void createsTheClassDataArchiveOnceAndIgnoresATruncatedOne() throws IOException {
+  void createsTheClassDataArchiveOnceAndDiscardsADamagedOne() throws IOException {
     ServerBinary caching = Target.launcher(dir.toString());
     List<String> prepare = caching.with(List.of("prepare"));
     try (RunningCommand one = RunningCommand.start(prepare, Map.of(), "");
@@ -166,13 +167,14 @@ class LauncherIT {
     }
     assertThat(archive).isNotEmptyFile().hasExtension("jsa");
     assertServes(caching);
-    assertThat(jvmFlags(caching, "-Xshare:off")).doesNotContain(archive.toString());
+    assertThat(jvmFlags(caching, "")).contains(archive.getFileName().toString());
 
     assertThat(archive.toFile().setWritable(true)).isTrue();
     try (FileChannel file = FileChannel.open(archive, StandardOpenOption.WRITE)) {
-      file.truncate(file.size() / 2);
+      file.write(ByteBuffer.allocate(1 << 20), file.size() / 2);
     }
-    assertServes(caching);
+    assertThat(jvmFlags(caching, "")).doesNotContain(archive.getFileName().toString());
+    assertThat(archive).doesNotExist();
   }
 
   private static void assertServes(ServerBinary binary) {
