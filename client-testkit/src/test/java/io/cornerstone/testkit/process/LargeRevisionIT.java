@@ -1,11 +1,15 @@
 package io.cornerstone.testkit.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.DeleteRangeRequest;
 import io.cornerstone.protocol.KVGrpc;
 import io.cornerstone.protocol.PutRequest;
+import io.cornerstone.protocol.RangeRequest;
+import io.cornerstone.protocol.RequestOp;
+import io.cornerstone.protocol.TxnRequest;
 import io.cornerstone.protocol.WatchCreateRequest;
 import io.cornerstone.protocol.WatchGrpc;
 import io.cornerstone.protocol.WatchRequest;
@@ -17,6 +21,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -33,16 +38,18 @@ class LargeRevisionIT {
   private static final ByteString VALUE = ByteString.copyFrom(new byte[1_400_000]);
 
   @Test
-  void onlyWatchersOfThePreviousValuesAreCancelled() throws Exception {
+  void onlyReadsAndWatchersThatDoNotFitAreRefused() throws Exception {
     String address = "127.0.0.1:" + TestPorts.some(1).get(0);
     ManagedChannel channel = NettyChannelBuilder.forTarget(address).usePlaintext().build();
     try (ServerProcess member = ServerProcess.start(withSmallHeap());
         RunningCommand proxy = startProxy(member, address)) {
       proxy.awaitText("started gRPC proxy", ServerProcess.PATIENCE);
-      KVGrpc.KVBlockingStub kv = KVGrpc.newBlockingStub(channel);
+      KVGrpc.KVBlockingStub kv =
+          KVGrpc.newBlockingStub(channel).withMaxInboundMessageSize(32 << 20);
       for (int i = 0; i < KEYS; i++) {
         kv.put(put("k" + i).setValue(VALUE).build());
       }
+      assertLargeReadsAreRefused(kv);
       BlockingQueue<String> plain = watch(channel, range());
       BlockingQueue<String> previous = watch(channel, range().setPrevKv(true));
       BlockingQueue<String> single =
@@ -59,6 +66,28 @@ class LargeRevisionIT {
     } finally {
       channel.shutdownNow();
     }
+  }
+
+  private static void assertLargeReadsAreRefused(KVGrpc.KVBlockingStub kv) {
+    RangeRequest all = RangeRequest.newBuilder().setKey(FROM).setRangeEnd(UNTIL).build();
+    RangeRequest byValue =
+        all.toBuilder()
+            .setSortTarget(RangeRequest.SortTarget.VALUE)
+            .setSortOrder(RangeRequest.SortOrder.ASCEND)
+            .setLimit(1)
+            .build();
+    RequestOp one = RequestOp.newBuilder().setRequestRange(all.toBuilder().setLimit(1)).build();
+    TxnRequest many = TxnRequest.newBuilder().addAllSuccess(Collections.nCopies(KEYS, one)).build();
+    for (Runnable read :
+        List.<Runnable>of(() -> kv.range(all), () -> kv.range(byValue), () -> kv.txn(many))) {
+      assertThatThrownBy(read::run)
+          .hasMessageContainingAll("RESOURCE_EXHAUSTED", "memory-budget-bytes=");
+    }
+    assertThat(kv.range(all.toBuilder().setKeysOnly(true).build()).getKvsCount()).isEqualTo(KEYS);
+    List<Integer> streamed = new ArrayList<>();
+    kv.rangeStream(all.toBuilder().setLimit(16).build())
+        .forEachRemaining(part -> streamed.add(part.getRangeResponse().getKvsCount()));
+    assertThat(streamed.stream().mapToInt(count -> count).sum()).isEqualTo(16);
   }
 
   private static ServerBinary withSmallHeap() {

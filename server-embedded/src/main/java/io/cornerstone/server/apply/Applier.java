@@ -39,6 +39,7 @@ import io.cornerstone.server.lease.Lessor;
 import io.cornerstone.server.mvcc.Engine;
 import io.cornerstone.server.mvcc.MvccStore;
 import io.cornerstone.server.mvcc.RangeResult;
+import io.cornerstone.server.mvcc.ReadAllowance;
 import io.cornerstone.server.raft.LogPosition;
 import java.util.List;
 import java.util.SortedSet;
@@ -386,12 +387,19 @@ public final class Applier {
 
   /** Reads a range for a caller. Any thread. */
   public RangeResult range(RangeRequest request, Identity caller) {
-    return access.read(caller, check -> check.range(request), () -> store.range(request));
+    return range(request, true, caller, ReadAllowance.UNLIMITED);
   }
 
   /** Like {@link #range}, but does not count the keys beyond the limit. */
   public RangeResult page(RangeRequest request, Identity caller) {
-    return access.read(caller, check -> check.range(request), () -> store.page(request));
+    return range(request, false, caller, ReadAllowance.UNLIMITED);
+  }
+
+  /** Like {@link #range}, or {@link #page} unless {@code countsAll}, with limited memory. */
+  public RangeResult range(
+      RangeRequest request, boolean countsAll, Identity caller, ReadAllowance allowance) {
+    return access.read(
+        caller, check -> check.range(request), () -> store.range(request, countsAll, allowance));
   }
 
   /**
@@ -401,7 +409,13 @@ public final class Applier {
    * @throws IllegalArgumentException if the selected branch contains another operation
    */
   public Outcome readTxn(TxnRequest request, Identity caller) {
-    return access.read(caller, check -> check.txn(request), () -> ReadTxn.run(store, request));
+    return readTxn(request, caller, ReadAllowance.UNLIMITED);
+  }
+
+  /** Like the other {@code readTxn}, with one limit for all its ranges. */
+  public Outcome readTxn(TxnRequest request, Identity caller, ReadAllowance allowance) {
+    return access.read(
+        caller, check -> check.txn(request), () -> ReadTxn.run(store, request, allowance));
   }
 
   /**

@@ -8,6 +8,7 @@ import io.cornerstone.protocol.TxnRequest;
 import io.cornerstone.protocol.TxnResponse;
 import io.cornerstone.server.mvcc.MvccStore;
 import io.cornerstone.server.mvcc.RangeResult;
+import io.cornerstone.server.mvcc.ReadAllowance;
 import java.util.List;
 
 /** Executes a read-only transaction at one revision. Any thread. */
@@ -17,18 +18,20 @@ final class ReadTxn implements TxnPlan.Step {
 
   private final MvccStore store;
   private final long revision;
+  private final ReadAllowance allowance;
   private final TxnResponse.Builder response = TxnResponse.newBuilder();
 
-  private ReadTxn(MvccStore store, long revision) {
+  private ReadTxn(MvccStore store, long revision, ReadAllowance allowance) {
+    this.allowance = allowance;
     this.store = store;
     this.revision = revision;
   }
 
-  static Outcome run(MvccStore store, TxnRequest request) {
+  static Outcome run(MvccStore store, TxnRequest request, ReadAllowance allowance) {
     for (int attempt = 1; ; attempt++) {
       final long pinned = store.currentRevision();
       try {
-        final TxnResponse response = new ReadTxn(store, pinned).evaluate(request);
+        final TxnResponse response = new ReadTxn(store, pinned, allowance).evaluate(request);
         return new Outcome(response, null, pinned, List.of());
       } catch (RefusedException e) {
         final boolean isOvertaken =
@@ -57,7 +60,7 @@ final class ReadTxn implements TxnPlan.Step {
     }
     final RangeRequest pinned =
         request.getRevision() > 0 ? request : request.toBuilder().setRevision(revision).build();
-    final RangeResult result = store.range(pinned);
+    final RangeResult result = store.range(pinned, true, allowance);
     return new RangeResult(result.kvs(), result.count(), result.more(), revision);
   }
 

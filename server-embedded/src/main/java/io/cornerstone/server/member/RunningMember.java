@@ -74,6 +74,7 @@ public final class RunningMember implements MemberApi {
   private final Replica replica;
   private final Proposer proposer;
   private final ReadDispatcher reads;
+  private final ReadMemory readMemory;
   private final LocalMember local;
   private final LeaseCalls leaseCalls;
   private final HashCalls hashCalls;
@@ -107,6 +108,7 @@ public final class RunningMember implements MemberApi {
     this.proposer =
         new Proposer(
             raft, replica, requests, new VersionGate(parts.versions().known(), gated), clock);
+    this.readMemory = new ReadMemory(options.limits());
     this.local = new LocalMember(identity, options.name(), raft, replica, proposer, reads);
     final LeaderCalls leader =
         new LeaderCalls(raft::status, parts.background(), calls, timeout, clock);
@@ -243,16 +245,18 @@ public final class RunningMember implements MemberApi {
 
   @Override
   public CompletableFuture<RangeResult> range(RangeRequest request, Identity identity) {
-    return range(request, () -> replica.applier().range(request, identity));
+    return range(request, true, identity);
   }
 
   @Override
   public CompletableFuture<RangeResult> page(RangeRequest request, Identity identity) {
-    return range(request, () -> replica.applier().page(request, identity));
+    return range(request, false, identity);
   }
 
   private CompletableFuture<RangeResult> range(
-      RangeRequest request, Supplier<RangeResult> computation) {
+      RangeRequest request, boolean countsAll, Identity caller) {
+    final Supplier<RangeResult> computation =
+        () -> readMemory.run(limit -> replica.applier().range(request, countsAll, caller, limit));
     return reads.read(!request.getSerializable(), ReadPlaces.of(request), () -> timed(computation));
   }
 
@@ -273,7 +277,8 @@ public final class RunningMember implements MemberApi {
     return reads.read(
         linearizable,
         ReadPlaces.of(request),
-        () -> ran(successful(replica.applier().readTxn(request, identity))));
+        () ->
+            ran(successful(readMemory.run(m -> replica.applier().readTxn(request, identity, m)))));
   }
 
   @Override

@@ -13,6 +13,7 @@ final class Match {
   // Null for an older version, whose fields are only in the engine.
   private final @Nullable KeyEntry latest;
   private @Nullable KeyValue kv;
+  private @Nullable KeyValue numbers;
 
   /** The latest version of a key. */
   Match(KeyEntry entry) {
@@ -35,11 +36,11 @@ final class Match {
   }
 
   long createRevision(Engine engine) {
-    return latest != null ? latest.createRevision() : kv(engine).getCreateRevision();
+    return latest != null ? latest.createRevision() : numbers(engine).getCreateRevision();
   }
 
   long version(Engine engine) {
-    return latest != null ? latest.version() : kv(engine).getVersion();
+    return latest != null ? latest.version() : numbers(engine).getVersion();
   }
 
   /** Reads from the engine only for an older version or a key with a lease. */
@@ -54,6 +55,16 @@ final class Match {
         .setModRevision(revision.main())
         .setVersion(latest.version())
         .build();
+  }
+
+  /** Keeps neither key nor value, so that filters and sorts need little memory. */
+  private KeyValue numbers(Engine engine) {
+    KeyValue read = numbers;
+    if (read == null) {
+      read = engine.get(revision).kv().toBuilder().clearKey().clearValue().build();
+      numbers = read;
+    }
+    return read;
   }
 
   KeyValue kv(Engine engine) {

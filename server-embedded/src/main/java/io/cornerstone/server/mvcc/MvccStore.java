@@ -129,7 +129,7 @@ public final class MvccStore {
    * @throws RefusedException COMPACTED, FUTURE_REV or INVALID_SORT_OPTION
    */
   public RangeResult range(RangeRequest request) {
-    return range(request, true);
+    return range(request, true, ReadAllowance.UNLIMITED);
   }
 
   /**
@@ -137,10 +137,11 @@ public final class MvccStore {
    * Reading a long range page by page would otherwise count all its keys for every page.
    */
   public RangeResult page(RangeRequest request) {
-    return range(request, false);
+    return range(request, false, ReadAllowance.UNLIMITED);
   }
 
-  private RangeResult range(RangeRequest request, boolean countsAll) {
+  /** Like {@link #range}, or {@link #page} unless {@code countsAll}, with limited memory. */
+  public RangeResult range(RangeRequest request, boolean countsAll, ReadAllowance allowance) {
     RangeScan.checkSort(request);
     final long asked = request.getRevision();
     for (int attempt = 0; attempt < OVERTAKEN_MAX; attempt++) {
@@ -150,7 +151,7 @@ public final class MvccStore {
       }
       final long revision = asked > 0 ? asked : current;
       final RangeScan scan = new RangeScan(tree, engine, request, revision, countsAll);
-      final RangeResult result = rangeAt(scan, revision, current);
+      final RangeResult result = rangeAt(scan.within(allowance), revision, current);
       if (result != null) {
         return result;
       }

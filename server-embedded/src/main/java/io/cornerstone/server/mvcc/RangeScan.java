@@ -18,6 +18,9 @@ import java.util.List;
  * the revision is not compacted.
  */
 final class RangeScan {
+  /** The estimated heap of a match, apart from its key and value. */
+  private static final int MATCH_BYTES = 64;
+
   private final KeyTree tree;
   private final Engine engine;
   private final RangeRequest request;
@@ -25,6 +28,7 @@ final class RangeScan {
   private final boolean countsAll;
   private final long keptMax;
   private final List<Match> matches = new ArrayList<>();
+  private ReadAllowance allowance = ReadAllowance.UNLIMITED;
   private long count;
   private boolean more;
 
@@ -38,6 +42,12 @@ final class RangeScan {
     this.revision = revision;
     this.countsAll = countsAll;
     this.keptMax = keptMax(request);
+  }
+
+  /** Makes {@link #run} report the memory that it keeps. */
+  RangeScan within(ReadAllowance limit) {
+    allowance = limit;
+    return this;
   }
 
   /** Rejects unknown sort options. */
@@ -114,6 +124,10 @@ final class RangeScan {
     if (matches.size() == keptMax) {
       more = true; // The remaining keys are only counted.
     } else {
+      if (request.getSortTarget() == SortTarget.VALUE) {
+        allowance.take(match.kv(engine).getSerializedSize());
+      }
+      allowance.take(MATCH_BYTES);
       matches.add(match);
     }
   }
@@ -173,13 +187,21 @@ final class RangeScan {
       chosen = matches.subList(0, (int) request.getLimit());
     }
     if (!request.getKeysOnly()) {
-      return EncodedKeyValues.of(chosen, match -> engine.stored(match.revision()).kv());
+      return EncodedKeyValues.of(chosen, this::encoded);
     }
     final List<KeyValue> kvs = new ArrayList<>(chosen.size());
     for (Match match : chosen) {
-      kvs.add(match.withoutValue(engine));
+      final KeyValue kv = match.withoutValue(engine);
+      allowance.take(kv.getSerializedSize());
+      kvs.add(kv);
     }
     return Collections.unmodifiableList(kvs);
+  }
+
+  private ByteString encoded(Match match) {
+    final ByteString kv = engine.stored(match.revision()).kv();
+    allowance.take(kv.size());
+    return kv;
   }
 
   private void sort() {

@@ -3,6 +3,7 @@ package io.cornerstone.server.request;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.mvcc.Engine.ClosedEngineException;
+import io.cornerstone.server.mvcc.ReadAllowance;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -43,7 +44,7 @@ public record PendingRead<T>(
       try {
         result.complete(computation.get());
         return;
-      } catch (RefusedException e) {
+      } catch (RefusedException | ReadAllowance.ExceededException e) {
         result.completeExceptionally(e);
         return;
       } catch (ClosedEngineException e) {

@@ -9,11 +9,13 @@ import io.cornerstone.protocol.RangeResponse;
 import io.cornerstone.protocol.RangeStreamResponse;
 import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.mvcc.RangeResult;
+import io.cornerstone.server.mvcc.ReadAllowance;
 import io.grpc.Context;
 import io.grpc.SynchronizationContext;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Streams the result of a range request in several parts. Merged, they equal the response of a
@@ -104,6 +106,9 @@ final class RangeParts {
                       reading = false;
                       if (found != null) {
                         found(found);
+                      } else if (comesInParts() && keys > 1 && isTooLarge(failure)) {
+                        keys = 1;
+                        read();
                       } else {
                         fail(
                             failure == null
@@ -111,6 +116,11 @@ final class RangeParts {
                                 : failure);
                       }
                     }));
+  }
+
+  private static boolean isTooLarge(@Nullable Throwable failure) {
+    return failure instanceof ReadAllowance.ExceededException
+        || (failure != null && isTooLarge(failure.getCause()));
   }
 
   private long pageKeys() {

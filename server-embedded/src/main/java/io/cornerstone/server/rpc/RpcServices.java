@@ -52,9 +52,8 @@ public final class RpcServices {
             new HealthService());
     Callers callers = new Callers(member, logins.usesCertificates());
     RoleGuard roles = new RoleGuard(member);
-    // Responses wait in direct memory, which by default has the same limit as the heap.
     LargeResponses large =
-        new LargeResponses(new ResponseBudget(Runtime.getRuntime().maxMemory() / 4));
+        new LargeResponses(new ResponseBudget(member.limits().memory().responseBytes()));
     return services
         .map(service -> ServerInterceptors.intercept(service, large))
         .map(

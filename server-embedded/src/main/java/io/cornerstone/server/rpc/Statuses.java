@@ -4,6 +4,7 @@ import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.apply.ResponseDroppedException;
 import io.cornerstone.server.env.ServerLog;
+import io.cornerstone.server.mvcc.ReadAllowance;
 import io.cornerstone.server.version.NotCapableException;
 import io.grpc.Status;
 import java.util.Locale;
@@ -45,6 +46,9 @@ final class Statuses {
     }
     if (cause instanceof NotCapableException) {
       return of(EtcdError.NOT_CAPABLE).withDescription(cause.getMessage());
+    }
+    if (cause instanceof ReadAllowance.ExceededException) {
+      return Status.RESOURCE_EXHAUSTED.withDescription(cause.getMessage());
     }
     if (cause instanceof CancellationException) {
       return of(EtcdError.CONTEXT_CANCELED);
