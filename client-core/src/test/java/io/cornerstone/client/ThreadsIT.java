@@ -57,6 +57,23 @@ class ThreadsIT {
     assertThat(threads()).filteredOn(thread -> !thread.isDaemon()).isSubsetOf(before);
   }
 
+  @Test
+  void clientsShareTheNetworkThreadsAndOutliveEachOther() {
+    try (Client last = Client.connect(server.endpoint())) {
+      putAndGet(last);
+      use();
+      Set<Thread> before = threads();
+      try (Client other = Client.connect(server.endpoint())) {
+        putAndGet(other);
+        assertThat(threads())
+            .filteredOn(thread -> thread.getName().startsWith("cornerstone-network"))
+            .isNotEmpty()
+            .isSubsetOf(before);
+      }
+      putAndGet(last);
+    }
+  }
+
   /** The context of a gRPC handler is cancelled as soon as the handler has responded. */
   @Test
   void aCallOutlivesTheGrpcHandlerThatMadeIt() throws Exception {
