@@ -9,6 +9,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.internal.Blocking;
 import io.cornerstone.recipes.internal.Delays;
+import io.cornerstone.recipes.internal.Listeners;
 import io.cornerstone.recipes.internal.Retry;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ public final class SessionKeeper implements AutoCloseable {
 
   private final Client client;
   private final Duration ttl;
+  private final Listeners<Boolean> endListeners;
   private final Object lock = new Object();
   // Guarded by the lock.
   private final List<Consumer<? super Session>> listeners = new ArrayList<>();
@@ -46,6 +48,7 @@ public final class SessionKeeper implements AutoCloseable {
   private SessionKeeper(Client client, Duration ttl) {
     this.client = client;
     this.ttl = ttl;
+    this.endListeners = new Listeners<>(client.callbackExecutor());
   }
 
   /**
@@ -99,6 +102,18 @@ public final class SessionKeeper implements AutoCloseable {
     };
   }
 
+  /**
+   * Calls a listener once, on the client's callback executor, when this keeper opens no further
+   * session: it is closed or detached, or its client is closed. Calls it at once if that has
+   * happened.
+   *
+   * @return removes the listener
+   */
+  public Registration onEnded(Runnable listener) {
+    requireNonNull(listener, "listener");
+    return endListeners.add(ended -> listener.run());
+  }
+
   private void open(long pauseMillis) {
     CompletableFuture<Session> opening;
     synchronized (lock) {
@@ -149,7 +164,7 @@ public final class SessionKeeper implements AutoCloseable {
             () -> {
               try {
                 listener.accept(session);
-              } catch (RuntimeException e) {
+              } catch (Throwable e) {
                 LOG.error("a listener for new sessions threw; the others are still called", e);
               }
             });
@@ -165,8 +180,12 @@ public final class SessionKeeper implements AutoCloseable {
 
   private void failed(Throwable failure, long pauseMillis) {
     boolean isClientClosed = failure instanceof EtcdException e && e.code() == StatusCode.CANCELLED;
+    if (isClientClosed) {
+      endListeners.tell(true);
+      return;
+    }
     synchronized (lock) {
-      if (isClosed || isClientClosed) {
+      if (isClosed) {
         return;
       }
       isRecovering = true;
@@ -188,11 +207,14 @@ public final class SessionKeeper implements AutoCloseable {
 
   /** Prevents further sessions, and returns the last one. */
   private CompletableFuture<Session> stop() {
+    CompletableFuture<Session> last;
     synchronized (lock) {
       isClosed = true;
       listeners.clear();
-      return lastOpening;
+      last = lastOpening;
     }
+    endListeners.tell(true);
+    return last;
   }
 
   /** Closes the current session, as {@link Session#closeAsync} does, and opens no other. */

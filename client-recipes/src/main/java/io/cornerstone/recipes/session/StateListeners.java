@@ -35,7 +35,7 @@ final class StateListeners implements KeepAlive.Listener {
     for (Listener listener : listeners) {
       try {
         listener.consumer.accept(state);
-      } catch (RuntimeException e) {
+      } catch (Throwable e) {
         LOG.error("a listener for the state of a session threw; the others are still called", e);
       }
     }

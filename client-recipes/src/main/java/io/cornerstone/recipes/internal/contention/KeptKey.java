@@ -3,27 +3,50 @@ package io.cornerstone.recipes.internal.contention;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
-import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.client.EtcdException;
+import io.cornerstone.client.IndeterminateException;
+import io.cornerstone.client.Registration;
+import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.kv.PutOptions;
+import io.cornerstone.client.txn.Compare;
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.client.txn.Relation;
+import io.cornerstone.client.txn.Txn;
+import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.internal.Blocking;
-import io.cornerstone.recipes.internal.Delays;
+import io.cornerstone.recipes.internal.KeyWatch;
 import io.cornerstone.recipes.internal.Retry;
-import io.cornerstone.recipes.internal.Slot;
+import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.session.SessionExpiredException;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.Queue;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a key in the cluster until it is closed: creates it in each session of a {@link
- * SessionKeeper}, and again if it is deleted. Its value can change.
+ * SessionKeeper}, and again if it is deleted. Its value can change. A key that is not attached to
+ * the lease of the session is never changed or deleted.
+ *
+ * <p>Each session has an {@link Incarnation} of the key, with at most one request in progress:
+ *
+ * <pre>
+ * SENDING          -> OWNED    the key has the lease of the session
+ * SENDING          -> WAITING  the key belongs to another owner, or the cluster refuses
+ * OWNED            -> SENDING  an update, or the key has changed
+ * WAITING          -> SENDING  the key has changed, or the pause after a refusal is over
+ * all              -> ENDED    a close, once no request is in progress, or the session has ended
+ * </pre>
  */
 public final class KeptKey implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(KeptKey.class);
@@ -31,89 +54,65 @@ public final class KeptKey implements AutoCloseable {
   /** Between two attempts that the cluster refuses. */
   private static final Duration REFUSAL_PAUSE = Duration.ofSeconds(5);
 
+  /** The last pause before a key is deleted again; see {@link ContenderKey}. */
+  private static final long LATE_SECONDS_LAST = 4_096;
+
   private final Client client;
-  private final Bytes prefix;
-  private final Slot sessions = new Slot();
+  private final Bytes name;
+  private final boolean isPrefix;
+  private final SerialExecutor serial;
   private final CompletableFuture<Void> created = new CompletableFuture<>();
+  private final CompletableFuture<Void> removed = new CompletableFuture<>();
 
-  /** Updates that are not written yet. */
-  private final Queue<CompletableFuture<Void>> updates = new ConcurrentLinkedQueue<>();
+  /** Completes with the failure of later updates. Also read outside of steps, to end retries. */
+  private final CompletableFuture<RuntimeException> stopped = new CompletableFuture<>();
 
-  private volatile Bytes value;
-  private volatile @Nullable OwnedKey last; // The current or the last key.
+  private final List<Registration> keeperListeners = new ArrayList<>(2);
+  private final List<CompletableFuture<Void>> updates = new ArrayList<>(); // Not stored yet.
+  private Bytes value;
+  private boolean wasCreated;
+  private @Nullable Incarnation current;
 
-  /** The last attempt to create the key; empty if it failed and left nothing. */
-  private volatile CompletableFuture<Optional<OwnedKey>> lastCreation =
-      CompletableFuture.completedFuture(Optional.empty());
+  private enum State {
+    SENDING,
+    OWNED,
+    WAITING,
+    ENDED
+  }
 
-  private volatile boolean isClosed;
-
-  private KeptKey(Client client, Bytes prefix, Bytes value) {
+  private KeptKey(Client client, Bytes name, boolean isPrefix, Bytes value) {
     this.client = client;
-    this.prefix = prefix;
+    this.name = name;
+    this.isPrefix = isPrefix;
     this.value = value;
+    this.serial = new SerialExecutor(client.callbackExecutor());
   }
 
   /** Creates the key, with a name of its own under the prefix, and keeps it until it is closed. */
   public static KeptKey start(SessionKeeper sessions, Bytes prefix, Bytes value) {
-    KeptKey kept = new KeptKey(sessions.client(), prefix, value);
-    kept.sessions.put(sessions.onSession(kept::create));
-    return kept;
+    return new KeptKey(sessions.client(), prefix, true, value).follow(sessions);
   }
 
-  /** Completes when the key exists for the first time; is cancelled if it is closed before. */
+  /** Creates exactly this key as soon as it is free, and keeps it until it is closed. */
+  public static KeptKey startExact(SessionKeeper sessions, Bytes key, Bytes value) {
+    return new KeptKey(sessions.client(), key, false, value).follow(sessions);
+  }
+
+  private KeptKey follow(SessionKeeper sessions) {
+    serial.execute(
+        () -> {
+          keeperListeners.add(sessions.onSession(next -> serial.execute(() -> opened(next))));
+          keeperListeners.add(sessions.onEnded(() -> serial.execute(this::keeperEnded)));
+        });
+    return this;
+  }
+
+  /**
+   * Completes when the key exists for the first time. Is cancelled if the key is closed before, and
+   * fails if the keeper ends before.
+   */
   public CompletableFuture<Void> created() {
     return created.copy();
-  }
-
-  private void create(Session session) {
-    if (session.state().isFinal()) {
-      return; // Continues with the next session of the keeper.
-    }
-    CompletableFuture<Optional<OwnedKey>> creation = new CompletableFuture<>();
-    lastCreation = creation; // Before the check: a close that is not seen here waits for it.
-    if (isClosed) {
-      creation.complete(Optional.empty());
-      return;
-    }
-    ContenderKey place = new ContenderKey(session, prefix, value);
-    var unused =
-        place
-            .enter(List.of(), failure -> isOver(session))
-            .whenComplete(
-                (entered, failure) -> {
-                  if (failure == null) {
-                    OwnedKey owned = new OwnedKey(place, ContenderKey.createRevision(entered));
-                    creation.complete(Optional.of(owned));
-                    created(session, owned);
-                  } else {
-                    var unusedEnd =
-                        place.abandon().thenRun(() -> creation.complete(Optional.empty()));
-                    failed(session, failure);
-                  }
-                });
-  }
-
-  private boolean isOver(Session session) {
-    return isClosed || session.state().isFinal();
-  }
-
-  private void created(Session session, OwnedKey owned) {
-    last = owned;
-    if (isClosed) {
-      return; // The close releases the key.
-    }
-    var unused = owned.over().thenRun(() -> create(session));
-    write(owned); // The value may have changed meanwhile.
-    created.complete(null);
-  }
-
-  private void failed(Session session, Throwable failure) {
-    if (isOver(session)) {
-      return;
-    }
-    LOG.warn("the cluster refuses to create a key; trying again", failure);
-    Delays.after(REFUSAL_PAUSE, session.client().callbackExecutor()).execute(() -> create(session));
   }
 
   /**
@@ -123,74 +122,337 @@ public final class KeptKey implements AutoCloseable {
   @CanIgnoreReturnValue
   public CompletableFuture<Void> update(Bytes newValue) {
     CompletableFuture<Void> stored = new CompletableFuture<>();
-    value = newValue;
-    updates.add(stored);
-    OwnedKey owned = last;
-    if (isClosed) {
-      cancelUpdates();
-    } else if (owned != null) {
-      write(owned);
-    }
+    serial.execute(
+        () -> {
+          value = newValue;
+          updates.add(stored);
+          if (stopped.isDone()) {
+            finishUpdates(updates.size(), stopped.join());
+          } else if (current != null && current.state == State.OWNED) {
+            current.write();
+          }
+        });
     return stored;
-  }
-
-  private void cancelUpdates() {
-    for (var update = updates.poll(); update != null; update = updates.poll()) {
-      update.cancel(false);
-    }
-  }
-
-  private void write(OwnedKey owned) {
-    List<CompletableFuture<Void>> covered = new ArrayList<>();
-    for (var next = updates.poll(); next != null; next = updates.poll()) {
-      covered.add(next);
-    }
-    if (covered.isEmpty()) {
-      return;
-    }
-    var unused =
-        owned
-            .write(value)
-            .whenComplete(
-                (written, failure) -> {
-                  if (failure == null) {
-                    covered.forEach(update -> update.complete(null));
-                  } else if (Retry.unwrap(failure) instanceof HoldLostException) {
-                    updates.addAll(covered); // The next key takes the value over.
-                    rewrite(owned);
-                  } else {
-                    covered.forEach(update -> update.completeExceptionally(failure));
-                  }
-                });
-  }
-
-  /** Writes to the next key if it exists already. */
-  private void rewrite(OwnedKey lost) {
-    OwnedKey owned = last;
-    if (isClosed) {
-      cancelUpdates();
-    } else if (owned != null && owned != lost) {
-      write(owned);
-    }
   }
 
   /** Deletes the key permanently. Completes when the cluster has done so. */
   @CanIgnoreReturnValue
   public CompletableFuture<Void> closeAsync() {
-    isClosed = true;
-    sessions.close();
-    created.cancel(false);
-    cancelUpdates();
-    return lastCreation.thenCompose(
-        owned ->
-            owned
-                .map(key -> key.release().<Void>thenApply(outcome -> null))
-                .orElse(CompletableFuture.completedFuture(null)));
+    serial.execute(
+        () -> {
+          stop(new CancellationException("the key is closed"));
+          if (current == null) {
+            serial.deliver(() -> removed.complete(null));
+          } else if (current.state == State.OWNED || current.state == State.WAITING) {
+            current.remove();
+          }
+        });
+    return removed.copy();
   }
 
   /** As {@link #closeAsync}, and waits for it, at most as long as the client's call timeout. */
   @Override
   public void close() {
     Blocking.awaitEnd(client, closeAsync());
+  }
+
+  private void opened(Session session) {
+    if (stopped.isDone() || session.state().isFinal()) {
+      return;
+    }
+    if (current != null) {
+      current.end();
+    }
+    current = new Incarnation(session);
+    current.create();
+  }
+
+  /** The key stays: it is deleted with the lease, or belongs to a detached session. */
+  private void keeperEnded() {
+    if (stopped.isDone()) {
+      return;
+    }
+    stop(new SessionExpiredException("the session keeper or its client is closed"));
+    if (current != null) {
+      current.end();
+      current = null;
+    }
+  }
+
+  private void stop(RuntimeException reason) {
+    if (stopped.complete(reason)) {
+      keeperListeners.forEach(Registration::close);
+      finishUpdates(updates.size(), reason);
+      if (!wasCreated) {
+        serial.deliver(() -> created.completeExceptionally(reason));
+      }
+    }
+  }
+
+  private void finishUpdates(int count, @Nullable Throwable failure) {
+    List<CompletableFuture<Void>> finished = updates.subList(0, Math.min(count, updates.size()));
+    finished.forEach(update -> finish(update, failure));
+    finished.clear();
+  }
+
+  private void finish(CompletableFuture<Void> future, @Nullable Throwable failure) {
+    serial.deliver(
+        failure == null
+            ? () -> future.complete(null)
+            : () -> future.completeExceptionally(failure));
+  }
+
+  private static boolean isClientClosed(Throwable failure) {
+    return failure instanceof EtcdException e && e.code() == StatusCode.CANCELLED;
+  }
+
+  private static boolean isLeaseGone(Throwable failure) {
+    return failure instanceof EtcdException e
+        && e.error().filter(error -> error == EtcdError.LEASE_NOT_FOUND).isPresent();
+  }
+
+  /** The key in one session. */
+  private final class Incarnation {
+    private final Session session;
+    private final String suffix;
+    private final Bytes key;
+    private State state = State.WAITING;
+    private Registration wait = () -> {}; // The watch or the timer of the state.
+    private long createRevision; // 0 until the key was seen with the right value.
+    private long modRevision;
+    private boolean mayExist;
+    private boolean isInDoubt; // A delayed request may still arrive.
+    private boolean isBlockLogged;
+
+    Incarnation(Session session) {
+      this.session = session;
+      this.suffix = isPrefix ? session.takeSuffix() : "";
+      this.key = name.concat(Bytes.of(suffix));
+    }
+
+    void create() {
+      put(client.txn().when(Compare.missing(key)), true);
+    }
+
+    /** The condition prevents that a delayed duplicate overwrites a later value. */
+    void write() {
+      Compare isUnchanged = Compare.modRevision(key, Relation.EQUAL, modRevision);
+      put(client.txn().when(isUnchanged, hasOurLease()), false);
+    }
+
+    private Compare hasOurLease() {
+      return Compare.lease(key, Relation.EQUAL, session.leaseId());
+    }
+
+    private void put(Txn condition, boolean isCreation) {
+      moveTo(State.SENDING);
+      if (session.state().isFinal()) {
+        pause();
+        return;
+      }
+      int covered = updates.size();
+      Op put = Op.put(key, value, PutOptions.DEFAULT.withLease(session.leaseId()));
+      send(
+          condition.then(put).otherwise(Op.get(key)),
+          stopped::isDone,
+          result -> {
+            if (state == State.SENDING) {
+              answered(result, covered, isCreation);
+            }
+          },
+          failure -> {
+            if (state == State.SENDING) {
+              failed(failure, isCreation ? 0 : covered);
+            }
+          });
+    }
+
+    private void answered(TxnResult result, int covered, boolean isCreation) {
+      KeyValue found = result.succeeded() ? null : result.get(0).first().orElse(null);
+      boolean isOurs = found != null && found.lease().equals(session.leaseId());
+      mayExist = result.succeeded() || isOurs;
+      if (result.succeeded()) {
+        modRevision = result.revision();
+        createRevision = isCreation ? modRevision : createRevision;
+        finishUpdates(covered, null);
+        owned(result.revision());
+      } else if (stopped.isDone()) {
+        remove();
+      } else if (found == null) {
+        create();
+      } else if (isOurs) {
+        adopt(found, result.revision());
+      } else {
+        if (!isBlockLogged) {
+          LOG.warn("key {} has another owner; it is created once it is free", key);
+        }
+        isBlockLogged = true;
+        watch(State.WAITING, result.revision());
+      }
+    }
+
+    /** The key was written by an attempt whose response was lost, or by another client. */
+    private void adopt(KeyValue found, long revision) {
+      boolean isKnown = found.createRevision() == createRevision;
+      createRevision = found.createRevision();
+      modRevision = found.modRevision();
+      if (found.value().equals(value)) {
+        finishUpdates(updates.size(), null);
+        owned(revision);
+      } else if (isKnown) {
+        owned(revision);
+      } else {
+        write();
+      }
+    }
+
+    private void owned(long revision) {
+      isBlockLogged = false;
+      if (stopped.isDone()) {
+        remove();
+        return;
+      }
+      if (!wasCreated) {
+        wasCreated = true;
+        finish(created, null);
+      }
+      if (updates.isEmpty()) {
+        watch(State.OWNED, revision);
+      } else {
+        write();
+      }
+    }
+
+    private void watch(State next, long revision) {
+      moveTo(next);
+      Changes changes = new Changes();
+      wait = changes.watch;
+      changes.watch.start(key, revision + 1);
+    }
+
+    private void failed(Throwable failure, int covered) {
+      if (isLeaseGone(failure)) {
+        session.leaseIsGone();
+      }
+      if (stopped.isDone()) {
+        remove();
+        return;
+      }
+      if (!session.state().isFinal() && !isClientClosed(failure)) {
+        LOG.warn("the cluster refuses key {}: {}; trying again", key, failure.getMessage());
+        finishUpdates(covered, failure);
+        if (covered > 0) {
+          create(); // The key is probably still there, and takes further updates.
+          return;
+        }
+      }
+      pause();
+    }
+
+    private void pause() {
+      moveTo(State.WAITING);
+      if (!session.state().isFinal()) { // Otherwise the keeper opens another session, or ends.
+        wait = serial.schedule(REFUSAL_PAUSE, this::create);
+      }
+    }
+
+    void remove() {
+      end();
+      if (session.state().isFinal() || !(mayExist || isInDoubt)) {
+        deleted();
+        return;
+      }
+      if (isInDoubt) {
+        removeLater(1);
+      }
+      send(
+          deletion(),
+          () -> false,
+          result -> deleted(),
+          failure ->
+              finish(
+                  removed, session.state().isFinal() || isClientClosed(failure) ? null : failure));
+    }
+
+    private Txn deletion() {
+      return client.txn().when(hasOurLease()).then(Op.delete(key));
+    }
+
+    private void deleted() {
+      if (isPrefix && !isInDoubt) {
+        session.returnSuffix(suffix);
+      }
+      finish(removed, null);
+    }
+
+    /** Deletes the key that a delayed request may create, while the session lasts. */
+    private void removeLater(long seconds) {
+      Registration timer =
+          serial.schedule(
+              Duration.ofSeconds(seconds),
+              () -> {
+                wait.close();
+                Txn ifOurs = deletion().when(Compare.value(key, Relation.EQUAL, value));
+                serial.whenDone(
+                    (isPrefix ? deletion() : ifOurs).commit(), result -> {}, failure -> {});
+                if (seconds < LATE_SECONDS_LAST) {
+                  removeLater(2 * seconds);
+                }
+              });
+      wait = session.onEnded(last -> timer.close());
+    }
+
+    private void send(
+        Txn txn,
+        BooleanSupplier shouldAbort,
+        Consumer<TxnResult> onResult,
+        Consumer<Throwable> onFailure) {
+      serial.whenDone(
+          Retry.untilAnswered(
+              client,
+              () -> txn.commit().whenComplete((result, failure) -> noteDoubt(failure)),
+              failure -> shouldAbort.getAsBoolean() || session.state().isFinal()),
+          onResult,
+          onFailure);
+    }
+
+    private void noteDoubt(@Nullable Throwable failure) {
+      if (failure != null && Retry.unwrap(failure) instanceof IndeterminateException) {
+        serial.execute(() -> isInDoubt = true);
+      }
+    }
+
+    void end() {
+      moveTo(State.ENDED);
+    }
+
+    private void moveTo(State next) {
+      wait.close();
+      wait = () -> {};
+      state = next;
+    }
+
+    private final class Changes implements KeyWatch.Listener {
+      final KeyWatch watch = new KeyWatch(client, this);
+
+      @Override
+      public void onChange(boolean isDeleted) {
+        ifCurrent(Incarnation.this::create);
+      }
+
+      @Override
+      public void onRefused(EtcdException reason) {
+        ifCurrent(() -> failed(reason, 0));
+      }
+
+      private void ifCurrent(Runnable step) {
+        serial.execute(
+            () -> {
+              if (watch.equals(wait)) {
+                step.run();
+              }
+            });
+      }
+    }
   }
 }

@@ -1,0 +1,119 @@
+package io.cornerstone.recipes.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.IndeterminateException;
+import io.cornerstone.protocol.StatusCode;
+import io.cornerstone.recipes.TappedClient;
+import io.cornerstone.testkit.simulation.SimulatedCluster;
+import io.cornerstone.testkit.simulation.SimulatedProcess;
+import io.cornerstone.testkit.simulation.Simulation;
+import io.cornerstone.testkit.simulation.World;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class EphemeralKeySimulationTest {
+  private static final Duration TTL = Duration.ofSeconds(3);
+  private static final Duration MOMENT = Duration.ofSeconds(1);
+  private static final IndeterminateException UNKNOWN =
+      new IndeterminateException(StatusCode.UNAVAILABLE, null, "no response");
+
+  @Test
+  void comesBackWithItsLastValueAfterALostSessionAndADeletion() {
+    Simulation.run(
+        2,
+        world -> {
+          SimulatedCluster cluster = world.cluster(1);
+          Client other = cluster.newClient();
+          SimulatedProcess anna = world.process("anna");
+          EphemeralKey key = start(anna.connect(cluster), "first");
+          world.await(key.created());
+
+          world.isolate(anna);
+          var update = key.update(Bytes.of("second"));
+          world.advance(TTL.multipliedBy(2));
+          assertThat(read(world, other)).isEmpty();
+          world.heal();
+          world.await(update);
+          assertThat(read(world, other)).hasValue("second");
+
+          world.await(other.kv().delete("k"));
+          world.advance(MOMENT);
+          assertThat(read(world, other)).hasValue("second");
+          world.await(key.closeAsync());
+          assertThat(read(world, other)).isEmpty();
+        });
+  }
+
+  @Test
+  void waitsForAnotherOwnerAndNeverTouchesItsKey() {
+    Simulation.run(
+        2,
+        world -> {
+          SimulatedCluster cluster = world.cluster(1);
+          Client client = cluster.newClient();
+          EphemeralKey first = start(client, "first");
+          world.await(first.created());
+          EphemeralKey second = start(client, "second");
+          EphemeralKey third = start(client, "third");
+          world.advance(MOMENT);
+          world.await(third.closeAsync());
+          assertThat(second.created()).isNotDone();
+          assertThat(read(world, client)).hasValue("first");
+
+          world.await(first.closeAsync());
+          world.await(second.created());
+          assertThat(read(world, client)).hasValue("second");
+        });
+  }
+
+  @Test
+  void aDelayedCreationDoesNotOutlastTheClose() {
+    Simulation.run(
+        1,
+        world -> {
+          Client client = world.cluster(1).newClient();
+          TappedClient tapped = new TappedClient(client);
+          var delayed = tapped.delayNext("commit", UNKNOWN);
+          tapped.loseNextAnswer("commit", UNKNOWN);
+          EphemeralKey key = start(tapped.client(), "v");
+          world.await(key.created());
+          world.await(key.closeAsync());
+
+          delayed.complete(null);
+          world.advance(TTL.multipliedBy(2));
+          assertThat(read(world, client)).isEmpty();
+        });
+  }
+
+  @Test
+  void callsFailOnceTheClientIsClosed() {
+    Simulation.run(
+        2,
+        world -> {
+          Client client = world.cluster(1).newClient();
+          EphemeralKey key = start(client, "v");
+          world.await(key.created());
+          client.close();
+
+          var update = key.update(Bytes.of("late"));
+          var creation = start(client, "late").created();
+          world.await("both failures", () -> update.isDone() && creation.isDone());
+          assertThatThrownBy(update::join).hasCauseInstanceOf(SessionExpiredException.class);
+          assertThatThrownBy(creation::join).hasCauseInstanceOf(SessionExpiredException.class);
+          world.await(key.closeAsync());
+        });
+  }
+
+  private static EphemeralKey start(Client client, String value) {
+    return EphemeralKey.start(SessionKeeper.start(client, TTL), "k", Bytes.of(value));
+  }
+
+  private static Optional<String> read(World world, Client client) {
+    return world.await(client.kv().get("k")).first().map(kv -> kv.value().utf8());
+  }
+}
