@@ -46,6 +46,10 @@ public interface Hold extends Guard, AutoCloseable {
   /**
    * Whether the hold is guaranteed at this moment. False if the session may have expired, even if
    * the loss is not confirmed.
+   *
+   * <p>While its renewals succeed, a holder learns of a forced release or a deletion from its
+   * watch. If that watch lags by more than the TTL, or the holder may not read the key {@code
+   * <name>!force/<suffix>}, the answer can be true until the watch reports the deletion.
    */
   boolean isHeld();
 

@@ -8,8 +8,7 @@ import java.time.Duration;
  * A request of another process to release a {@link Hold}.
  *
  * @param reason a text from that process
- * @param grace how long the other process waits for the release; after that, it deletes the key of
- *     the hold
+ * @param grace how long the other process waits for the release; after that, the hold is lost
  */
 public record ReleaseRequest(String reason, Duration grace) {
   /** Checks the arguments for null. */

@@ -104,6 +104,8 @@ public final class Election {
    * process, which should lead whenever it is running. A {@link Candidate} resigns when it is
    * asked, unless its listener decides otherwise, and then campaigns again, after all other
    * candidates. A leader that does not resign loses its leadership at the end of the grace period.
+   * The next one is elected when that leader has stopped its work and acknowledged the loss, which
+   * it does by itself, or else after one TTL of its session.
    *
    * @param grace how long each leader may take; positive
    */

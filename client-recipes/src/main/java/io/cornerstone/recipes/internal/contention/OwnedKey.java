@@ -3,7 +3,9 @@ package io.cornerstone.recipes.internal.contention;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
+import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
+import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.PutOptions;
@@ -11,6 +13,7 @@ import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
+import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.LossCause;
@@ -34,12 +37,17 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A hold with one key, which is attached to the lease of a session. The hold lasts while the key
- * keeps its create revision and its lease; the value can change.
+ * keeps its create revision and its lease; the value can change. It also ends when it finds the
+ * marker of a {@linkplain ReleaseRequester forced release}, and then deletes its key.
  */
 public class OwnedKey implements Hold {
+  private static final Logger LOG = LoggerFactory.getLogger(OwnedKey.class);
+
   /** A hold watches its key after this time at the latest. Shorter holds cost no watcher. */
   private static final Duration WATCH_DELAY = Duration.ofMillis(100);
 
@@ -47,6 +55,7 @@ public class OwnedKey implements Hold {
   private final ContenderKey place;
   private final Session session;
   private final long fencingToken;
+  private final Guarantee guarantee;
   private final Listeners<LossCause> lossListeners;
   private final CompletableFuture<LossCause> lost = new CompletableFuture<>();
   private final CompletableFuture<Void> over = new CompletableFuture<>();
@@ -65,6 +74,7 @@ public class OwnedKey implements Hold {
   private final Slot watchTimer = new Slot();
   private final Slot keyWatch = new Slot();
   private final Slot sessionEnd = new Slot();
+  private final Slot sessionStates = new Slot();
 
   /**
    * @param place the key, which exists
@@ -76,6 +86,7 @@ public class OwnedKey implements Hold {
     this.fencingToken = fencingToken;
     this.modRevision = fencingToken;
     this.lossListeners = new Listeners<>(session.client().callbackExecutor());
+    this.guarantee = new Guarantee(session);
     this.work = new WorkGroup(session.client());
     watchSoon(); // Last: the timer uses the fields above, and calls no method of a subclass.
   }
@@ -120,13 +131,13 @@ public class OwnedKey implements Hold {
   @Override
   public final boolean isHeld() {
     watchOnce();
-    return !isOver() && session.isAlive();
+    return !isOver() && session.isAlive() && !guarantee.remaining().isZero();
   }
 
   @Override
   public final Duration remaining() {
     watchOnce();
-    return isOver() ? Duration.ZERO : session.remaining();
+    return isOver() ? Duration.ZERO : guarantee.remaining();
   }
 
   @Override
@@ -184,18 +195,21 @@ public class OwnedKey implements Hold {
   @Override
   public final CompletableFuture<ReleaseOutcome> release() {
     work.detachCaller();
+    lossListeners.close();
+    return stopAndDelete();
+  }
+
+  private CompletableFuture<ReleaseOutcome> stopAndDelete() {
     CompletableFuture<ReleaseOutcome> before = release.get();
     if (before != null && !before.isCompletedExceptionally()) {
       return before.copy();
     }
     CompletableFuture<ReleaseOutcome> next = new CompletableFuture<>();
     if (!release.compareAndSet(before, next)) {
-      return release(); // Another thread was faster.
+      return stopAndDelete(); // Another thread was faster.
     }
     watchTimer.close();
-    keyWatch.close();
-    sessionEnd.close();
-    lossListeners.close();
+    stopWatching();
     boolean wasLost = lost.isDone();
     var unused =
         work.stopOthers()
@@ -282,8 +296,15 @@ public class OwnedKey implements Hold {
   private void watchOnce() {
     if (release.get() == null && isWatching.compareAndSet(false, true)) {
       sessionEnd.put(session.onEnded(last -> lose(LossCause.SESSION_ENDED)));
+      sessionStates.put(guarantee.follow(this::readKey));
       watch(fencingToken + 1);
     }
+  }
+
+  private void stopWatching() {
+    keyWatch.close();
+    sessionEnd.close();
+    sessionStates.close();
   }
 
   private void watch(long from) {
@@ -293,8 +314,7 @@ public class OwnedKey implements Hold {
   }
 
   private void lose(LossCause cause) {
-    keyWatch.close();
-    sessionEnd.close();
+    stopWatching();
     if (release.get() == null && lost.complete(cause)) {
       lossListeners.tell(cause);
       over.complete(null);
@@ -318,19 +338,71 @@ public class OwnedKey implements Hold {
   }
 
   private void readKey() {
-    Client client = session.client();
+    Runnable confirm = guarantee.beforeRead();
     var unused =
-        Retry.untilAnswered(
-                client, () -> client.kv().get(key()), failure -> isOver() || isSessionOver())
+        read(key(), GetOptions.DEFAULT)
             .whenComplete(
                 (read, failure) -> {
-                  if (failure == null && isOurs(read)) {
+                  if (failure != null || !isOurs(read)) {
+                    loseAfterRead(failure);
+                  } else if (read.kvs().get(0).modRevision() == fencingToken) {
+                    confirm.run(); // A forced release would have written the key.
                     watch(read.revision() + 1);
-                  } else if (isSessionOver()) {
-                    lose(LossCause.SESSION_ENDED);
                   } else {
-                    lose(failure == null ? LossCause.KEY_DELETED : LossCause.ACCESS_REFUSED);
+                    readMarker(read.revision(), confirm);
                   }
+                });
+  }
+
+  private void readMarker(long revision, Runnable confirm) {
+    var unused =
+        read(ReleaseRequests.markerKey(key()), GetOptions.DEFAULT.withRevision(revision))
+            .whenComplete(
+                (marker, failure) -> {
+                  if (failure == null && ReleaseRequests.isMarked(marker, fencingToken)) {
+                    acknowledge();
+                  } else if (isRevisionGone(failure)) {
+                    readKey();
+                  } else { // A user who may not read the marker learns of the deletion only.
+                    confirm.run();
+                    watch(revision + 1);
+                  }
+                });
+  }
+
+  private CompletableFuture<GetResult> read(Bytes key, GetOptions options) {
+    Client client = session.client();
+    return Retry.untilAnswered(
+        client,
+        () -> client.kv().get(KeyRange.single(key), options),
+        failure -> isOver() || isSessionOver());
+  }
+
+  private static boolean isRevisionGone(@Nullable Throwable failure) {
+    return failure instanceof EtcdException refused
+        && refused
+            .error()
+            .filter(error -> error == EtcdError.COMPACTED || error == EtcdError.FUTURE_REV)
+            .isPresent();
+  }
+
+  private void loseAfterRead(@Nullable Throwable failure) {
+    if (isSessionOver()) {
+      lose(LossCause.SESSION_ENDED);
+    } else {
+      lose(failure == null ? LossCause.KEY_DELETED : LossCause.ACCESS_REFUSED);
+    }
+  }
+
+  /** Gives way to a forced release. The key goes last, when the work has stopped. */
+  private void acknowledge() {
+    lose(LossCause.KEY_DELETED);
+    var unused =
+        stopAndDelete()
+            .exceptionally(
+                refusal -> {
+                  LOG.warn("a forced release cannot be acknowledged: {}", key(), refusal);
+                  return ReleaseOutcome.ALREADY_LOST;
                 });
   }
 

@@ -5,13 +5,8 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
+import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
-import io.cornerstone.client.kv.PutOptions;
-import io.cornerstone.client.txn.Compare;
-import io.cornerstone.client.txn.Op;
-import io.cornerstone.client.txn.Relation;
-import io.cornerstone.client.txn.Txn;
-import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.internal.Retry;
@@ -21,7 +16,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,20 +23,34 @@ import org.slf4j.LoggerFactory;
 /**
  * Requests to release a hold. The request for the holder with the key {@code a/<suffix>} is the key
  * {@code a!release/<suffix>}, attached to the session of the requesting process. It is not under
- * {@code a/}, because etcd's own lock would wait for it there.
+ * {@code a/}, because etcd's own lock would wait for it there. The marker of a forced release is
+ * the key {@code a!force/<suffix>}; see {@link ReleaseRequester}.
  */
 public final class ReleaseRequests {
   private static final Logger LOG = LoggerFactory.getLogger(ReleaseRequests.class);
 
   private ReleaseRequests() {}
 
-  private static Bytes requestKey(Bytes holder) {
-    String key = holder.utf8();
-    int slash = key.lastIndexOf('/');
-    return Bytes.of(key.substring(0, slash) + "!release/" + key.substring(slash + 1));
+  static Bytes requestKey(Bytes holder) {
+    return keyBeside(holder, "!release/");
   }
 
-  private static Bytes encode(ReleaseRequest request) {
+  static Bytes markerKey(Bytes holder) {
+    return keyBeside(holder, "!force/");
+  }
+
+  /** Whether a read of the marker has found one for this holder, and not for an earlier one. */
+  static boolean isMarked(GetResult marker, long fencingToken) {
+    return marker.kvs().stream().anyMatch(kv -> kv.modRevision() > fencingToken);
+  }
+
+  private static Bytes keyBeside(Bytes holder, String infix) {
+    String key = holder.utf8();
+    int slash = key.lastIndexOf('/');
+    return Bytes.of(key.substring(0, slash) + infix + key.substring(slash + 1));
+  }
+
+  static Bytes encode(ReleaseRequest request) {
     return Bytes.of(request.grace().toMillis() + " " + request.reason());
   }
 
@@ -101,7 +109,7 @@ public final class ReleaseRequests {
    * time. Has no effect if there is no holder, or if this session is the holder. Transient failures
    * are retried as long as the session lives.
    *
-   * <p>Cancelling the returned future withdraws the request.
+   * <p>Cancelling the returned future withdraws the request, unless the holder has seen the marker.
    *
    * @param prefix the name and a slash
    * @return whether the name was released, rather than taken away
@@ -109,90 +117,23 @@ public final class ReleaseRequests {
   public static CompletableFuture<Boolean> send(
       Session session, Bytes prefix, ReleaseRequest request) {
     Timeouts.requirePositive(request.grace());
-    CompletableFuture<Void> end = new CompletableFuture<>();
-    CompletableFuture<Boolean> released =
+    CompletableFuture<Boolean> released = new CompletableFuture<>();
+    var unused =
         Retry.untilAnswered(
                 session.client(),
                 () -> Contenders.read(session.client(), prefix, kv -> kv),
-                failure -> end.isDone() || session.state().isFinal())
-            .thenCompose(
-                contenders ->
-                    contenders.isEmpty() || contenders.get(0).lease().equals(session.leaseId())
-                        ? CompletableFuture.completedFuture(true)
-                        : ask(session, contenders.get(0), request, end));
-    var unused = released.whenComplete((done, failure) -> end.complete(null));
+                failure -> released.isDone() || session.state().isFinal())
+            .whenComplete(
+                (contenders, failure) -> {
+                  if (failure != null) {
+                    released.completeExceptionally(failure);
+                  } else if (contenders.isEmpty()
+                      || contenders.get(0).lease().equals(session.leaseId())) {
+                    released.complete(true);
+                  } else if (!released.isDone()) {
+                    new ReleaseRequester(session, contenders.get(0), request, released).start();
+                  }
+                });
     return released;
-  }
-
-  /**
-   * @param end completes when the caller has the result or has stopped waiting
-   */
-  private static CompletableFuture<Boolean> ask(
-      Session session, KeyValue holder, ReleaseRequest request, CompletableFuture<Void> end) {
-    Client client = session.client();
-    CompletableFuture<Boolean> result = new CompletableFuture<>();
-    AtomicBoolean isLate = new AtomicBoolean(); // Then the deletion says what happened.
-    CompletableFuture<Void> gone =
-        RangeFollower.await(
-            client,
-            KeyRange.single(holder.key()),
-            keys ->
-                keys.values().stream()
-                    .noneMatch(kv -> kv.createRevision() == holder.createRevision()));
-    var unusedGone =
-        gone.whenComplete(
-            (done, failure) -> {
-              if (failure != null) {
-                result.completeExceptionally(Retry.unwrap(failure));
-              } else if (!isLate.get()) {
-                result.complete(true);
-              }
-            });
-    Bytes key = requestKey(holder.key());
-    PutOptions attached = PutOptions.DEFAULT.withLease(session.leaseId());
-    CompletableFuture<TxnResult> sent =
-        whileHeld(session, holder, Op.put(key, encode(request), attached), result);
-    Timeouts.limit(
-        client,
-        result,
-        request.grace(),
-        () -> {
-          isLate.set(true);
-          var unused =
-              whileHeld(session, holder, Op.delete(holder.key()), result)
-                  .thenAccept(done -> result.complete(!done.succeeded()));
-        });
-    var unusedEnd = end.thenRun(() -> result.cancel(true));
-    return result.whenComplete(
-        (released, failure) -> {
-          gone.cancel(true);
-          var unused =
-              sent.whenComplete(
-                  (done, refusal) -> {
-                    var unusedToo =
-                        client
-                            .kv()
-                            .delete(key); // If this fails, the key is deleted with the session.
-                  });
-        });
-  }
-
-  /** Runs an operation unless the holder has released the name. The result gets its failure. */
-  private static CompletableFuture<TxnResult> whileHeld(
-      Session session, KeyValue holder, Op operation, CompletableFuture<Boolean> result) {
-    Txn txn =
-        session
-            .client()
-            .txn()
-            .when(Compare.createRevision(holder.key(), Relation.EQUAL, holder.createRevision()))
-            .then(operation);
-    return Retry.untilAnswered(
-            session.client(), txn::commit, failure -> result.isDone() || session.state().isFinal())
-        .whenComplete(
-            (done, failure) -> {
-              if (failure != null) {
-                result.completeExceptionally(failure);
-              }
-            });
   }
 }

@@ -1,0 +1,184 @@
+package io.cornerstone.recipes.simulation;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.kv.PutOptions;
+import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.LossCause;
+import io.cornerstone.recipes.ReleaseOutcome;
+import io.cornerstone.recipes.TappedClient;
+import io.cornerstone.recipes.election.Election;
+import io.cornerstone.recipes.election.Leadership;
+import io.cornerstone.recipes.lock.Mutex;
+import io.cornerstone.recipes.session.Session;
+import io.cornerstone.testkit.simulation.SimulatedCluster;
+import io.cornerstone.testkit.simulation.SimulatedProcess;
+import io.cornerstone.testkit.simulation.Simulation;
+import io.cornerstone.testkit.simulation.World;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** A holder that does not release within the grace period. */
+class ForcedReleaseSimulationTest {
+  private static final Duration TTL = ofSeconds(20);
+  private static final Duration GRACE = ofSeconds(1);
+
+  /** The session of the holder, and that of the process that asks. */
+  private record Scene(World world, SimulatedProcess holding, Session holder, Session asker) {
+    Hold acquire() {
+      return world.await(new Mutex(holder, "job").acquire());
+    }
+
+    CompletableFuture<Boolean> requestRelease() {
+      return new Mutex(asker, "job").requestRelease("test", GRACE);
+    }
+
+    long count(String prefix) {
+      return world.await(asker.client().kv().get(KeyRange.prefix(prefix))).count();
+    }
+  }
+
+  private static void run(Consumer<Scene> scenario) {
+    Simulation.run(
+        1,
+        world -> {
+          SimulatedCluster cluster = world.cluster(1);
+          SimulatedProcess holding = world.process("holder");
+          Session holder = world.await(Session.open(holding.connect(cluster), TTL));
+          Session asker = world.await(Session.open(cluster.newClient()));
+          scenario.accept(new Scene(world, holding, holder, asker));
+        });
+  }
+
+  @Test
+  void aLeaderThatIsCutOffNeverLeadsBesideItsSuccessor() {
+    run(
+        scene -> {
+          World world = scene.world;
+          Hold old =
+              world.await(new Election(scene.holder.client(), "e").campaign(scene.holder, "old"));
+          world.isolate(scene.holding);
+
+          Leadership next =
+              world.await(
+                  new Election(scene.asker.client(), "e")
+                      .takeOver(scene.asker, Bytes.of("next"), GRACE));
+
+          assertThat(next.isHeld()).isTrue();
+          assertThat(old.isHeld()).isFalse();
+        });
+  }
+
+  @Test
+  void aLiveHolderAcknowledgesAndKeepsItsSession() {
+    run(
+        scene -> {
+          Hold hold = scene.acquire();
+          Duration start = scene.world.elapsed();
+
+          assertThat(scene.world.await(scene.requestRelease())).isFalse();
+
+          assertThat(hold.lost()).isCompletedWithValue(LossCause.KEY_DELETED);
+          assertThat(scene.world.elapsed().minus(start)).isLessThan(GRACE.multipliedBy(2));
+          assertThat(scene.world.await(hold.release())).isEqualTo(ReleaseOutcome.ALREADY_LOST);
+          scene.world.advance(TTL);
+          assertThat(scene.holder.isAlive()).isTrue();
+          assertThat(scene.count("job")).isZero();
+        });
+  }
+
+  @Test
+  void aHolderThatNeverAcknowledgesKeepsItsKeyForOneTtl() {
+    run(
+        scene -> {
+          Client client = scene.holder.client();
+          Bytes key = Bytes.of("job/" + scene.holder.leaseId().hex()); // As etcd's own lock.
+          PutOptions attached = PutOptions.DEFAULT.withLease(scene.holder.leaseId());
+          long token = scene.world.await(client.kv().put(key, Bytes.of("v"), attached)).revision();
+
+          CompletableFuture<Boolean> released = scene.requestRelease();
+          scene.world.advance(TTL);
+
+          KeyValue kept = scene.world.await(client.kv().get(key)).first().orElseThrow();
+          assertThat(kept.createRevision()).isEqualTo(token);
+          assertThat(kept.lease()).isEqualTo(scene.holder.leaseId());
+          assertThat(kept.value()).isEqualTo(Bytes.of("v"));
+          scene.world.advance(GRACE.multipliedBy(2));
+          assertThat(released).isCompletedWithValue(false);
+          assertThat(scene.count("job")).isZero();
+          assertThat(scene.holder.isAlive()).isTrue();
+        });
+  }
+
+  @Test
+  void theWaitStartsAgainIfTheMarkerWasRemoved() {
+    run(
+        scene -> {
+          Client client = scene.holder.client();
+          String lease = scene.holder.leaseId().hex();
+          PutOptions attached = PutOptions.DEFAULT.withLease(scene.holder.leaseId());
+          scene.world.await(client.kv().put(Bytes.of("job/" + lease), Bytes.EMPTY, attached));
+          CompletableFuture<Boolean> released = scene.requestRelease();
+          scene.world.advance(TTL.dividedBy(2));
+
+          scene.world.await(client.kv().delete("job!force/" + lease));
+          scene.world.advance(TTL);
+
+          assertThat(scene.count("job/")).isOne();
+          assertThat(scene.world.await(released)).isFalse();
+        });
+  }
+
+  @Test
+  void theGracePeriodStartsWhenTheRequestIsStored() {
+    run(
+        scene -> {
+          Hold hold = scene.acquire();
+          TappedClient tapped = new TappedClient(scene.asker.client());
+          Session slow = scene.world.await(Session.open(tapped.client()));
+          CompletableFuture<Void> request = tapped.holdNext("commit");
+          CompletableFuture<Boolean> released =
+              new Mutex(slow, "job").requestRelease("test", GRACE);
+          scene.world.advance(GRACE.multipliedBy(3));
+
+          request.complete(null);
+          scene.world.advance(GRACE.dividedBy(2));
+
+          assertThat(hold.isHeld()).isTrue();
+          assertThat(scene.world.await(released)).isFalse();
+        });
+  }
+
+  @Test
+  void aRenewalAfterAnOutageDoesNotVouchForTheKey() {
+    run(
+        scene -> {
+          World world = scene.world;
+          TappedClient tapped = new TappedClient(scene.holder.client());
+          Session session = world.await(Session.open(tapped.client(), TTL));
+          Hold hold = world.await(new Mutex(session, "job").acquire());
+          world.advance(ofMillis(500));
+          world.isolate(scene.holding);
+          CompletableFuture<Boolean> released = scene.requestRelease();
+          world.advance(ofSeconds(13));
+          for (int i = 0; i < 3; i++) { // The holder cannot find out what has happened to its key.
+            var unused = tapped.holdNext("get");
+          }
+          world.heal();
+
+          world.advance(ofMillis(7_500));
+
+          assertThat(released).isNotDone();
+          assertThat(session.isAlive()).isTrue();
+          assertThat(hold.isHeld()).isFalse();
+        });
+  }
+}
