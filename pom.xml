@@ -34,7 +34,7 @@
     <maven.jar.forceCreation>true</maven.jar.forceCreation>
 
     <!-- How many JVMs run the tests of a module side by side. -->
-    <test.forks>2</test.forks>
+    <test.forks>3</test.forks>
 
     <!-- Libraries -->
     <grpc.version>1.83.1</grpc.version>
@@ -348,7 +348,7 @@
               <exclude>io/cornerstone/testkit/**/RealEtcd*IT.java</exclude>
             </excludes>
             <trimStackTrace>false</trimStackTrace>
-            <!-- Two JVMs share the classes of a module; each has ports of its own (see testkit's Ports). -->
+            <!-- Several JVMs share the classes of a module; each has ports of its own (see testkit's Ports). -->
             <forkCount>${test.forks}</forkCount>
             <!-- The same order on every machine; the default is that of the file system. -->
             <runOrder>alphabetical</runOrder>
