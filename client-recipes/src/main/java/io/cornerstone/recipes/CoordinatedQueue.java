@@ -10,6 +10,7 @@ import io.cornerstone.recipes.internal.coordinator.Scope;
 import io.cornerstone.recipes.queue.ItemOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.queue.Worker;
+import java.lang.ref.Reference;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -45,7 +46,11 @@ public final class CoordinatedQueue<T> {
    * the item may be in the queue.
    */
   public void put(T payload, ItemOptions options) throws InterruptedException {
-    Futures.get(queue.put(payload, options));
+    try {
+      Futures.get(queue.put(payload, options));
+    } finally {
+      Reference.reachabilityFence(queue); // Closing must find it, to end this wait.
+    }
   }
 
   /** As {@link #startWorker}, for a handler that needs only the payload. */

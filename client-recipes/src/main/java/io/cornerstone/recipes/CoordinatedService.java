@@ -33,16 +33,11 @@ public final class CoordinatedService<T> {
    * is closed. Waits for the cluster at most for one call timeout, and continues in the background.
    */
   @CanIgnoreReturnValue
-  public Registration register(T instance) throws InterruptedException {
+  public CoordinatedEntry<T> register(T instance) throws InterruptedException {
+    scope.requireOpen();
     ServiceRegistration<T> registration = service.register(scope.sessions(), instance);
-    Registration part = scope.add(Scope.Phase.UNREGISTER, registration::closeAsync);
-    try {
-      scope.settle(registration.registered());
-    } catch (InterruptedException | RuntimeException e) {
-      part.close();
-      throw e;
-    }
-    return part;
+    return CoordinatedEntry.start(
+        scope, registration.registered(), registration::update, registration::closeAsync);
   }
 
   /** The last known instances; none before the cluster has answered for the first time. */
@@ -63,7 +58,7 @@ public final class CoordinatedService<T> {
   /** Calls a listener after each change, on the callback executor, until the result is closed. */
   @CanIgnoreReturnValue
   public Registration onChange(Consumer<? super List<T>> listener) {
-    return view.listen(listener);
+    return scope.addListener(view.listen(listener), this);
   }
 
   /** The asynchronous recipe. */

@@ -5,33 +5,33 @@ import static java.util.Objects.requireNonNull;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
+import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.config.LiveConfig;
 import io.cornerstone.recipes.discovery.Service;
 import io.cornerstone.recipes.discovery.ServiceView;
 import io.cornerstone.recipes.election.Election;
+import io.cornerstone.recipes.group.Group;
 import io.cornerstone.recipes.internal.Names;
-import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.coordinator.Deadline;
 import io.cornerstone.recipes.internal.coordinator.Futures;
 import io.cornerstone.recipes.internal.coordinator.LeaderLoop;
-import io.cornerstone.recipes.internal.coordinator.LockKind;
+import io.cornerstone.recipes.internal.coordinator.LockOwners;
 import io.cornerstone.recipes.internal.coordinator.PeriodicRuns;
 import io.cornerstone.recipes.internal.coordinator.Scope;
-import io.cornerstone.recipes.internal.coordinator.ThreadLock;
+import io.cornerstone.recipes.internal.coordinator.ThreadMutex;
+import io.cornerstone.recipes.internal.coordinator.ThreadReadWriteLock;
 import io.cornerstone.recipes.internal.coordinator.WeakRegistry;
-import io.cornerstone.recipes.lock.Mutex;
+import io.cornerstone.recipes.pubsub.Topic;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
-import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionKeeper;
 import io.cornerstone.recipes.sync.Counter;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 
 /**
  * The entry point to the recipes. Thread-safe; create one per application.
@@ -46,15 +46,16 @@ import java.util.function.Function;
  * be interrupted, and throw the exceptions of the cluster unwrapped. Do not block in listeners.
  * After {@link #close}, calls that would start something throw {@link IllegalStateException}.
  *
- * <p>Queues, services and configurations use resources until the coordinator closes, so keep them
- * in fields. Locks can be looked up for each use.
+ * <p>Anything can be looked up for each use, and names that are no longer used take no memory. A
+ * lookup of a service or configuration reads the cluster, so keep those in fields.
  */
 public final class Coordinator implements AutoCloseable {
   private final Scope scope;
   private final boolean ownsClient;
   private final Duration closeTimeout;
-  private final WeakRegistry<ThreadLock> locks = new WeakRegistry<>();
-  private final Set<ThreadLock> heldLocks = ConcurrentHashMap.newKeySet();
+  private final WeakRegistry<ThreadMutex> locks = new WeakRegistry<>();
+  private final WeakRegistry<ThreadReadWriteLock> readWriteLocks = new WeakRegistry<>();
+  private final Set<LockOwners.Owner> lockOwners = ConcurrentHashMap.newKeySet();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
   private Coordinator(Client client, boolean ownsClient, CoordinatorOptions options) {
@@ -96,20 +97,28 @@ public final class Coordinator implements AutoCloseable {
         requireNonNull(client, "client"), false, requireNonNull(options, "options"));
   }
 
-  /** The lock with this name. Sends no request. Names that are no longer used take no memory. */
+  /** The lock with this name. Sends no request. */
   public CoordinatedLock lock(String name) {
-    return new CoordinatedLock(client(), locks.get(Names.requireName(name), () -> newLock(name)));
+    ThreadMutex mutex =
+        locks.get(Names.requireName(name), () -> new ThreadMutex(scope, name, lockOwners));
+    return new CoordinatedLock(scope, name, mutex.lock());
   }
 
-  private ThreadLock newLock(String name) {
-    Function<Session, Mutex> mutex = session -> new Mutex(session, name, scope.instanceName());
-    LockKind kind =
-        new LockKind(
-            "lock " + name,
-            List.of(name + "/"),
-            session -> mutex.apply(session).acquire(),
-            session -> mutex.apply(session).tryAcquire());
-    return new ThreadLock(scope, kind, heldLocks);
+  /** The read-write lock with this name. Sends no request. */
+  public CoordinatedReadWriteLock readWriteLock(String name) {
+    ThreadReadWriteLock lock =
+        readWriteLocks.get(
+            Names.requireName(name), () -> new ThreadReadWriteLock(scope, name, lockOwners));
+    return new CoordinatedReadWriteLock(scope, name, lock);
+  }
+
+  /**
+   * The semaphore with this name. Sends no request.
+   *
+   * @param permits how many can be held at a time; the same for all instances
+   */
+  public CoordinatedSemaphore semaphore(String name, int permits) {
+    return new CoordinatedSemaphore(scope, Names.requireName(name), permits);
   }
 
   /**
@@ -149,21 +158,13 @@ public final class Coordinator implements AutoCloseable {
 
   /**
    * Follows the configuration in a key. Waits for a stored value at most for one call timeout. The
-   * default applies until a valid value is known.
+   * default applies until a valid value is known, and while the key does not exist.
    */
   public <T> CoordinatedConfig<T> config(String key, Codec<T> codec, T defaultValue)
       throws InterruptedException {
-    requireNonNull(defaultValue, "defaultValue");
-    LiveConfig<T> config = LiveConfig.open(client(), key, codec);
-    scope.addListener(config::close);
-    scope.settle(
-        Retry.untilAnswered(client(), () -> client().kv().get(key), failure -> scope.isClosing())
-            .thenCompose(
-                read ->
-                    read.kvs().isEmpty()
-                        ? CompletableFuture.completedFuture(config)
-                        : config.ready()));
-    return new CoordinatedConfig<>(config, defaultValue);
+    LiveConfig<T> config = LiveConfig.openWithDefault(client(), key, codec, defaultValue);
+    return follow(
+        new CoordinatedConfig<>(scope, config, defaultValue), config.ready(), config::close);
   }
 
   /** Follows a service. Waits for its instances at most for one call timeout. */
@@ -171,9 +172,25 @@ public final class Coordinator implements AutoCloseable {
       throws InterruptedException {
     Service<T> service = new Service<>(client(), name, codec);
     ServiceView<T> view = service.discover();
-    scope.addListener(view::close);
-    scope.settle(view.ready());
-    return new CoordinatedService<>(scope, service, view);
+    return follow(new CoordinatedService<>(scope, service, view), view.ready(), view::close);
+  }
+
+  private <T> T follow(T user, CompletableFuture<?> ready, Registration follower)
+      throws InterruptedException {
+    Scope.Part part = scope.addListener(follower);
+    scope.closeWhenUnused(user, part);
+    scope.settleOrClose(ready, part);
+    return user;
+  }
+
+  /** The group with this name. Sends no request. */
+  public CoordinatedGroup group(String name) {
+    return new CoordinatedGroup(scope, new Group(client(), name));
+  }
+
+  /** The topic with this name. Sends no request. */
+  public <T> CoordinatedTopic<T> topic(String name, Codec<T> codec) {
+    return new CoordinatedTopic<>(scope, name, new Topic<>(client(), name, codec));
   }
 
   /** The queue with this name and the default options. Sends no request. */
@@ -184,7 +201,15 @@ public final class Coordinator implements AutoCloseable {
   /** The queue with this name. Sends no request. */
   public <T> CoordinatedQueue<T> queue(String name, Codec<T> codec, QueueOptions options) {
     WorkQueue<T> queue = new WorkQueue<>(sessions(), name, codec, options);
-    scope.add(Scope.Phase.RELEASE, queue::closeAsync); // Work that is finishing can still put.
+    WeakReference<WorkQueue<T>> ifUsed = new WeakReference<>(queue);
+    Scope.Part part =
+        scope.add(
+            Scope.Phase.RELEASE, // Work that is finishing can still put.
+            () -> {
+              WorkQueue<T> used = ifUsed.get();
+              return used == null ? CompletableFuture.completedFuture(null) : used.closeAsync();
+            });
+    scope.closeWhenUnused(queue, part);
     return new CoordinatedQueue<>(scope, queue);
   }
 
@@ -196,6 +221,15 @@ public final class Coordinator implements AutoCloseable {
   /** The barrier with this name. Sends no request. */
   public CoordinatedBarrier barrier(String name) {
     return new CoordinatedBarrier(scope, name);
+  }
+
+  /**
+   * A new member of the double barrier with this name. Sends no request.
+   *
+   * @param members how many must enter; the same for all instances
+   */
+  public CoordinatedDoubleBarrier doubleBarrier(String name, int members) {
+    return new CoordinatedDoubleBarrier(scope, Names.requireName(name), members);
   }
 
   /** The client, for keys and for the asynchronous recipes. */

@@ -9,6 +9,9 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.contention.ContenderNames;
+import io.cornerstone.recipes.lock.Mutex;
+import io.cornerstone.recipes.lock.ReadWriteLock;
+import io.cornerstone.recipes.lock.Semaphore;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.List;
@@ -22,17 +25,56 @@ import java.util.function.Function;
  *
  * @param title names the lock in errors
  * @param prefixes where the keys of its contenders are
+ * @param hasDescriptions whether the value of such a key describes its process
  */
 public record LockKind(
     String title,
     List<String> prefixes,
-    Function<Session, CompletableFuture<Hold>> acquire,
-    Function<Session, CompletableFuture<Optional<Hold>>> tryAcquire) {
+    boolean hasDescriptions,
+    Function<Session, CompletableFuture<? extends Hold>> acquire,
+    Function<Session, CompletableFuture<? extends Optional<? extends Hold>>> tryAcquire) {
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(1);
   private static final GetOptions OLDEST =
       GetOptions.DEFAULT
           .withSort(GetOptions.SortTarget.CREATE_REVISION, GetOptions.SortOrder.ASCENDING)
           .withLimit(32);
+
+  static LockKind mutex(String name, String instanceName) {
+    return new LockKind(
+        "lock " + name,
+        List.of(name + "/"),
+        true,
+        session -> new Mutex(session, name, instanceName).acquire(),
+        session -> new Mutex(session, name, instanceName).tryAcquire());
+  }
+
+  static LockKind read(String name) {
+    return new LockKind(
+        "read lock " + name,
+        List.of(name + "/read/", name + "/write/"),
+        false,
+        session -> new ReadWriteLock(session, name).acquireRead(),
+        session -> new ReadWriteLock(session, name).tryAcquireRead());
+  }
+
+  static LockKind write(String name) {
+    return new LockKind(
+        "write lock " + name,
+        List.of(name + "/read/", name + "/write/"),
+        false,
+        session -> new ReadWriteLock(session, name).acquireWrite(),
+        session -> new ReadWriteLock(session, name).tryAcquireWrite());
+  }
+
+  /** Takes {@code count} permits of a semaphore that has {@code permits}. */
+  public static LockKind semaphore(String name, int permits, int count) {
+    return new LockKind(
+        "semaphore " + name,
+        List.of(name + "/"),
+        false,
+        session -> new Semaphore(session, name, permits).acquire(count),
+        session -> new Semaphore(session, name, permits).tryAcquire(count, Duration.ZERO));
+  }
 
   /** The error for a wait that has timed out. Reads the holder if the cluster answers. */
   public TimeoutException late(Scope scope, Deadline deadline) throws InterruptedException {
@@ -65,7 +107,7 @@ public record LockKind(
       return "no holder was found afterwards";
     }
     String session = "session " + oldest.lease().hex();
-    String description = oldest.value().utf8();
+    String description = hasDescriptions ? oldest.value().utf8() : "";
     return "it is held by "
         + (description.isEmpty() ? session : description + " (" + session + ")");
   }

@@ -1,12 +1,18 @@
 package io.cornerstone.recipes.internal.coordinator;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionExpiredException;
 import io.cornerstone.recipes.session.SessionKeeper;
+import java.lang.ref.PhantomReference;
+import java.lang.ref.Reference;
+import java.lang.ref.ReferenceQueue;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -42,6 +48,8 @@ public final class Scope {
   private final Set<Registration> waits = ConcurrentHashMap.newKeySet();
   private final Set<Activity> activities = ConcurrentHashMap.newKeySet();
   private final Set<Part> parts = ConcurrentHashMap.newKeySet();
+  private final Map<Reference<?>, Part> partsByUser = new ConcurrentHashMap<>();
+  private final ReferenceQueue<Object> collectedUsers = new ReferenceQueue<>();
 
   /** The steps of closing, in their order. */
   public enum Phase {
@@ -138,6 +146,32 @@ public final class Scope {
         });
   }
 
+  /** As {@link #addListener(Registration)}, and keeps its source reachable until it is removed. */
+  @CanIgnoreReturnValue
+  public Part addListener(Registration listener, Object source) {
+    return addListener(
+        () -> {
+          try {
+            listener.close();
+          } finally {
+            Reference.reachabilityFence(source);
+          }
+        });
+  }
+
+  /**
+   * Closes a part once its only user is unreachable; the part must not refer to that user. Later
+   * calls of this method do the closing, so unused parts cannot pile up.
+   */
+  public void closeWhenUnused(Object user, Part part) {
+    for (Reference<?> gone = collectedUsers.poll(); gone != null; gone = collectedUsers.poll()) {
+      Part unusedPart = requireNonNull(partsByUser.remove(gone));
+      unusedPart.forget();
+      var unused = unusedPart.closer.get();
+    }
+    partsByUser.put(new PhantomReference<>(user, collectedUsers), part);
+  }
+
   /** Reports that the calling thread begins work of the user. */
   public Activity begin() {
     Activity activity = new Activity();
@@ -203,6 +237,17 @@ public final class Scope {
     }
   }
 
+  /** As {@link #settle}, and closes what was started if that throws. */
+  public void settleOrClose(CompletableFuture<?> start, Registration started)
+      throws InterruptedException {
+    try {
+      settle(start);
+    } catch (InterruptedException | RuntimeException e) {
+      started.close();
+      throw e;
+    }
+  }
+
   /** Waits for a session that has not ended. */
   public Session session(Deadline deadline) throws InterruptedException, TimeoutException {
     while (true) {
@@ -232,8 +277,14 @@ public final class Scope {
     }
   }
 
+  /** Waits for a session for at most one call timeout. */
+  public Session session() throws InterruptedException, TimeoutException {
+    return session(callDeadline());
+  }
+
   /** Waits for a request that needs a session, and repeats it with the next one after a loss. */
-  public <T> T withSession(Function<Session, CompletableFuture<T>> request, Deadline deadline)
+  public <T> T withSession(
+      Function<Session, ? extends CompletableFuture<? extends T>> request, Deadline deadline)
       throws InterruptedException, TimeoutException {
     while (true) {
       try {

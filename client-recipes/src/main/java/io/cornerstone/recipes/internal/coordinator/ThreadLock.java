@@ -1,41 +1,38 @@
 package io.cornerstone.recipes.internal.coordinator;
 
-import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.ReleaseOutcome;
+import io.cornerstone.recipes.internal.coordinator.LockOwners.Owner;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A lock of the cluster that belongs to a thread, and is reentrant. The threads of a process first
- * pass a local lock, so only one of them contends for an exclusive lock in the cluster.
+ * pass a local lock, so only one of them contends for an exclusive lock in the cluster. Each reader
+ * has its own contender, except that a writer reads under the hold that it has.
  */
-public final class ThreadLock implements Lock {
-
+public final class ThreadLock implements Lock, Entrance {
   private final Scope scope;
   private final LockKind kind;
-  private final ReentrantLock local = new ReentrantLock(true);
-  private final Set<ThreadLock> held; // Keeps this object, and with it its name, while it is held.
-  private @Nullable Tenure tenure; // Guarded by the local lock.
+  private final LockOwners owners;
+  private final boolean isShared;
 
-  public ThreadLock(Scope scope, LockKind kind, Set<ThreadLock> held) {
+  ThreadLock(Scope scope, LockKind kind, LockOwners owners, boolean isShared) {
     this.scope = scope;
     this.kind = kind;
-    this.held = held;
+    this.owners = owners;
+    this.isShared = isShared;
   }
 
-  /** Acquires the lock; the timeout names its holder. */
-  public Hold enter(Deadline deadline) throws InterruptedException, TimeoutException {
+  @Override
+  public Entry enter(Deadline deadline) throws InterruptedException, TimeoutException {
     try {
       return acquire(deadline);
     } catch (TimeoutException e) {
@@ -44,71 +41,72 @@ public final class ThreadLock implements Lock {
   }
 
   @CanIgnoreReturnValue
-  private Hold acquire(Deadline deadline) throws InterruptedException, TimeoutException {
+  private Entry acquire(Deadline deadline) throws InterruptedException, TimeoutException {
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    Owner owner = owners.current();
+    if (owner != null) {
+      if (!isShared && !owner.isExclusive) {
+        throw new IllegalStateException(
+            "a thread that holds the read lock would wait forever for " + kind.title());
+      }
+      return count(owner);
+    }
     // One call keeps the place in the fair queue. After closing has begun, each thread that gets
     // the local lock fails and passes it on.
-    if (!local.isHeldByCurrentThread()) {
-      scope.requireOpen();
-    }
-    if (!local.tryLock(deadline.leftNanos(), TimeUnit.NANOSECONDS)) {
+    scope.requireOpen();
+    if (!isShared && !owners.local.tryLock(deadline.leftNanos(), TimeUnit.NANOSECONDS)) {
       throw new TimeoutException();
     }
     try {
-      return tenure != null ? tenure.hold() : own(scope.withSession(kind.acquire(), deadline));
+      return own(scope.withSession(kind.acquire(), deadline));
     } finally {
-      if (tenure == null) {
-        local.unlock();
-      }
+      passOnUnlessOwned();
     }
   }
 
-  /** Acquires the lock if it is free. */
-  public Optional<Hold> tryEnter() throws InterruptedException, TimeoutException {
-    if (!local.isHeldByCurrentThread()) {
-      scope.requireOpen();
+  @Override
+  public Optional<Entry> tryEnter() throws InterruptedException, TimeoutException {
+    Owner owner = owners.current();
+    if (owner != null) {
+      return isShared || owner.isExclusive ? Optional.of(count(owner)) : Optional.empty();
     }
-    if (!local.tryLock()) {
+    scope.requireOpen();
+    if (!isShared && !owners.local.tryLock()) {
       return Optional.empty();
     }
     Deadline deadline = scope.callDeadline();
     try {
-      return tenure != null
-          ? Optional.of(tenure.hold())
-          : scope.withSession(kind.tryAcquire(), deadline).map(this::own);
+      return scope.withSession(kind.tryAcquire(), deadline).map(this::own);
     } catch (TimeoutException e) {
       throw kind.late(scope, deadline);
     } finally {
-      if (tenure == null) {
-        local.unlock();
-      }
+      passOnUnlessOwned();
     }
   }
 
-  private Hold own(Hold hold) {
-    tenure = new Tenure(scope, Scope.Phase.RELEASE, hold);
-    held.add(this);
-    return hold;
-  }
-
-  /** Undoes one acquisition, and releases the lock after the last one. */
-  public void leave() {
-    Tenure current = current();
-    try {
-      if (local.getHoldCount() == 1) {
-        tenure = null;
-        held.remove(this);
-        current.close();
-      }
-    } finally {
-      local.unlock();
+  private void passOnUnlessOwned() {
+    if (!isShared && owners.current() == null) {
+      owners.local.unlock();
     }
   }
 
-  private Tenure current() {
-    if (!local.isHeldByCurrentThread()) {
+  private Entry own(Hold hold) {
+    return count(owners.add(new Tenure(scope, Scope.Phase.RELEASE, hold), !isShared));
+  }
+
+  private Entry count(Owner owner) {
+    owner.count(isShared, 1);
+    return new Entry(owner.tenure.hold(), () -> current().leave(isShared));
+  }
+
+  private Owner current() {
+    Owner owner = owners.current();
+    if (owner == null || !owner.holds(isShared)) {
       throw new IllegalMonitorStateException("the calling thread does not hold " + kind.title());
     }
-    return requireNonNull(tenure);
+    return owner;
   }
 
   @Override
@@ -169,10 +167,9 @@ public final class ThreadLock implements Lock {
 
   @Override
   public void unlock() {
-    Hold hold = current().hold();
-    boolean isLast = local.getHoldCount() == 1;
-    leave();
-    if (isLast
+    Owner owner = current();
+    Hold hold = owner.tenure.hold();
+    if (owner.leave(isShared)
         && !scope.isClosing()
         && hold.release().getNow(ReleaseOutcome.RELEASED) == ReleaseOutcome.ALREADY_LOST) {
       throw new HoldLostException(kind.title() + " was lost before it was released");

@@ -1,0 +1,51 @@
+package io.cornerstone.recipes;
+
+import io.cornerstone.recipes.internal.coordinator.Scope;
+import io.cornerstone.recipes.internal.coordinator.ThreadReadWriteLock;
+import io.cornerstone.recipes.lock.ReadWriteLock;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * A {@link ReadWriteLock} of a {@link Coordinator}. Both sides are reentrant per thread.
+ *
+ * <p>A writer can also read, and then excludes other readers until it has released both sides. A
+ * reader cannot write: a wait for that throws {@link IllegalStateException}, and a try fails.
+ */
+public final class CoordinatedReadWriteLock {
+  private final Scope scope;
+  private final String name;
+  private final ThreadReadWriteLock lock;
+
+  CoordinatedReadWriteLock(Scope scope, String name, ThreadReadWriteLock lock) {
+    this.scope = scope;
+    this.name = name;
+    this.lock = lock;
+  }
+
+  /** The side that any number of threads hold together. */
+  public CoordinatedAccess read() {
+    return new CoordinatedAccess(scope.client(), lock.readLock());
+  }
+
+  /** The side that one thread holds alone. */
+  public CoordinatedAccess write() {
+    return new CoordinatedAccess(scope.client(), lock.writeLock());
+  }
+
+  /**
+   * This lock for code that expects the interface of the JDK; the same object for the same name.
+   * Both sides behave as {@link CoordinatedLock#asLock} describes.
+   */
+  public java.util.concurrent.locks.ReadWriteLock asReadWriteLock() {
+    return lock;
+  }
+
+  /**
+   * The asynchronous recipe for the current session. It ends with that session, so do not keep it.
+   *
+   * @throws TimeoutException if there is no session within the client's call timeout
+   */
+  public ReadWriteLock async() throws InterruptedException, TimeoutException {
+    return new ReadWriteLock(scope.session(), name);
+  }
+}

@@ -1,0 +1,53 @@
+package io.cornerstone.recipes;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.cornerstone.recipes.internal.coordinator.LockKind;
+import io.cornerstone.recipes.internal.coordinator.Permits;
+import io.cornerstone.recipes.internal.coordinator.Scope;
+import io.cornerstone.recipes.lock.Semaphore;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * A {@link Semaphore} of a {@link Coordinator}. Each call takes one permit, also a nested call of
+ * the same thread.
+ */
+public final class CoordinatedSemaphore extends CoordinatedAccess {
+  private final Scope scope;
+  private final String name;
+  private final int permits;
+
+  CoordinatedSemaphore(Scope scope, String name, int permits) {
+    super(scope.client(), new Permits(scope, LockKind.semaphore(name, permits, 1)));
+    this.scope = scope;
+    this.name = name;
+    this.permits = requirePermits(permits, Semaphore.PERMITS_MAX);
+  }
+
+  /**
+   * This semaphore for calls that take several permits, all of them or none.
+   *
+   * @param count from 1 to the number of permits, and at most {@link Semaphore#PERMITS_AT_ONCE_MAX}
+   */
+  public CoordinatedAccess taking(int count) {
+    requirePermits(count, Math.min(permits, Semaphore.PERMITS_AT_ONCE_MAX));
+    return new CoordinatedAccess(
+        scope.client(), new Permits(scope, LockKind.semaphore(name, permits, count)));
+  }
+
+  @CanIgnoreReturnValue
+  private static int requirePermits(int number, int max) {
+    if (number < 1 || number > max) {
+      throw new IllegalArgumentException("permits must be from 1 to " + max + ": " + number);
+    }
+    return number;
+  }
+
+  /**
+   * The asynchronous recipe for the current session. It ends with that session, so do not keep it.
+   *
+   * @throws TimeoutException if there is no session within the client's call timeout
+   */
+  public Semaphore async() throws InterruptedException, TimeoutException {
+    return new Semaphore(scope.session(), name, permits);
+  }
+}
