@@ -19,8 +19,6 @@ import org.junit.jupiter.api.Test;
 class EphemeralKeySimulationTest {
   private static final Duration TTL = Duration.ofSeconds(3);
   private static final Duration MOMENT = Duration.ofSeconds(1);
-  private static final IndeterminateException UNKNOWN =
-      new IndeterminateException(StatusCode.UNAVAILABLE, null, "no response");
 
   @Test
   void comesBackWithItsLastValueAfterALostSessionAndADeletion() {
@@ -78,8 +76,9 @@ class EphemeralKeySimulationTest {
         world -> {
           Client client = world.cluster(1).newClient();
           TappedClient tapped = new TappedClient(client);
-          var delayed = tapped.delayNext("commit", UNKNOWN);
-          tapped.loseNextAnswer("commit", UNKNOWN);
+          var unknown = new IndeterminateException(StatusCode.UNAVAILABLE, null, "no response");
+          var delayed = tapped.delayNext("commit", unknown);
+          tapped.loseNextAnswer("commit", unknown);
           EphemeralKey key = start(tapped.client(), "v");
           world.await(key.created());
           world.await(key.closeAsync());
