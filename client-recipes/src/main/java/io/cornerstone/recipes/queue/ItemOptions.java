@@ -3,23 +3,27 @@ package io.cornerstone.recipes.queue;
 import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Options of one item in a {@link WorkQueue}. Immutable; start from {@link #DEFAULT}. */
 public final class ItemOptions {
-  /** Priority 0, no delay. */
-  public static final ItemOptions DEFAULT = new ItemOptions(0, Duration.ZERO);
+  /** Priority 0, no delay, no deduplication key. */
+  public static final ItemOptions DEFAULT = new ItemOptions(0, Duration.ZERO, null);
 
   private final int priority;
   private final Duration delay;
+  private final @Nullable String deduplicationKey;
 
-  private ItemOptions(int priority, Duration delay) {
+  private ItemOptions(int priority, Duration delay, @Nullable String deduplicationKey) {
     this.priority = priority;
     this.delay = delay;
+    this.deduplicationKey = deduplicationKey;
   }
 
   /** Items with a greater priority are taken first. */
   public ItemOptions withPriority(int priority) {
-    return new ItemOptions(priority, delay);
+    return new ItemOptions(priority, delay, deduplicationKey);
   }
 
   /**
@@ -28,7 +32,21 @@ public final class ItemOptions {
    * @throws IllegalArgumentException if the delay is negative
    */
   public ItemOptions withDelay(Duration delay) {
-    return new ItemOptions(priority, requireDelay(delay));
+    return new ItemOptions(priority, requireDelay(delay), deduplicationKey);
+  }
+
+  /**
+   * Makes the put succeed without adding an item if the queue has one with the same key. That item
+   * keeps its payload and options. It has the key while it waits, is delayed, is taken or is a dead
+   * letter; the key is free again when the item is acknowledged, cancelled or deleted.
+   *
+   * @throws IllegalArgumentException if the key is empty
+   */
+  public ItemOptions withDeduplicationKey(String key) {
+    if (requireNonNull(key, "key").isEmpty()) {
+      throw new IllegalArgumentException("the deduplication key must not be empty");
+    }
+    return new ItemOptions(priority, delay, key);
   }
 
   /** The priority; 0 by default. */
@@ -39,6 +57,11 @@ public final class ItemOptions {
   /** The time during which the item cannot be taken; zero by default. */
   public Duration delay() {
     return delay;
+  }
+
+  /** The deduplication key; none by default. */
+  public Optional<String> deduplicationKey() {
+    return Optional.ofNullable(deduplicationKey);
   }
 
   static Duration requireDelay(Duration delay) {

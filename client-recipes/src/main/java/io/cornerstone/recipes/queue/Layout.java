@@ -3,9 +3,18 @@ package io.cornerstone.recipes.queue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.internal.Names;
 import io.cornerstone.recipes.internal.contention.QueueRule;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The names of the keys of a queue. Pure.
@@ -24,6 +33,9 @@ final class Layout {
   private static final String ID = "[0-9a-f]{8}-[0-9a-f]{16}-[^/]+";
   private static final Pattern READY_KEY = Pattern.compile(READY + ID);
   private static final Pattern LATER_KEY = Pattern.compile(LATER + "[0-7][0-9a-f]{15}/" + ID);
+  private static final Pattern ITEM_ID = Pattern.compile(ID);
+  private static final Pattern DUE_HINT = Pattern.compile("-t([0-7]?[0-9a-f]{1,15})(-u|$)");
+  private static final Pattern HASH_HINT = Pattern.compile("-u([0-9a-f]{32})$");
   private static final Pattern COUNT = Pattern.compile("[0-9]{1,18}");
 
   private final String name;
@@ -44,6 +56,57 @@ final class Layout {
     return "%08x-%016x-%s-%02x".formatted(Integer.MAX_VALUE - priority, revision, writer, index);
   }
 
+  /**
+   * Appends to an id what leads to the other keys of its item. It does not change the order.
+   *
+   * @param dueMillis the end of the delay of the put; 0 for none
+   * @param hash of the deduplication key; null for none
+   */
+  static String withHints(String id, long dueMillis, @Nullable String hash) {
+    return id
+        + (dueMillis > 0 ? "-t" + Long.toHexString(dueMillis) : "")
+        + (hash == null ? "" : "-u" + hash);
+  }
+
+  /** The end of the delay with which an item was put; 0 if its id does not tell. */
+  static long firstDueMillis(String id) {
+    Matcher hint = DUE_HINT.matcher(id);
+    return hint.find() ? Long.parseLong(hint.group(1), 16) : 0;
+  }
+
+  /** The hash of the deduplication key of an item. */
+  static Optional<String> hashOf(String id) {
+    Matcher hint = HASH_HINT.matcher(id);
+    return hint.find() ? Optional.of(hint.group(1)) : Optional.empty();
+  }
+
+  /** The first 128 bits of the SHA-256 of a deduplication key. */
+  static String hash(String deduplicationKey) {
+    try {
+      byte[] text = deduplicationKey.getBytes(StandardCharsets.UTF_8);
+      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text), 0, 16);
+    } catch (NoSuchAlgorithmException e) {
+      throw new AssertionError("every JVM has SHA-256", e);
+    }
+  }
+
+  /** Returns the id, or throws if no item can have it. */
+  static String requireId(String id) {
+    if (!isId(id)) {
+      throw new IllegalArgumentException("not the id of an item: " + id);
+    }
+    return id;
+  }
+
+  static boolean isId(String text) {
+    return ITEM_ID.matcher(text).matches();
+  }
+
+  /** The least key that is greater. */
+  static Bytes after(Bytes key) {
+    return key.concat(Bytes.of(new byte[1]));
+  }
+
   static String idOf(Bytes key) {
     String text = key.utf8();
     return text.substring(text.lastIndexOf('/') + 1);
@@ -62,6 +125,12 @@ final class Layout {
         && COUNT.matcher(kv.value().utf8()).matches();
   }
 
+  /** Whether a key under {@code dead} is an item, and not foreign data. */
+  boolean isDeadLetter(KeyValue kv) {
+    return isId(kv.key().substring(key(DEAD).size()).utf8())
+        && COUNT.matcher(kv.value().utf8()).matches();
+  }
+
   private Bytes key(String part) {
     return Bytes.of(name + "/" + part);
   }
@@ -73,6 +142,19 @@ final class Layout {
   /** The payload of an item, as long as the item exists. */
   Bytes body(String id) {
     return key(BODY + id);
+  }
+
+  /** Names the item with a deduplication key. It counts only while the body of the item exists. */
+  Bytes unique(String hash) {
+    return key("unique/" + hash);
+  }
+
+  /**
+   * Deletes the payload of an item that exists, and frees its deduplication key: one or two ops.
+   */
+  List<Op> deleteContent(String id) {
+    Op body = Op.delete(body(id));
+    return hashOf(id).map(hash -> List.of(body, Op.delete(unique(hash)))).orElse(List.of(body));
   }
 
   /** Exists while the item waits or is taken. Its value is the number of deliveries. */
@@ -111,6 +193,12 @@ final class Layout {
     return all(TAKEN);
   }
 
+  /** The part of a range in which items can be: their names start with a hexadecimal number. */
+  static KeyRange itemsOf(KeyRange all) {
+    return KeyRange.between(
+        all.key().concat(Bytes.of("00000000")), all.key().concat(Bytes.of("ffffffff.")));
+  }
+
   /** The items that count for the capacity. */
   KeyRange backlog() {
     return KeyRange.between(allLater().key(), allReady().rangeEnd());
@@ -126,7 +214,7 @@ final class Layout {
     return key("gate");
   }
 
-  /** Each key below belongs to a producer's session; see {@link Outbox}. */
+  /** Each key below belongs to a producer's session; see {@link PutBatch}. */
   Bytes writers() {
     return key("writers/");
   }

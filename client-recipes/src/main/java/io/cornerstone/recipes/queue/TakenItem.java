@@ -189,8 +189,10 @@ final class TakenItem<T> implements Delivery<T> {
 
   @Override
   public List<Op> ackOps() {
-    return List.of(
-        Op.delete(key()), Op.delete(spec.layout().ready(id)), Op.delete(spec.layout().body(id)));
+    return Stream.concat(
+            Stream.of(Op.delete(key()), Op.delete(spec.layout().ready(id))),
+            spec.layout().deleteContent(id).stream())
+        .toList();
   }
 
   @Override

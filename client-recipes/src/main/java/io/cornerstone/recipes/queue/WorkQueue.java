@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 
 /**
  * A work queue for any number of processes. Each item is delivered at least once: it stays in the
@@ -66,7 +67,7 @@ import java.util.concurrent.TimeoutException;
 public final class WorkQueue<T> implements AutoCloseable {
   private final SessionKeeper sessions;
   private final QueueSpec<T> spec;
-  private final Outbox outbox;
+  private final Producer producer;
   private final Claims<T> claims;
   private final Takers<T> takers;
   private volatile boolean isClosed;
@@ -91,7 +92,7 @@ public final class WorkQueue<T> implements AutoCloseable {
             requireNonNull(codec, "codec"),
             requireNonNull(options, "options"),
             Delays.clock(sessions.client().callbackExecutor()));
-    this.outbox = new Outbox(sessions, spec);
+    this.producer = new Producer(sessions, spec);
     this.claims = new Claims<>(spec);
     this.takers = new Takers<>(sessions, spec, claims);
   }
@@ -109,42 +110,74 @@ public final class WorkQueue<T> implements AutoCloseable {
    *
    * @throws IllegalStateException if the queue object is closed
    */
+  @SuppressWarnings("NullAway") // Null is the only value of Void.
   public CompletableFuture<Void> put(T payload, ItemOptions options) {
-    CompletableFuture<Boolean> stored = put(payload, options, true);
-    CompletableFuture<Void> result = new CompletableFuture<>();
-    var unusedCancel = result.whenComplete((done, failure) -> stored.cancel(false));
-    var unused =
-        stored.whenComplete(
-            (done, failure) -> {
-              if (failure == null) {
-                result.complete(null);
-              } else {
-                result.completeExceptionally(failure);
-              }
-            });
-    return result;
+    return put(payload, options, true, id -> null);
+  }
+
+  /**
+   * Adds an item as {@link #put(Object, ItemOptions)} does.
+   *
+   * @return the {@linkplain Delivery#itemId id} of the item, for {@link #cancel}; for a duplicate,
+   *     the id of the item that has the deduplication key
+   * @throws IllegalStateException if the queue object is closed
+   */
+  public CompletableFuture<String> submit(T payload, ItemOptions options) {
+    return put(payload, options, true, Optional::orElseThrow);
   }
 
   /**
    * Adds an item as {@link #put(Object, ItemOptions)} does, but does not wait if the queue is full.
    *
-   * @return whether the item was added; false if the queue is full, or if a put of this object is
-   *     still waiting for room
+   * @return whether the item was added or is a duplicate; false if the queue is full, or if a put
+   *     of this object is still waiting for room
    * @throws IllegalStateException if the queue object is closed
    */
   public CompletableFuture<Boolean> offer(T payload, ItemOptions options) {
-    return put(payload, options, false);
+    return put(payload, options, false, Optional::isPresent);
   }
 
-  private CompletableFuture<Boolean> put(T payload, ItemOptions options, boolean canWait) {
+  private <R> CompletableFuture<R> put(
+      T payload, ItemOptions options, boolean canWait, Function<Optional<String>, R> toResult) {
     requireOpen();
-    return outbox.put(
-        new Outbox.Parcel(
-            spec.codec().encode(payload),
+    CompletableFuture<Optional<String>> stored = new CompletableFuture<>();
+    CompletableFuture<R> result = new CompletableFuture<>();
+    var unusedCancel = result.whenComplete((done, failure) -> stored.cancel(false));
+    var unused =
+        stored.whenComplete(
+            (id, failure) -> {
+              if (failure == null) {
+                result.complete(toResult.apply(id));
+              } else {
+                result.completeExceptionally(failure);
+              }
+            });
+    producer.put(
+        new PendingPut(
+            requireNonNull(spec.codec().encode(payload), "the codec returned null"),
             options.priority(),
             spec.dueMillis(options.delay()),
+            options.deduplicationKey().map(Layout::hash).orElse(null),
             canWait,
-            new CompletableFuture<>()));
+            stored));
+    return result;
+  }
+
+  /**
+   * Removes an item that waits or is delayed. Requests are retried until the cluster responds;
+   * cancelling the future does not stop them. Fails with {@link
+   * io.cornerstone.client.IndeterminateException} if a response was lost and the item is gone: it
+   * was then either cancelled or acknowledged.
+   *
+   * @param itemId from {@link #submit} or {@link Delivery#itemId}
+   * @return whether this call removed the item; false if it is taken, a dead letter, or gone
+   * @throws IllegalArgumentException if no item can have this id
+   * @throws IllegalStateException if the queue object is closed
+   */
+  public CompletableFuture<Boolean> cancel(String itemId) {
+    requireOpen();
+    Layout.requireId(requireNonNull(itemId, "itemId"));
+    return new Cancellation(sessions.client(), spec.layout(), itemId).run();
   }
 
   private void requireOpen() {
@@ -225,7 +258,10 @@ public final class WorkQueue<T> implements AutoCloseable {
     return new DeadLetters<>(sessions.client(), spec);
   }
 
-  /** Counts the items. */
+  /**
+   * Counts the items. It reads the keys of the taken items, and lets the cluster count the others,
+   * so a foreign key whose name sorts among the ids of items is counted too.
+   */
   public CompletableFuture<QueueCounts> counts() {
     GetOptions count = GetOptions.DEFAULT.withCountOnly();
     Layout layout = spec.layout();
@@ -233,25 +269,28 @@ public final class WorkQueue<T> implements AutoCloseable {
         .client()
         .txn()
         .then(
-            Op.get(layout.allReady(), count),
-            Op.get(layout.allTaken(), count),
-            Op.get(layout.allLater(), count),
-            Op.get(layout.allDead(), count))
+            Op.get(Layout.itemsOf(layout.allReady()), count),
+            Op.get(layout.allTaken()),
+            Op.get(Layout.itemsOf(layout.allLater()), count),
+            Op.get(Layout.itemsOf(layout.allDead()), count))
         .commit()
         .thenApply(
-            found ->
-                new QueueCounts(
-                    found.get(0).count() - found.get(1).count(),
-                    found.get(1).count(),
-                    found.get(2).count(),
-                    found.get(3).count()));
+            found -> {
+              long taken =
+                  found.get(1).kvs().stream().filter(kv -> Layout.isId(kv.value().utf8())).count();
+              return new QueueCounts(
+                  Math.max(0, found.get(0).count() - taken),
+                  taken,
+                  found.get(2).count(),
+                  found.get(3).count());
+            });
   }
 
   /** Cancels all waiting puts and takes. Delivered items can still be acknowledged. */
   @CanIgnoreReturnValue
   public CompletableFuture<Void> closeAsync() {
     isClosed = true;
-    return CompletableFuture.allOf(outbox.close(), takers.close());
+    return CompletableFuture.allOf(producer.close(), takers.close());
   }
 
   /** As {@link #closeAsync}, and waits for it, at most as long as the client's call timeout. */

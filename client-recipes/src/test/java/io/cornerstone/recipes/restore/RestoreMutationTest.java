@@ -93,8 +93,8 @@ class RestoreMutationTest {
               ""),
           new Mutation(
               "a restored key acknowledges a put to a queue",
-              RECIPES + "queue/Outbox.java",
-              " || key.get().modRevision() < own.modRevision()",
+              RECIPES + "queue/PutBatch.java",
+              " || key.get().modRevision() <= writer.modRevision()",
               ""));
 
   static List<Mutation> mutations() {

@@ -1,0 +1,116 @@
+package io.cornerstone.recipes.queue;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.kv.GetOptions;
+import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.txn.Compare;
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.client.txn.Relation;
+import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.session.Session;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * What a producer reads before it writes: the position of new items, the room in the queue, and the
+ * items that have the same deduplication keys.
+ *
+ * @param revision later than all puts that were confirmed before the read
+ * @param room how many items fit; 0 or less if the queue is full
+ * @param gateVersion how many transactions have put items into a queue with a capacity
+ * @param markers for each hash, the revision of its key under {@code unique}; 0 if there is none
+ * @param originals for each hash that is in use, the id of its item
+ */
+record Admission(
+    long revision,
+    long room,
+    long gateVersion,
+    Map<String, Long> markers,
+    Map<String, String> originals) {
+  private static final GetOptions COUNT = GetOptions.DEFAULT.withCountOnly();
+
+  /** Needs one request, and a second one if a deduplication key names an item. */
+  static CompletableFuture<Admission> read(
+      Session session, QueueSpec<?> spec, List<PendingPut> puts) {
+    Layout layout = spec.layout();
+    long capacity = spec.options().capacity();
+    List<String> hashes =
+        puts.stream().map(PendingPut::hash).filter(Objects::nonNull).distinct().toList();
+    List<Op> reads = new ArrayList<>();
+    hashes.forEach(hash -> reads.add(Op.get(layout.unique(hash))));
+    reads.add(Op.get(layout.gate()));
+    if (capacity > 0) {
+      reads.add(Op.get(layout.backlog(), COUNT));
+    }
+    return commit(session, reads)
+        .thenApply(seen -> of(seen, hashes, capacity))
+        .thenCompose(seen -> seen.withoutRemovedItems(session, layout));
+  }
+
+  private static Admission of(TxnResult seen, List<String> hashes, long capacity) {
+    Map<String, Long> markers = new LinkedHashMap<>();
+    Map<String, String> named = new LinkedHashMap<>();
+    for (int i = 0; i < hashes.size(); i++) {
+      String hash = hashes.get(i);
+      Optional<KeyValue> marker = seen.get(i).first();
+      markers.put(hash, marker.map(KeyValue::modRevision).orElse(0L));
+      marker
+          .map(kv -> kv.value().utf8())
+          .filter(id -> Layout.hashOf(id).equals(Optional.of(hash)))
+          .ifPresent(id -> named.put(hash, id));
+    }
+    return new Admission(
+        seen.revision(),
+        capacity > 0 ? capacity - seen.get(hashes.size() + 1).count() : Long.MAX_VALUE,
+        seen.get(hashes.size()).first().map(KeyValue::version).orElse(0L),
+        markers,
+        named);
+  }
+
+  /** An older version of this library removes an item, and leaves its key under {@code unique}. */
+  private CompletableFuture<Admission> withoutRemovedItems(Session session, Layout layout) {
+    if (originals.isEmpty()) {
+      return CompletableFuture.completedFuture(this);
+    }
+    List<Map.Entry<String, String>> named = List.copyOf(originals.entrySet());
+    List<Op> reads = named.stream().map(e -> Op.get(layout.body(e.getValue()), COUNT)).toList();
+    return commit(session, reads)
+        .thenApply(
+            bodies -> {
+              Map<String, String> existing = new LinkedHashMap<>();
+              for (int i = 0; i < named.size(); i++) {
+                if (bodies.get(i).count() > 0) {
+                  existing.put(named.get(i).getKey(), named.get(i).getValue());
+                }
+              }
+              return new Admission(revision, room, gateVersion, markers, existing);
+            });
+  }
+
+  private static CompletableFuture<TxnResult> commit(Session session, List<Op> reads) {
+    Client client = session.client();
+    return Retry.untilAnswered(
+        client, client.txn().then(reads)::commit, failure -> session.state().isFinal());
+  }
+
+  /** The id of the item that makes a put a duplicate. */
+  Optional<String> original(PendingPut put) {
+    return Optional.ofNullable(put.hash()).map(originals::get);
+  }
+
+  /**
+   * Holds while there is certainly room for some items. Each transaction of another producer adds
+   * at most {@link PutBatch#ITEMS_MAX}, so producers conflict only when the queue is nearly full.
+   */
+  Compare hasRoom(Bytes gate, int items) {
+    long tolerated = (room - items) / PutBatch.ITEMS_MAX;
+    return Compare.version(gate, Relation.LESS, gateVersion + tolerated + 1);
+  }
+}

@@ -1,0 +1,135 @@
+package io.cornerstone.recipes.queue;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.EtcdException;
+import io.cornerstone.client.IndeterminateException;
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.kv.GetOptions;
+import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.txn.Compare;
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.client.txn.Relation;
+import io.cornerstone.client.txn.Txn;
+import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.recipes.internal.Retry;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Removes one item that waits or is delayed. It finds the key that holds the state of the item, and
+ * deletes the item if that key is unchanged. Every claim changes the key, so an item is either
+ * cancelled or taken. Requests follow one another, and each stage sees what the last one wrote.
+ */
+final class Cancellation {
+  private static final int PAGE = 1_000;
+  private static final GetOptions COUNT = GetOptions.DEFAULT.withCountOnly();
+
+  private final Client client;
+  private final Layout layout;
+  private final String id;
+
+  /** Why an attempt to delete the item may have had an effect. */
+  private @Nullable IndeterminateException doubt;
+
+  Cancellation(Client client, Layout layout, String id) {
+    this.client = client;
+    this.layout = layout;
+    this.id = id;
+  }
+
+  /** Completes with whether this call has removed the item. */
+  CompletableFuture<Boolean> run() {
+    return commit(
+            client
+                .txn()
+                .then(
+                    Op.get(layout.body(id), COUNT),
+                    Op.get(layout.dead(id), COUNT),
+                    Op.get(layout.ready(id)),
+                    Op.get(layout.later(Layout.firstDueMillis(id), id))))
+        .thenCompose(this::located);
+  }
+
+  private CompletableFuture<Boolean> located(TxnResult found) {
+    boolean isGone = found.get(0).count() == 0;
+    if (isGone && doubt != null) { // A worker may have acknowledged it just as well.
+      return CompletableFuture.failedFuture(doubt);
+    }
+    if (isGone || found.get(1).count() > 0) {
+      return CompletableFuture.completedFuture(false);
+    }
+    Optional<KeyValue> ready = found.get(2).first();
+    if (ready.isPresent()) {
+      return deleteUnlessTaken(ready.get());
+    }
+    return found
+        .get(3)
+        .first()
+        .map(this::delete)
+        .orElseGet(() -> search(layout.allLater().key(), found.revision()));
+  }
+
+  private CompletableFuture<Boolean> deleteUnlessTaken(KeyValue ready) {
+    if (ready.value().equals(Bytes.of("0"))) { // Never delivered.
+      return delete(ready);
+    }
+    Bytes name = Bytes.of(id);
+    return commit(client.txn().then(Op.get(layout.allTaken())))
+        .thenCompose(
+            taken ->
+                taken.get(0).kvs().stream().anyMatch(kv -> kv.value().equals(name))
+                    ? CompletableFuture.completedFuture(false)
+                    : delete(ready));
+  }
+
+  /** The id does not tell until when a worker has delayed the item. */
+  private CompletableFuture<Boolean> search(Bytes from, long revision) {
+    KeyRange rest = KeyRange.between(from, layout.allLater().rangeEnd());
+    GetOptions page = GetOptions.DEFAULT.withRevision(revision).withLimit(PAGE);
+    return commit(client.txn().then(Op.get(rest, page)))
+        .thenApply(answer -> answer.get(0))
+        .thenCompose(
+            found -> {
+              for (KeyValue kv : found.kvs()) {
+                if (Layout.idOf(kv.key()).equals(id) && layout.isItem(kv)) {
+                  return delete(kv);
+                }
+              }
+              return found.more()
+                  ? search(Layout.after(found.kvs().get(found.kvs().size() - 1).key()), revision)
+                  : CompletableFuture.completedFuture(false);
+            })
+        .exceptionallyCompose(
+            failure -> isCompacted(failure) ? run() : CompletableFuture.failedFuture(failure));
+  }
+
+  private static boolean isCompacted(Throwable failure) {
+    return Retry.unwrap(failure) instanceof EtcdException refused
+        && refused.error().equals(Optional.of(EtcdError.COMPACTED));
+  }
+
+  private CompletableFuture<Boolean> delete(KeyValue entry) {
+    Txn txn =
+        client
+            .txn()
+            .when(Compare.modRevision(entry.key(), Relation.EQUAL, entry.modRevision()))
+            .then(Op.delete(entry.key()))
+            .then(layout.deleteContent(id));
+    return Retry.untilAnswered(
+            client, () -> txn.commit().whenComplete(this::noteDoubt), failure -> false)
+        .thenCompose(done -> done.succeeded() ? CompletableFuture.completedFuture(true) : run());
+  }
+
+  private void noteDoubt(@Nullable TxnResult answer, @Nullable Throwable failure) {
+    if (failure != null && Retry.unwrap(failure) instanceof IndeterminateException unknown) {
+      doubt = unknown;
+    }
+  }
+
+  private CompletableFuture<TxnResult> commit(Txn read) {
+    return Retry.untilAnswered(client, read::commit, failure -> false);
+  }
+}

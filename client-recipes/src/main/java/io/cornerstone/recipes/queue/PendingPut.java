@@ -1,0 +1,34 @@
+package io.cornerstone.recipes.queue;
+
+import io.cornerstone.client.Bytes;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An item that is not stored yet. Each has a future of its own, so no two are equal.
+ *
+ * @param dueMillis the time from which it can be taken; 0 for immediately
+ * @param hash of its deduplication key; null if it has none
+ * @param canWait whether to wait while the queue is full; otherwise the item is refused
+ * @param result the id of the item; empty if it was refused
+ */
+record PendingPut(
+    Bytes body,
+    int priority,
+    long dueMillis,
+    @Nullable String hash,
+    boolean canWait,
+    CompletableFuture<Optional<String>> result) {
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof PendingPut put && put.result == result;
+  }
+
+  /** Does not read the payload. */
+  @Override
+  public int hashCode() {
+    return System.identityHashCode(result);
+  }
+}

@@ -1,0 +1,382 @@
+package io.cornerstone.recipes.queue;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.EtcdException;
+import io.cornerstone.client.IndeterminateException;
+import io.cornerstone.client.Registration;
+import io.cornerstone.client.lease.LeaseState;
+import io.cornerstone.client.txn.Txn;
+import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.protocol.StatusCode;
+import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.SerialExecutor;
+import io.cornerstone.recipes.internal.contention.ContenderKey;
+import io.cornerstone.recipes.queue.PutBatch.Outcome;
+import io.cornerstone.recipes.queue.PutBatch.Writer;
+import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.session.SessionKeeper;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the items of one queue object, in the order of the calls, one {@link PutBatch} at a time.
+ * Puts that arrive in the meantime share the next one.
+ *
+ * <pre>
+ * state             event                                   next state
+ * IDLE              a put                                   (next)
+ * AWAITING_SESSION  a session, or the last caller leaves    (next)
+ * REGISTERING       the key of the producer exists          (next)
+ * READING           there is room                           WRITING
+ * READING           the queue is full, and a put can wait   AWAITING_ROOM
+ * READING           only duplicates and refused offers      (next)
+ * WRITING           stored, conflict, or failure            (next)
+ * AWAITING_ROOM     an item or the last caller leaves       (next)
+ * </pre>
+ *
+ * <p>(next) is IDLE or CLOSED without pending puts, AWAITING_SESSION without a session, REGISTERING
+ * without a key in that session, and otherwise READING. A failure also leads there.
+ */
+final class Producer {
+  private static final Duration PROBE_PAUSE = Duration.ofSeconds(1);
+
+  private enum State {
+    IDLE,
+    AWAITING_SESSION,
+    REGISTERING,
+    READING,
+    WRITING,
+    AWAITING_ROOM,
+    CLOSED
+  }
+
+  private final SessionKeeper sessions;
+  private final QueueSpec<?> spec;
+  private final SerialExecutor owner;
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
+
+  /** In the order of the calls, including those that are being written. */
+  private final Set<PendingPut> pending = new LinkedHashSet<>();
+
+  /** Those of the pending puts that cannot wait for room. */
+  private final Set<PendingPut> offers = new LinkedHashSet<>();
+
+  private final List<Registration> sessionWait = new ArrayList<>();
+  private State state = State.IDLE;
+  private boolean isClosing;
+  private @Nullable Writer writer;
+  private @Nullable RoomWait line;
+
+  /** The batch of the state WRITING. */
+  private List<PendingPut> sent = List.of();
+
+  /** Why an attempt to write the batch may have had an effect. */
+  private @Nullable IndeterminateException doubt;
+
+  Producer(SessionKeeper sessions, QueueSpec<?> spec) {
+    this.sessions = sessions;
+    this.spec = spec;
+    this.owner = new SerialExecutor(sessions.client().callbackExecutor());
+  }
+
+  /** Completes the future of the put later. Cancelling it discards an item that was not sent. */
+  void put(PendingPut put) {
+    owner.execute(() -> added(put));
+    var unused =
+        put.result()
+            .exceptionally(
+                failure -> {
+                  owner.execute(() -> callerLeft(put));
+                  return Optional.empty();
+                });
+  }
+
+  private void added(PendingPut put) {
+    if (isClosing) {
+      owner.deliver(() -> put.result().cancel(false));
+    } else if (state == State.AWAITING_ROOM && !put.canWait()) {
+      complete(put, Optional.empty());
+    } else {
+      pending.add(put);
+      if (!put.canWait()) {
+        offers.add(put);
+      }
+      if (state == State.IDLE) {
+        next();
+      }
+    }
+  }
+
+  private void callerLeft(PendingPut put) {
+    remove(put);
+    if (pending.isEmpty() && isWaiting()) {
+      next();
+    }
+  }
+
+  private boolean isWaiting() {
+    return state == State.AWAITING_SESSION || state == State.AWAITING_ROOM;
+  }
+
+  private void next() {
+    sessionWait.forEach(Registration::close);
+    sessionWait.clear();
+    sent = List.of();
+    doubt = null;
+    if (isClosing) {
+      finish();
+      return;
+    }
+    Session session = sessions.current().orElse(null);
+    Writer own = writer;
+    if (session != null && own != null && own.key().session() == session && !pending.isEmpty()) {
+      read(own);
+      return;
+    }
+    leaveLine();
+    if (pending.isEmpty()) {
+      state = State.IDLE;
+    } else if (session == null) {
+      awaitSession();
+    } else {
+      register(session);
+    }
+  }
+
+  /** A keeper whose client is closed opens no session and reports nothing, so a read finds out. */
+  private void awaitSession() {
+    state = State.AWAITING_SESSION;
+    sessionWait.add(sessions.onSession(session -> owner.execute(this::sessionOpened)));
+    probe();
+  }
+
+  private void sessionOpened() {
+    if (state == State.AWAITING_SESSION && sessions.current().isPresent()) {
+      next();
+    }
+  }
+
+  private void probe() {
+    CompletableFuture<?> read = sessions.client().kv().get(spec.layout().gate());
+    Registration wait = sessionWait.get(0);
+    owner.whenDone(read, answer -> probed(wait, null), failure -> probed(wait, failure));
+  }
+
+  private void probed(Registration wait, @Nullable Throwable failure) {
+    if (!sessionWait.contains(wait)) {
+      return;
+    }
+    if (failure instanceof EtcdException refused && refused.code() == StatusCode.CANCELLED) {
+      fail(pending, refused);
+      next();
+    } else {
+      sessionWait.subList(1, sessionWait.size()).clear(); // The timer that has run.
+      sessionWait.add(owner.schedule(PROBE_PAUSE, this::probe));
+    }
+  }
+
+  private void register(Session session) {
+    state = State.REGISTERING;
+    ContenderKey key = new ContenderKey(session, spec.layout().writers(), Bytes.EMPTY);
+    owner.whenDone(
+        key.enter(List.of(), failure -> session.state().isFinal()),
+        entered -> {
+          writer = new Writer(key, ContenderKey.createRevision(entered));
+          next();
+        },
+        failure -> {
+          key.abandon();
+          failed(session, pending, failure);
+        });
+  }
+
+  /** The read gives no position to puts that arrive while it is under way. */
+  private void read(Writer own) {
+    state = State.READING;
+    Session session = own.key().session();
+    List<PendingPut> candidates = pending.stream().limit(PutBatch.ITEMS_MAX).toList();
+    owner.whenDone(
+        Admission.read(session, spec, candidates),
+        seen -> admit(own, seen, candidates),
+        failure -> failed(session, pending, failure));
+  }
+
+  private void admit(Writer own, Admission seen, List<PendingPut> candidates) {
+    List<PendingPut> fresh = new ArrayList<>();
+    for (PendingPut put : candidates) {
+      Optional<String> original = seen.original(put);
+      if (!pending.contains(put) || put.result().isDone()) {
+        remove(put);
+      } else if (original.isPresent()) {
+        complete(put, original);
+      } else {
+        fresh.add(put);
+      }
+    }
+    if (fresh.isEmpty()) {
+      next();
+    } else if (seen.room() > 0) {
+      write(PutBatch.of(own, seen, fresh));
+    } else if (fresh.stream().anyMatch(PendingPut::canWait)) {
+      List.copyOf(offers).forEach(offer -> complete(offer, Optional.empty()));
+      awaitRoom(own.key().session(), seen.revision());
+    } else {
+      fresh.forEach(offer -> complete(offer, Optional.empty()));
+      next();
+    }
+  }
+
+  private void awaitRoom(Session session, long revision) {
+    state = State.AWAITING_ROOM;
+    if (line == null) {
+      line = new RoomWait(owner, session, spec.layout());
+    }
+    line.await(
+        revision,
+        () -> {
+          if (session.state().isFinal()) {
+            failed(session, pending, session.expired());
+          } else {
+            next();
+          }
+        },
+        failure -> failed(session, pending, failure));
+  }
+
+  private void leaveLine() {
+    if (line != null) {
+      line.leave();
+      line = null;
+    }
+  }
+
+  private void write(PutBatch batch) {
+    state = State.WRITING;
+    sent = batch.puts();
+    Session session = batch.writer().key().session();
+    Client client = session.client();
+    Txn txn = batch.transaction(spec);
+    owner.whenDone(
+        Retry.untilAnswered(
+            client,
+            () -> txn.commit().whenComplete((answer, failure) -> noteDoubt(failure)),
+            failure -> session.state().isFinal()),
+        answer -> written(batch, answer),
+        failure -> notWritten(batch, failure));
+  }
+
+  private void noteDoubt(@Nullable Throwable failure) {
+    if (failure != null && Retry.unwrap(failure) instanceof IndeterminateException unknown) {
+      owner.execute(() -> doubt = unknown);
+    }
+  }
+
+  private void written(PutBatch batch, TxnResult answer) {
+    Outcome outcome = batch.outcome(answer);
+    if (outcome instanceof Outcome.Stored stored) {
+      writer = stored.next();
+      for (int i = 0; i < sent.size(); i++) {
+        complete(sent.get(i), Optional.of(batch.id(i)));
+      }
+      leaveLine(); // The next room is for another producer.
+    } else if (outcome instanceof Outcome.Conflict conflict) {
+      writer = conflict.next();
+    } else {
+      writer = null;
+      if (doubt != null) {
+        fail(sent, doubt);
+      }
+    }
+    next();
+  }
+
+  private void notWritten(PutBatch batch, Throwable failure) {
+    if (doubt
+        != null) { // The items must not be sent again, and the revision of the key is unknown.
+      fail(sent, doubt);
+      writer = null;
+      batch.writer().key().abandon();
+    }
+    failed(batch.writer().key().session(), sent, failure);
+  }
+
+  /** Another session follows one that was lost, and the puts continue with it. */
+  private void failed(Session session, Iterable<PendingPut> affected, Throwable failure) {
+    boolean isLeaseGone =
+        failure instanceof EtcdException refused
+            && refused.error().equals(Optional.of(EtcdError.LEASE_NOT_FOUND));
+    if (isLeaseGone) {
+      session.leaseIsGone();
+    } else if (!session.state().isFinal()) {
+      fail(affected, failure);
+    } else if (!(session.state() instanceof LeaseState.Lost)) {
+      fail(pending, session.expired());
+    }
+    next();
+  }
+
+  private void complete(PendingPut put, Optional<String> id) {
+    remove(put);
+    owner.deliver(() -> put.result().complete(id));
+  }
+
+  private void fail(Iterable<PendingPut> puts, Throwable failure) {
+    List<PendingPut> failing = new ArrayList<>();
+    puts.forEach(failing::add);
+    for (PendingPut put : failing) {
+      if (pending.contains(put)) {
+        remove(put);
+        owner.deliver(() -> put.result().completeExceptionally(failure));
+      }
+    }
+  }
+
+  private void remove(PendingPut put) {
+    pending.remove(put);
+    offers.remove(put);
+  }
+
+  /** Cancels what was not sent, and deletes the key of this producer after the last response. */
+  CompletableFuture<Void> close() {
+    CompletableFuture<Void> cancelled = new CompletableFuture<>();
+    owner.execute(
+        () -> {
+          isClosing = true;
+          cancelUnsent(() -> cancelled.complete(null));
+          if (state == State.IDLE || isWaiting()) {
+            next();
+          }
+        });
+    return CompletableFuture.allOf(cancelled, closed);
+  }
+
+  private void cancelUnsent(Runnable then) {
+    List<PendingPut> unsent = pending.stream().filter(put -> !sent.contains(put)).toList();
+    unsent.forEach(this::remove);
+    owner.deliver(
+        () -> {
+          unsent.forEach(put -> put.result().cancel(false));
+          then.run();
+        });
+  }
+
+  private void finish() {
+    state = State.CLOSED;
+    leaveLine();
+    CompletableFuture<Void> removed =
+        writer == null ? CompletableFuture.completedFuture(null) : writer.key().abandon();
+    writer = null;
+    owner.whenDone(
+        removed,
+        done -> cancelUnsent(() -> closed.complete(null)),
+        failure -> cancelUnsent(() -> closed.completeExceptionally(failure)));
+  }
+}

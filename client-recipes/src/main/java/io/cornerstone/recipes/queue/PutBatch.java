@@ -1,0 +1,119 @@
+package io.cornerstone.recipes.queue;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.kv.PutOptions;
+import io.cornerstone.client.txn.Compare;
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.client.txn.Relation;
+import io.cornerstone.client.txn.Txn;
+import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.recipes.internal.contention.ContenderKey;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The transaction that stores some items, all or none. Pure.
+ *
+ * <p>It also writes the key of the producer, and has no effect if that key has changed since the
+ * previous transaction. Repeated and delayed requests therefore never put an item twice, even if it
+ * was already taken and removed. A transaction that loses against another producer writes the key
+ * too, with another value, so that a delayed copy of it cannot succeed later.
+ */
+record PutBatch(Writer writer, Admission seen, List<PendingPut> puts) {
+  /** With three keys each, they fit into the 128 operations of a transaction. */
+  static final int ITEMS_MAX = 40;
+
+  /** A request must have less than 1.5 MiB; a larger item is sent alone. */
+  private static final int BYTES_MAX = 1 << 20;
+
+  private static final Bytes NEVER_DELIVERED = Codec.DECIMAL.encode(0L);
+  private static final Bytes CONFLICT = Bytes.of("conflict");
+
+  /** The key of a producer, which belongs to its session, and when it was written last. */
+  record Writer(ContenderKey key, long modRevision) {}
+
+  /** What became of the transaction, in this attempt or in one whose response was lost. */
+  sealed interface Outcome {
+    /** The items are in the queue. */
+    record Stored(Writer next) implements Outcome {}
+
+    /** Another producer took the room or a deduplication key; nothing was stored. */
+    record Conflict(Writer next) implements Outcome {}
+
+    /** The key was deleted, or restored from a backup; this attempt stored nothing. */
+    record WriterGone() implements Outcome {}
+  }
+
+  /** The first candidates that fit into the queue and into one transaction. */
+  static PutBatch of(Writer writer, Admission seen, List<PendingPut> candidates) {
+    List<PendingPut> puts = new ArrayList<>();
+    Set<String> hashes = new HashSet<>();
+    long bytes = 0;
+    for (PendingPut next : candidates) {
+      bytes += next.body().size();
+      if (puts.size() >= seen.room()
+          || (!puts.isEmpty() && bytes > BYTES_MAX)
+          || (next.hash() != null && !hashes.add(next.hash()))) {
+        break;
+      }
+      puts.add(next);
+    }
+    return new PutBatch(writer, seen, puts);
+  }
+
+  /** The id of the item at an index of {@link #puts}. */
+  String id(int index) {
+    PendingPut put = puts.get(index);
+    String id = Layout.id(put.priority(), seen.revision(), Layout.idOf(writer.key().key()), index);
+    return Layout.withHints(id, put.dueMillis(), put.hash());
+  }
+
+  Txn transaction(QueueSpec<?> spec) {
+    Layout layout = spec.layout();
+    Bytes key = writer.key().key();
+    PutOptions attached = PutOptions.DEFAULT.withLease(writer.key().session().leaseId());
+    List<Compare> conditions = new ArrayList<>();
+    List<Op> writes = new ArrayList<>();
+    writes.add(Op.put(key, Bytes.EMPTY, attached));
+    for (int i = 0; i < puts.size(); i++) {
+      PendingPut put = puts.get(i);
+      String id = id(i);
+      Bytes entry = put.dueMillis() > 0 ? layout.later(put.dueMillis(), id) : layout.ready(id);
+      writes.add(Op.put(layout.body(id), put.body()));
+      writes.add(Op.put(entry, NEVER_DELIVERED));
+      String hash = put.hash();
+      if (hash != null) {
+        long marked = seen.markers().getOrDefault(hash, 0L);
+        conditions.add(Compare.modRevision(layout.unique(hash), Relation.EQUAL, marked));
+        writes.add(Op.put(layout.unique(hash), Bytes.of(id)));
+      }
+    }
+    if (spec.options().capacity() > 0) {
+      conditions.add(seen.hasRoom(layout.gate(), puts.size()));
+      writes.add(Op.put(layout.gate(), Bytes.EMPTY));
+    }
+    Compare isFirst = Compare.modRevision(key, Relation.EQUAL, writer.modRevision());
+    Txn txn = writer.key().session().client().txn().when(isFirst).when(conditions).then(writes);
+    if (!conditions.isEmpty()) {
+      txn = txn.otherwise(Op.when(isFirst).then(Op.put(key, CONFLICT, attached)));
+    }
+    return txn.otherwise(Op.get(key));
+  }
+
+  Outcome outcome(TxnResult answer) {
+    if (answer.succeeded()) {
+      return new Outcome.Stored(new Writer(writer.key(), answer.revision()));
+    }
+    Optional<KeyValue> key = answer.get(answer.results().size() - 1).first();
+    if (key.isEmpty() || key.get().modRevision() <= writer.modRevision()) {
+      return new Outcome.WriterGone();
+    }
+    Writer next = new Writer(writer.key(), key.get().modRevision());
+    return key.get().value().isEmpty() ? new Outcome.Stored(next) : new Outcome.Conflict(next);
+  }
+}
