@@ -1,6 +1,8 @@
 package io.cornerstone.server.rpc;
 
 import com.google.protobuf.ByteString;
+import io.cornerstone.protocol.Compare;
+import io.cornerstone.protocol.Compare.CompareResult;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.KeyValue;
 import io.cornerstone.protocol.LeaseGrantRequest;
@@ -29,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If a candidate gives up or fails while waiting, its key is deleted. If the outcome of creating
  * the key is unknown, the key is kept: it expires with its lease, and a later call with the same
- * lease reuses it.
+ * lease reuses it. A call that reuses a key never deletes it while it is the oldest, since an
+ * earlier call may have reported the ownership.
  */
 final class Candidacy {
   /** TTL of the lease for callers without one. Nothing renews it. */
@@ -41,8 +44,7 @@ final class Candidacy {
    * @param key key of the owner
    * @param createRevision create revision of the key, which is the fencing token
    * @param enteredRevision store revision when the candidate joined the queue
-   * @param wonRevision store revision at which no older key was found. If it is later than {@code
-   *     enteredRevision}, the key of this candidate may be gone too
+   * @param wonRevision store revision at which the key was found to be the oldest
    */
   record Won(
       ByteString key, long createRevision, long lease, long enteredRevision, long wonRevision) {
@@ -56,6 +58,7 @@ final class Candidacy {
   private final ByteString name;
   private final ByteString value;
   private final boolean replacesValue;
+  private final EtcdError keyIsGone;
   private final CompletableFuture<Won> result = new CompletableFuture<>();
 
   // Serializes callbacks from member threads and from the end of the call.
@@ -63,19 +66,27 @@ final class Candidacy {
       new SynchronizationContext((thread, failure) -> fail(failure));
 
   private @Nullable KeyWatch watch; // Accessed only within the context.
+  private volatile boolean reusesKey; // Set before the candidate waits.
 
   private Candidacy(
-      MemberApi member, CallerKv kv, ByteString name, ByteString value, boolean replacesValue) {
+      MemberApi member,
+      CallerKv kv,
+      ByteString name,
+      ByteString value,
+      boolean replacesValue,
+      EtcdError keyIsGone) {
     this.member = member;
     this.kv = kv;
     this.name = name;
     this.value = value;
     this.replacesValue = replacesValue;
+    this.keyIsGone = keyIsGone;
   }
 
   /** Acquires a lock. The key has no value. */
   static CompletableFuture<Won> lock(MemberApi member, CallerKv kv, ByteString name, long lease) {
-    return new Candidacy(member, kv, name, ByteString.EMPTY, false).begin(lease);
+    return new Candidacy(member, kv, name, ByteString.EMPTY, false, EtcdError.LOCK_SESSION_EXPIRED)
+        .begin(lease);
   }
 
   /**
@@ -83,7 +94,7 @@ final class Candidacy {
    */
   static CompletableFuture<Won> campaign(
       MemberApi member, CallerKv kv, ByteString name, ByteString value, long lease) {
-    return new Candidacy(member, kv, name, value, true).begin(lease);
+    return new Candidacy(member, kv, name, value, true, EtcdError.ELECTION_NOT_LEADER).begin(lease);
   }
 
   private CompletableFuture<Won> begin(long lease) {
@@ -123,6 +134,7 @@ final class Candidacy {
       return CompletableFuture.completedFuture(
           new Won(key, outcome.revision(), lease, outcome.revision(), 0));
     }
+    reusesKey = true;
     KeyValue own = response.getResponses(0).getResponseRange().getKvs(0);
     Won won = new Won(key, own.getCreateRevision(), lease, outcome.revision(), 0);
     if (!replacesValue || own.getValue().equals(value)) {
@@ -146,7 +158,7 @@ final class Candidacy {
             (done, reason) -> {
               turn.execute(this::stopWatching);
               if (reason != null) {
-                leave(kv, won);
+                leave(won);
               }
             });
     kv.onCallerGone(() -> fail(new RefusedException(EtcdError.CONTEXT_CANCELED)));
@@ -168,10 +180,33 @@ final class Candidacy {
     if (found == null) {
       fail(failure == null ? new NullPointerException("neither result nor failure") : failure);
     } else if (found.kvs().isEmpty()) {
-      result.complete(won.at(found.revision()));
+      confirm(won, found.revision());
     } else if (!result.isDone()) {
       awaitDeletion(found.kvs().get(0).getKey(), found.revision(), won);
     }
+  }
+
+  /**
+   * Checks that the key still exists, since its lease may have ended while the candidate waited.
+   */
+  private void confirm(Won won, long revision) {
+    if (revision == won.enteredRevision()) {
+      result.complete(won.at(revision));
+      return;
+    }
+    var unused =
+        kv.range(RangeRequest.newBuilder().setKey(won.key()).build())
+            .whenComplete(
+                (own, failure) -> {
+                  if (failure != null) {
+                    fail(failure);
+                  } else if (own.kvs().isEmpty()
+                      || own.kvs().get(0).getCreateRevision() != won.createRevision()) {
+                    fail(new RefusedException(keyIsGone));
+                  } else {
+                    result.complete(won.at(own.revision()));
+                  }
+                });
   }
 
   private void awaitDeletion(ByteString key, long seenRevision, Won won) {
@@ -202,9 +237,26 @@ final class Candidacy {
    * Deletes the key of a candidate, even after the call has ended. Never retried, since by then
    * another call with the same lease may own the lock with the same key.
    */
-  static void leave(CallerKv kv, Won won) {
-    var unused =
-        kv.detached().ifCreatedAt(won.key(), won.createRevision(), CallerKv.remove(won.key()));
+  private void leave(Won won) {
+    TxnRequest deletion =
+        TxnRequest.newBuilder()
+            .addCompare(CallerKv.createdAt(won.key(), won.createRevision()))
+            .addSuccess(CallerKv.remove(won.key()))
+            .build();
+    var unused = kv.detached().txn(reusesKey ? unlessOldest(won, deletion) : deletion);
+  }
+
+  private TxnRequest unlessOldest(Won won, TxnRequest change) {
+    ByteString prefix = CallerKv.prefixOf(name);
+    Compare noneIsOlder =
+        CallerKv.createdAt(prefix, won.createRevision() - 1).toBuilder()
+            .setRangeEnd(CallerKv.prefixEnd(prefix))
+            .setResult(CompareResult.GREATER)
+            .build();
+    return TxnRequest.newBuilder()
+        .addCompare(noneIsOlder)
+        .addFailure(RequestOp.newBuilder().setRequestTxn(change))
+        .build();
   }
 
   static void refuseUnless(TxnResponse response, EtcdError error) {
