@@ -82,7 +82,7 @@ public final class AccessRegistry {
       }
       refuseIf(!root.rights().hasAll(), EtcdError.ROOT_ROLE_NOT_EXIST);
       store.putEnabled(true);
-      state = new AccessState(true, state.revision(), state.accounts(), state.roles());
+      replace(new AccessState(true, state.revision(), state.accounts(), state.roles()));
     }
     return AuthEnableResponse.getDefaultInstance();
   }
@@ -91,7 +91,7 @@ public final class AccessRegistry {
   public AuthDisableResponse disable() {
     if (state.isEnabled()) {
       store.putEnabled(false);
-      state = new AccessState(false, state.revision(), state.accounts(), state.roles());
+      replace(new AccessState(false, state.revision(), state.accounts(), state.roles()));
       publish(state.accounts(), state.roles());
     }
     return AuthDisableResponse.getDefaultInstance();
@@ -250,6 +250,12 @@ public final class AccessRegistry {
   private void publish(Map<String, Account> accounts, Map<String, Role> roles) {
     final long revision = state.revision() + 1;
     store.putRevision(revision);
-    state = new AccessState(state.isEnabled(), revision, accounts, roles);
+    replace(new AccessState(state.isEnabled(), revision, accounts, roles));
+  }
+
+  private void replace(AccessState next) {
+    final AccessState before = state;
+    state = next;
+    before.outdate();
   }
 }

@@ -14,11 +14,14 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Users, roles and permissions as of one position in the log. Immutable. While access control is
- * off, every check passes. Failed checks throw {@link RefusedException}.
+ * Users, roles and permissions as of one position in the log. Immutable, but for the notice that a
+ * later state has replaced it. While access control is off, every check passes. Failed checks throw
+ * {@link RefusedException}.
  */
 public final class AccessState {
   /** Both a user and a role. The role grants everything; the user must have it. */
@@ -40,6 +43,8 @@ public final class AccessState {
   // Neither map is changed after the construction.
   private final Map<String, Account> accounts;
   private final Map<String, Role> roles;
+  private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
+  private volatile boolean isOutdated;
 
   AccessState(
       boolean isEnabled, long revision, Map<String, Account> accounts, Map<String, Role> roles) {
@@ -58,6 +63,30 @@ public final class AccessState {
     return revision;
   }
 
+  /**
+   * Runs a listener once when a later state is published: on the apply thread, or at once if that
+   * has happened. The listener must not block or throw.
+   *
+   * @return removes the listener
+   */
+  public Runnable whenOutdated(Runnable listener) {
+    listeners.add(listener);
+    if (isOutdated) {
+      outdate();
+    }
+    return () -> listeners.remove(listener);
+  }
+
+  /** Tells the listeners that a later state is published. */
+  public void outdate() {
+    isOutdated = true;
+    for (Runnable listener : List.copyOf(listeners)) {
+      if (listeners.remove(listener)) {
+        listener.run();
+      }
+    }
+  }
+
   Map<String, Account> accounts() {
     return accounts;
   }
@@ -74,15 +103,23 @@ public final class AccessState {
     if (!isEnabled || caller.equals(Identity.SERVER)) {
       return Rights.ALL;
     }
-    checkLogin(caller);
-    if (caller.authRevision() < revision) {
-      throw new RefusedException(EtcdError.AUTH_OLD_REVISION);
-    }
+    checkCurrent(caller);
     final Account account = accounts.get(caller.user());
     if (account == null) {
       throw new RefusedException(EtcdError.PERMISSION_DENIED);
     }
     return account.rights();
+  }
+
+  /**
+   * Checks that the caller has credentials from after the last change. Refused with USER_EMPTY or
+   * AUTH_OLD_REVISION.
+   */
+  void checkCurrent(Identity caller) {
+    checkLogin(caller);
+    refuseIf(
+        isEnabled && !caller.equals(Identity.SERVER) && caller.authRevision() < revision,
+        EtcdError.AUTH_OLD_REVISION);
   }
 
   /** Checks that the caller has credentials of any kind. Refused with USER_EMPTY. */

@@ -61,7 +61,7 @@ public final class RequestCheck {
   }
 
   public void txn(TxnRequest request) {
-    state.checkLogin(caller); // It may be empty.
+    state.checkCurrent(caller); // It may be empty.
     for (Compare compare : request.getCompareList()) {
       rights().checkRead(compare.getKey(), compare.getRangeEnd());
     }

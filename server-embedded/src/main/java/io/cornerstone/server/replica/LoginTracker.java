@@ -48,5 +48,6 @@ record LoginTracker(Tokens tokens) {
     } else {
       tokens.revokeAll();
     }
+    before.outdate();
   }
 }

@@ -14,6 +14,7 @@ import io.cornerstone.protocol.TxnRequest;
 import io.cornerstone.protocol.TxnResponse;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.apply.Outcome;
+import io.cornerstone.server.auth.AccessState;
 import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.mvcc.RangeResult;
 import io.grpc.Context;
@@ -50,10 +51,6 @@ final class CallerKv {
     return new CallerKv(member, admission, caller.fork());
   }
 
-  boolean isCallerGone() {
-    return caller.isCancelled();
-  }
-
   /** Runs the task when the call ends, whether completed or cancelled. */
   void onCallerGone(Runnable task) {
     caller.addListener(context -> task.run(), Runnable::run);
@@ -62,6 +59,11 @@ final class CallerKv {
   /** Proposes a command with the identity of the caller. */
   CompletableFuture<Outcome> propose(CommandKind kind, Message request, long cost) {
     return asCaller(() -> admission.propose(kind, request, cost));
+  }
+
+  /** Throws a RefusedException unless the caller may read the keys of a {@link #prefixOf}. */
+  void checkRead(AccessState access, ByteString prefix) {
+    access.rights(Callers.in(caller, Callers::current)).checkRead(prefix, prefixEnd(prefix));
   }
 
   /** Executes a linearizable read. */

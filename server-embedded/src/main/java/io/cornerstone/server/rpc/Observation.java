@@ -7,6 +7,7 @@ import io.cornerstone.protocol.KeyValue;
 import io.cornerstone.protocol.LeaderResponse;
 import io.cornerstone.protocol.WatchCreateRequest.FilterType;
 import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.server.auth.AccessState;
 import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.mvcc.RangeResult;
 import io.grpc.SynchronizationContext;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * leader, and looks up the next leader when the key is deleted.
  *
  * <p>A slow client receives every change of leadership, but only the latest value of each leader.
+ * The stream ends as soon as its user may no longer read the election.
  */
 final class Observation {
   private final MemberApi member;
@@ -37,6 +39,7 @@ final class Observation {
   // Identifies the current watch, so that late responses of previous ones are ignored.
   private long watchNumber;
   private boolean ended;
+  private Runnable stopGuarding = () -> {};
 
   private Observation(
       MemberApi member,
@@ -58,7 +61,21 @@ final class Observation {
     client.setOnCancelHandler(() -> observation.turn.execute(observation::end));
     client.setOnCloseHandler(() -> observation.turn.execute(observation::end));
     client.setOnReadyHandler(() -> observation.turn.execute(observation::send));
+    observation.turn.execute(() -> observation.guard(member.access()));
     observation.turn.execute(observation::look);
+  }
+
+  /** Checks the permission again when users or permissions change. */
+  private void guard(AccessState access) {
+    if (!ended) {
+      stopGuarding = access.whenOutdated(() -> turn.execute(this::checkPermission));
+    }
+  }
+
+  private void checkPermission() {
+    AccessState access = member.access();
+    kv.checkRead(access, prefix); // A refusal ends the stream.
+    guard(access);
   }
 
   /** Looks up the current leader. */
@@ -169,6 +186,7 @@ final class Observation {
   private void end() {
     ended = true;
     waiting.clear();
+    stopGuarding.run();
     stopWatching();
   }
 

@@ -13,6 +13,7 @@ import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.Permission;
 import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.protocol.TxnRequest;
 import io.cornerstone.server.mvcc.HeapEngine;
 import java.util.function.Supplier;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -40,6 +41,20 @@ class AccessRegistryTest {
 
   private static void refused(EtcdError error, ThrowingCallable call) {
     assertThat(catchThrowableOfType(RefusedException.class, call).error()).isEqualTo(error);
+  }
+
+  @Test
+  void refusesAnEmptyTransactionWithOutdatedCredentials() {
+    add("root", "root");
+    users.enable();
+    final Identity early = identity("root");
+    final TxnRequest empty = TxnRequest.getDefaultInstance();
+    assertThat(users.read(early, check -> check.txn(empty), () -> "done")).isEqualTo("done");
+    add("eve", "root");
+
+    refused(
+        EtcdError.AUTH_OLD_REVISION,
+        () -> users.read(early, check -> check.txn(empty), () -> "done"));
   }
 
   /** The race that etcd closed with the auth revision, pull request 5793. */

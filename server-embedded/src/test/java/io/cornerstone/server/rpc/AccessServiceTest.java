@@ -17,16 +17,20 @@ import io.cornerstone.protocol.AuthRoleGrantPermissionRequest;
 import io.cornerstone.protocol.AuthStatusRequest;
 import io.cornerstone.protocol.AuthUserAddRequest;
 import io.cornerstone.protocol.AuthUserChangePasswordRequest;
+import io.cornerstone.protocol.AuthUserDeleteRequest;
 import io.cornerstone.protocol.AuthUserGetRequest;
 import io.cornerstone.protocol.AuthUserGrantRoleRequest;
 import io.cornerstone.protocol.AuthUserRevokeRoleRequest;
 import io.cornerstone.protocol.AuthenticateRequest;
 import io.cornerstone.protocol.ClusterGrpc;
+import io.cornerstone.protocol.ElectionGrpc;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.HashKVRequest;
 import io.cornerstone.protocol.HashKVResponse;
 import io.cornerstone.protocol.KVGrpc;
 import io.cornerstone.protocol.KVGrpc.KVBlockingStub;
+import io.cornerstone.protocol.LeaderRequest;
+import io.cornerstone.protocol.LeaderResponse;
 import io.cornerstone.protocol.LeaseGrantRequest;
 import io.cornerstone.protocol.LeaseGrpc;
 import io.cornerstone.protocol.LeaseKeepAliveRequest;
@@ -322,6 +326,25 @@ class AccessServiceTest {
     assertThat(refusal.getStatus().getCode()).isEqualTo(Status.Code.UNKNOWN);
     assertThat(refusal.getStatus().getDescription())
         .isEqualTo(EtcdError.INVALID_AUTH_TOKEN.message());
+  }
+
+  @Test
+  void anObservationOutlivesItsTokenButNotItsUser() throws InterruptedException {
+    var unused = kv(root).put(put("a/1"));
+    StreamRecorder<LeaderResponse> leaders = new StreamRecorder<>();
+    as(anna, ElectionGrpc.newStub(at.channel))
+        .observe(LeaderRequest.newBuilder().setName(bytes("a")).build(), leaders);
+    assertThat(leaders.next().getKv().getVersion()).isEqualTo(1);
+    AuthBlockingStub admin = as(root, auth);
+    at.member.tokens.revoke("anna");
+    assertThat(admin.roleAdd(AuthRoleAddRequest.newBuilder().setName("other").build())).isNotNull();
+    unused = kv(root).put(put("a/1"));
+    assertThat(leaders.next().getKv().getVersion()).isEqualTo(2);
+
+    var deletion = AuthUserDeleteRequest.newBuilder().setName("anna").build();
+    assertThat(admin.userDelete(deletion).hasHeader()).isTrue();
+
+    assertThat(leaders.end().getDescription()).isEqualTo(EtcdError.PERMISSION_DENIED.message());
   }
 
   /** Otherwise calls that were prepared before could read a snapshot after the role was revoked. */
