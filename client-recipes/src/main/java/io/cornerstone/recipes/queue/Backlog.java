@@ -1,98 +1,183 @@
 package io.cornerstone.recipes.queue;
 
+import io.cornerstone.client.Bytes;
 import io.cornerstone.client.codec.Codec;
-import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
-import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.TxnResult;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The first items of a queue at one revision, and the decision of a taker which of them to take or
- * move. Pure.
+ * The front of a queue at one revision, and the decision of a consumer which items to take or move.
+ * Pure.
  *
- * @param revision when it was read
- * @param ready the first items that wait or are taken, in the order of the queue
- * @param isCut whether a read with greater limits may find an item
- * @param taken the ids of all taken items
- * @param foreign how many of the keys that were read are no items
- * @param later the first delayed items, in the order in which they become due
+ * <p>The items before the {@link Cursor} are only counted. If there are as many of them as there
+ * are deliveries for them, none is free. Otherwise the consumer reads from the start.
  */
-record Backlog(
-    long revision,
-    List<KeyValue> ready,
-    boolean isCut,
-    Set<String> taken,
-    List<KeyValue> later,
-    int foreign) {
+final class Backlog {
+  /** Fewer deliveries than this are cheaper to read than to skip. */
+  private static final int SKIP_MIN = 16;
 
-  /**
-   * Reads the front of a queue, with {@code limit} items that wait or are taken, and room for
-   * foreign keys.
-   */
-  static List<Op> read(Layout layout, int limit, int foreign) {
-    return List.of(
-        Op.get(layout.allReady(), GetOptions.DEFAULT.withLimit(limit + foreign)),
-        Op.get(layout.allTaken()),
-        Op.get(layout.allLater(), GetOptions.DEFAULT.withLimit(Move.BATCH_MAX + foreign)));
-  }
+  private static final long WIDTH_MAX = 1L << 40;
 
-  /** From the answer to {@link #read}. */
-  static Backlog of(Layout layout, TxnResult answer) {
-    GetResult ready = answer.get(0);
-    Set<String> taken =
-        answer.get(1).kvs().stream().map(kv -> kv.value().utf8()).collect(Collectors.toSet());
-    GetResult later = answer.get(2);
-    List<KeyValue> items = ready.kvs().stream().filter(layout::isItem).toList();
-    List<KeyValue> delayed = later.kvs().stream().filter(layout::isItem).toList();
-    int foreign = ready.kvs().size() - items.size() + later.kvs().size() - delayed.size();
-    boolean isCut = ready.more() || (later.more() && delayed.isEmpty());
-    return new Backlog(answer.revision(), items, isCut, taken, delayed, foreign);
+  private final QueueSpec<?> spec;
+  private final Layout layout;
+  private final Cursor cursor;
+  private final long revision;
+  private final GetResult ready;
+  private final List<KeyValue> recent;
+  private final GetResult later;
+  private final long takenCount;
+  private final long countBefore;
+  private final Set<Bytes> taken;
+
+  /** From a response that starts at {@code index} with the results of {@link Cursor#reads}. */
+  Backlog(QueueSpec<?> spec, Cursor cursor, TxnResult answer, int index) {
+    this.spec = spec;
+    this.layout = spec.layout();
+    this.cursor = cursor;
+    this.revision = answer.revision();
+    this.ready = answer.get(index);
+    this.recent = answer.get(index + 1).kvs();
+    this.later = answer.get(index + 2);
+    this.takenCount = answer.get(index + 3).count();
+    this.countBefore = answer.get(index + 4).count();
+    this.taken = recent.stream().map(this::itemOf).collect(Collectors.toSet());
   }
 
   static long deliveries(KeyValue kv) {
     return Codec.DECIMAL.decode(kv.value());
   }
 
-  private Stream<KeyValue> free() {
-    return ready.stream().filter(kv -> !taken.contains(Layout.idOf(kv.key())));
+  private Bytes itemOf(KeyValue delivery) {
+    return layout.allReady().key().concat(delivery.value());
   }
 
-  /** The items to take next. */
-  List<KeyValue> next(int count) {
-    return free().limit(count).toList();
+  private Stream<KeyValue> deliveriesFrom(Bytes key) {
+    return recent.stream().filter(kv -> itemOf(kv).compareTo(key) >= 0);
+  }
+
+  private boolean isFree(KeyValue kv) {
+    return layout.isItem(kv) && !taken.contains(kv.key());
+  }
+
+  private Stream<KeyValue> free() {
+    return ready.kvs().stream().filter(this::isFree);
   }
 
   /**
-   * The changes to make before an item is taken: delayed items become ready when they are due, and
-   * items that were delivered too often become dead letters.
+   * Whether the cursor hides nothing. A claim writes the item and its delivery at one revision, so
+   * the delivery of an item that changed after {@link Cursor#since} is among those that were read.
    */
-  List<Move> moves(QueueSpec<?> spec) {
-    Layout layout = spec.layout();
-    long now = spec.clock().millis();
-    Stream<Move> due =
-        later.stream()
-            .filter(kv -> Layout.dueMillis(kv.key()) <= now)
-            .map(kv -> new Move(kv, layout.ready(Layout.idOf(kv.key())), kv.value()));
-    Stream<Move> dead =
-        free()
-            .filter(kv -> spec.isExhausted(deliveries(kv)))
-            .map(kv -> new Move(kv, layout.dead(Layout.idOf(kv.key())), kv.value()));
-    return Stream.concat(due, dead).limit(Move.BATCH_MAX).toList();
+  boolean isReliable() {
+    return cursor.isAtStart(layout)
+        || (countBefore == takenCount - deliveriesFrom(cursor.from()).count()
+            && recent.stream().allMatch(kv -> Layout.isId(kv.value().utf8()))
+            && free().allMatch(kv -> deliveries(kv) == 0 || kv.modRevision() > cursor.since()));
   }
 
-  /** What a taker waits for if there is no free item. */
-  WorkLoop.Obstacle obstacle(QueueSpec<?> spec) {
-    Duration wait =
-        later.isEmpty()
-            ? WorkLoop.Obstacle.NO_LIMIT
-            : Duration.ofMillis(
-                Math.max(1, Layout.dueMillis(later.get(0).key()) - spec.clock().millis()));
-    return new WorkLoop.Obstacle(revision, wait);
+  /** Whether another read may find more items. */
+  boolean isCut() {
+    return ready.more() || cursor.until() != null || (later.more() && delayed().isEmpty());
+  }
+
+  /** Whether the end of the range, and not the limit or the end of the queue, ended the read. */
+  boolean isRangeUsedUp() {
+    return cursor.until() != null && !ready.more();
+  }
+
+  /** The items that can be taken, in the order of the queue. */
+  List<KeyValue> candidates() {
+    return free().filter(kv -> !spec.isExhausted(deliveries(kv))).toList();
+  }
+
+  private List<KeyValue> delayed() {
+    return later.kvs().stream().filter(layout::isItem).toList();
+  }
+
+  /** Makes the first delayed items ready if they are due. */
+  List<Move> promotions(long nowMillis) {
+    return delayed().stream()
+        .filter(kv -> Layout.dueMillis(kv.key()) <= nowMillis)
+        .limit(Move.BATCH_MAX)
+        .map(kv -> new Move(kv, layout.ready(Layout.idOf(kv.key())), kv.value()))
+        .toList();
+  }
+
+  /** Makes dead letters of the items that were delivered too often. */
+  List<Move> burials() {
+    return free()
+        .filter(kv -> spec.isExhausted(deliveries(kv)))
+        .limit(Move.BATCH_MAX)
+        .map(kv -> new Move(kv, layout.dead(Layout.idOf(kv.key())), kv.value()))
+        .toList();
+  }
+
+  /** What a consumer waits for if there is no free item. */
+  <T> ClaimResult<T> empty() {
+    return new ClaimResult.Empty<>(
+        revision, delayed().stream().map(KeyValue::key).toList(), later.more());
+  }
+
+  /** Where the next read begins and ends, for a consumer that needs {@code count} items. */
+  Cursor next(int count) {
+    int foreignLater = later.kvs().size() - delayed().size();
+    Bytes start = layout.allReady().key();
+    if (!isReliable()) {
+      return new Cursor(start, cursor.until(), cursor.width(), 0, (int) takenCount, foreignLater);
+    }
+    Bytes from = takenCount < SKIP_MIN ? start : afterTakenItems();
+    int foreign = (int) ready.kvs().stream().filter(kv -> !layout.isItem(kv)).count();
+    long skipped = foreign + (from.equals(start) ? takenCount : deliveriesFrom(from).count());
+    long since = from.equals(start) ? 0 : oldestDelivery(from) - 1;
+    List<KeyValue> items = ready.kvs().stream().filter(layout::isItem).toList();
+    boolean isLong = ready.more() || (cursor.until() != null && free().count() >= count);
+    if (!isLong || items.isEmpty()) {
+      long width = isRangeUsedUp() ? wider() : cursor.width();
+      return new Cursor(from, null, width, since, (int) skipped, foreignLater);
+    }
+    long width = width();
+    Bytes until = layout.readyAfter(items.get(items.size() - 1).key(), width);
+    return new Cursor(from, until, width, since, (int) skipped, foreignLater);
+  }
+
+  private long wider() {
+    return Math.min(WIDTH_MAX, 2 * cursor.width());
+  }
+
+  /** Aims at a range with some hundred items. */
+  private long width() {
+    long beyond = ready.count() - ready.kvs().size();
+    if (beyond < 128) {
+      return wider();
+    }
+    return cursor.until() != null && beyond > 512
+        ? Math.max(1, cursor.width() / 2)
+        : cursor.width();
+  }
+
+  /** Stops at foreign keys and at deliveries without an item, which would falsify the counts. */
+  private Bytes afterTakenItems() {
+    List<KeyValue> passed =
+        ready.kvs().stream()
+            .takeWhile(kv -> taken.contains(kv.key()) && layout.isItem(kv))
+            .toList();
+    if (passed.isEmpty()) {
+      return cursor.from();
+    }
+    Bytes next = Layout.after(passed.get(passed.size() - 1).key());
+    long deliveries = deliveriesFrom(cursor.from()).count() - deliveriesFrom(next).count();
+    return deliveries == passed.size() ? next : cursor.from();
+  }
+
+  /** The first revision at which an item from this key on was delivered, or can be. */
+  private long oldestDelivery(Bytes from) {
+    return Stream.concat(deliveriesFrom(from), free().filter(kv -> deliveries(kv) > 0))
+        .mapToLong(KeyValue::modRevision)
+        .min()
+        .orElse(revision + 1);
   }
 }

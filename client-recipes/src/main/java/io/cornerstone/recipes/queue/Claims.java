@@ -2,8 +2,8 @@ package io.cornerstone.recipes.queue;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.IndeterminateException;
-import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.txn.Compare;
@@ -12,151 +12,272 @@ import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
+import io.cornerstone.recipes.queue.ClaimChain.Won;
 import io.cornerstone.recipes.session.Session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the first free items of a queue.
+ * The requests that take the first free items of a queue: read, move what is due, claim. Belongs to
+ * the executor of {@link Takers}, which runs one attempt at a time.
  *
- * <p>An item is taken by a transaction that counts the delivery in the key {@code ready} and
- * creates a key for the delivery, provided that {@code ready} has not changed since it was read.
- * Every claim changes {@code ready}, so only one of several concurrent claims succeeds, and a
- * delayed duplicate fails.
+ * <p>A claim counts the delivery in the key {@code ready} and creates a key for the delivery,
+ * provided that {@code ready} has not changed since it was read. So only one of several concurrent
+ * claims gets an item. Each claim also writes the key of this consumer, and has no effect if that
+ * has changed. So a repeated or delayed claim does not take the next item of its chain.
  */
 final class Claims<T> {
   /** The most items that one transaction takes. */
-  static final int BATCH_MAX = 16;
+  static final int BATCH_MAX = 32;
+
+  private static final int SPARE_MAX = 96;
 
   private final QueueSpec<T> spec;
-  private volatile int takenBefore; // How many items were taken when the queue was last read.
-  private volatile int foreignBefore; // How many foreign keys that read found.
+  private final Layout layout;
+  private final SerialExecutor owner;
+  private Cursor cursor;
+  private @Nullable Fence fence;
 
-  Claims(QueueSpec<T> spec) {
+  /** How many items other consumers are expected to take between a read and its claim. */
+  private int spare = 1;
+
+  /** The key of this consumer, and when it was written last. */
+  private record Fence(ContenderKey place, long modRevision) {}
+
+  Claims(QueueSpec<T> spec, SerialExecutor owner) {
     this.spec = spec;
+    this.layout = spec.layout();
+    this.owner = owner;
+    this.cursor = Cursor.start(layout);
   }
 
-  /** Items that were taken, or why there are none. */
-  record Catch<T>(List<TakenItem<T>> items, Optional<WorkLoop.Obstacle> obstacle) {}
-
-  /** Takes up to {@code count} items. */
-  CompletableFuture<Catch<T>> take(Session session, int count) {
-    // Reads more items than are taken, to find a free one if there is any.
-    Txn read =
-        session
-            .client()
-            .txn()
-            .then(Backlog.read(spec.layout(), takenBefore + count, foreignBefore));
-    return Retry.untilAnswered(session.client(), read::commit, failure -> isOver(session))
-        .thenCompose(answer -> take(session, count, Backlog.of(spec.layout(), answer)));
+  /** Takes up to {@code count} items, and reports the result in a later step. */
+  void take(Session session, int count, Consumer<ClaimResult<T>> onResult) {
+    new Attempt(session, count, onResult).read(List.of());
   }
 
-  private CompletableFuture<Catch<T>> take(Session session, int count, Backlog backlog) {
-    takenBefore = backlog.taken().size();
-    foreignBefore = backlog.foreign();
-    List<Move> moves = backlog.moves(spec);
-    if (!moves.isEmpty()) {
-      Txn move = Move.addAll(moves, session.client().txn());
-      return Retry.untilAnswered(session.client(), move::commit, failure -> isOver(session))
-          .thenCompose(done -> take(session, count));
+  /** Deletes the key of this consumer. No attempt may be under way. */
+  CompletableFuture<Void> removeFence() {
+    Fence last = fence;
+    fence = null;
+    return last == null ? CompletableFuture.completedFuture(null) : last.place().abandon();
+  }
+
+  private final class Attempt {
+    private final Session session;
+    private final Client client;
+    private final int count;
+    private final Consumer<ClaimResult<T>> onResult;
+    private boolean hasPromoted;
+
+    Attempt(Session session, int count, Consumer<ClaimResult<T>> onResult) {
+      this.session = session;
+      this.client = session.client();
+      this.count = count;
+      this.onResult = onResult;
     }
-    List<KeyValue> next = backlog.next(count);
-    if (!next.isEmpty()) {
-      return claim(session, next, backlog.revision())
-          .thenCompose(
-              items ->
-                  items.isEmpty() // Another process was faster.
-                      ? take(session, count)
-                      : CompletableFuture.completedFuture(new Catch<>(items, Optional.empty())));
+
+    private boolean isOver(Throwable failure) {
+      return session.state().isFinal();
     }
-    return backlog.isCut()
-        ? take(session, count)
-        : CompletableFuture.completedFuture(
-            new Catch<>(List.of(), Optional.of(backlog.obstacle(spec))));
-  }
 
-  private static boolean isOver(Session session) {
-    return session.state().isFinal();
-  }
-
-  private CompletableFuture<List<TakenItem<T>>> claim(
-      Session session, List<KeyValue> entries, long seenAt) {
-    Client client = session.client();
-    List<ContenderKey> places =
-        entries.stream()
-            .map(
-                kv ->
-                    new ContenderKey(
-                        session, spec.layout().taken(), Bytes.of(Layout.idOf(kv.key()))))
-            .toList();
-    Txn txn = transaction(session, entries, places);
-    return Retry.untilAnswered(client, txn::commit, failure -> isOver(session))
-        .whenComplete((answer, failure) -> cleanUp(client, places, failure))
-        .thenApply(answer -> taken(entries, places, seenAt, answer));
-  }
-
-  /** Both branches read the key of each delivery and the payload of each item at the end. */
-  private Txn transaction(Session session, List<KeyValue> entries, List<ContenderKey> places) {
-    PutOptions attached = PutOptions.DEFAULT.withLease(session.leaseId());
-    List<Compare> unchanged = new ArrayList<>();
-    List<Op> writes = new ArrayList<>();
-    List<Op> reads = new ArrayList<>();
-    for (int i = 0; i < entries.size(); i++) {
-      KeyValue entry = entries.get(i);
-      String id = Layout.idOf(entry.key());
-      Bytes count = Codec.DECIMAL.encode(Backlog.deliveries(entry) + 1);
-      unchanged.add(Compare.modRevision(entry.key(), Relation.EQUAL, entry.modRevision()));
-      writes.add(Op.put(entry.key(), count));
-      writes.add(Op.put(places.get(i).key(), Bytes.of(id), attached));
-      reads.add(Op.get(places.get(i).key()));
-      reads.add(Op.get(spec.layout().body(id)));
+    private void fail(Throwable failure) {
+      onResult.accept(new ClaimResult.Failed<>(failure));
     }
-    return session.client().txn().when(unchanged).then(writes).then(reads).otherwise(reads);
-  }
 
-  /**
-   * The items if this process has taken them, with this request or with an earlier attempt whose
-   * response was lost.
-   */
-  private List<TakenItem<T>> taken(
-      List<KeyValue> entries, List<ContenderKey> places, long seenAt, TxnResult answer) {
-    int reads = answer.results().size() - 2 * entries.size();
-    Optional<KeyValue> first = answer.get(reads).first();
-    if (first.filter(kv -> kv.createRevision() > seenAt).isEmpty()) {
-      places.forEach(ContenderKey::abandon);
-      return List.of();
+    /** A step that throws must end the attempt, or the callers would wait for ever. */
+    private <R> void await(
+        CompletableFuture<R> request, Consumer<R> onAnswer, Consumer<Throwable> onFailure) {
+      owner.whenDone(
+          request,
+          answer -> {
+            try {
+              onAnswer.accept(answer);
+            } catch (RuntimeException e) {
+              onFailure.accept(e);
+            }
+          },
+          onFailure);
     }
-    long token = first.get().createRevision();
-    return IntStream.range(0, entries.size())
-        .mapToObj(
-            i ->
-                new TakenItem<>(
-                        spec,
-                        places.get(i),
-                        token,
-                        Layout.idOf(entries.get(i).key()),
-                        Backlog.deliveries(entries.get(i)) + 1,
-                        answer.get(reads + 2 * i + 1).first().map(KeyValue::value).orElse(null))
-                    .started())
-        .toList();
-  }
 
-  /** A request that fails because the store is full may have taken the items. */
-  private static void cleanUp(
-      Client client, List<ContenderKey> places, @Nullable Throwable failure) {
-    if (failure != null && Retry.unwrap(failure) instanceof IndeterminateException) {
-      for (ContenderKey place : places) {
-        var unused =
-            Retry.untilAnswered(
-                client, () -> client.kv().delete(place.key()), refusal -> isOver(place.session()));
+    /** Makes the moves that nobody else has made, and reads the queue after them. */
+    void read(List<Move> moves) {
+      int wanted = Math.min(count + spare, ClaimChain.candidatesMax(count));
+      Txn txn =
+          client
+              .txn()
+              .then(moves.stream().map(Move::op).toList())
+              .then(cursor.reads(layout, wanted, spec.clock().millis()));
+      await(
+          Retry.untilAnswered(client, txn::commit, this::isOver),
+          answer -> decide(new Backlog(spec, cursor, answer, moves.size())),
+          this::fail);
+    }
+
+    private void decide(Backlog backlog) {
+      cursor = backlog.next(count);
+      if (!backlog.isReliable()) {
+        read(List.of());
+        return;
       }
-    } else if (failure != null) {
-      places.forEach(ContenderKey::abandon);
+      List<KeyValue> candidates = backlog.candidates();
+      List<Move> moves = new ArrayList<>(backlog.burials());
+      if (!hasPromoted || candidates.isEmpty()) {
+        List<Move> due = backlog.promotions(spec.clock().millis());
+        hasPromoted |= !due.isEmpty();
+        moves.addAll(due);
+      }
+      if (!moves.isEmpty() || (candidates.size() < count && backlog.isRangeUsedUp())) {
+        read(moves);
+      } else if (!candidates.isEmpty()) {
+        withFence(own -> claim(own, candidates));
+      } else if (backlog.isCut()) {
+        read(List.of());
+      } else {
+        onResult.accept(backlog.empty());
+      }
+    }
+
+    private void withFence(Consumer<Fence> next) {
+      if (fence != null && fence.place().session() == session) {
+        next.accept(fence);
+        return;
+      }
+      ContenderKey place = new ContenderKey(session, layout.consumers(), Bytes.EMPTY);
+      await(
+          place.enter(List.of(), this::isOver),
+          entered -> {
+            fence = new Fence(place, ContenderKey.createRevision(entered));
+            next.accept(fence);
+          },
+          failure -> owner.whenDone(place.abandon(), done -> fail(failure), this::fail));
+    }
+
+    private void claim(Fence own, List<KeyValue> candidates) {
+      List<ContenderKey> places =
+          Stream.generate(() -> new ContenderKey(session, layout.taken(), Bytes.EMPTY))
+              .limit(Math.min(count, candidates.size()))
+              .toList();
+      List<Bytes> slots = places.stream().map(ContenderKey::key).toList();
+      PutOptions attached = PutOptions.DEFAULT.withLease(session.leaseId());
+      List<KeyValue> fitting =
+          candidates.stream().limit(ClaimChain.candidatesMax(slots.size())).toList();
+      ClaimChain chain = new ClaimChain(layout, fitting, slots, attached);
+      Bytes key = own.place().key();
+      Txn txn =
+          client
+              .txn()
+              .when(Compare.modRevision(key, Relation.EQUAL, own.modRevision()))
+              .then(Op.put(key, Bytes.EMPTY, attached), chain.op())
+              .otherwise(Op.get(key))
+              .otherwise(slots.stream().map(Op::get).toList());
+      AtomicReference<@Nullable IndeterminateException> doubt = new AtomicReference<>();
+      await(
+          Retry.untilAnswered(
+              client,
+              () -> txn.commit().whenComplete((answer, failure) -> TakenItem.note(failure, doubt)),
+              this::isOver),
+          answer -> {
+            if (answer.succeeded()) {
+              fence = new Fence(own.place(), answer.revision());
+              List<Won> won = chain.won(answer.nested(1), answer.revision());
+              adapt(chain, won);
+              finish(places, won);
+            } else {
+              recover(own, chain, places, answer);
+            }
+          },
+          failure -> {
+            if (doubt.get() == null && failure instanceof EtcdException) {
+              places.forEach(ContenderKey::abandon);
+              fail(failure);
+            } else {
+              revoke(places, failure);
+            }
+          });
+    }
+
+    /** Chains grow quickly with the competition, and shrink slowly. */
+    private void adapt(ClaimChain chain, List<Won> won) {
+      int lost =
+          won.isEmpty()
+              ? 2 * chain.candidates().size()
+              : chain.candidates().indexOf(won.get(0).entry());
+      spare = Math.min(SPARE_MAX, Math.max(2 * lost, Math.max(1, spare - 1)));
+    }
+
+    /** An attempt whose response was lost has changed the fence, or another client has. */
+    private void recover(Fence own, ClaimChain chain, List<ContenderKey> places, TxnResult answer) {
+      Optional<KeyValue> key = answer.get(0).first();
+      fence = key.map(kv -> new Fence(own.place(), kv.modRevision())).orElse(null);
+      List<Won> won =
+          chain.found(
+              IntStream.rangeClosed(1, places.size())
+                  .mapToObj(i -> answer.get(i).kvs())
+                  .flatMap(List::stream)
+                  .toList());
+      if (won.isEmpty()) {
+        finish(places, won);
+        return;
+      }
+      Txn bodies =
+          client
+              .txn()
+              .then(
+                  won.stream()
+                      .map(w -> Op.get(layout.body(Layout.idOf(w.entry().key()))))
+                      .toList());
+      await(
+          Retry.untilAnswered(client, bodies::commit, this::isOver),
+          read ->
+              finish(
+                  places,
+                  IntStream.range(0, won.size())
+                      .mapToObj(i -> won.get(i).with(read.get(i)))
+                      .toList()),
+          failure -> revoke(places, failure));
+    }
+
+    private void finish(List<ContenderKey> places, List<Won> won) {
+      List<ContenderKey> unused = new ArrayList<>(places);
+      List<TakenItem<T>> items = new ArrayList<>();
+      for (Won item : won) {
+        ContenderKey place = places.get(item.slot());
+        unused.remove(place);
+        String id = Layout.idOf(item.entry().key());
+        long deliveries = Backlog.deliveries(item.entry()) + 1;
+        items.add(
+            new TakenItem<>(spec, place, item.token(), id, deliveries, item.body()).started());
+      }
+      cursor = cursor.skipping(items.size());
+      unused.forEach(ContenderKey::abandon);
+      onResult.accept(new ClaimResult.Claimed<>(items));
+    }
+
+    /**
+     * The claim may have taken items, or may still do so: removes the fence, and then the slots.
+     * Their names are not used again. What cannot be deleted ends with the session.
+     */
+    private void revoke(List<ContenderKey> places, Throwable failure) {
+      if (isOver(failure)) {
+        fail(failure);
+        return;
+      }
+      Txn free = client.txn().then(places.stream().map(place -> Op.delete(place.key())).toList());
+      owner.whenDone(
+          removeFence()
+              .thenCompose(done -> Retry.untilAnswered(client, free::commit, this::isOver)),
+          done -> fail(failure),
+          refusal -> fail(failure));
     }
   }
 }

@@ -162,6 +162,15 @@ final class Layout {
     return key(READY + id);
   }
 
+  /** A key after the items of the same priority that were put up to some revisions later. */
+  Bytes readyAfter(Bytes readyKey, long revisions) {
+    String[] parts = idOf(readyKey).split("-", 3);
+    long revision = Long.parseUnsignedLong(parts[1], 16);
+    return revision < 0
+        ? allReady().rangeEnd()
+        : ready("%s-%016x".formatted(parts[0], revision + revisions));
+  }
+
   KeyRange allReady() {
     return all(READY);
   }
@@ -204,9 +213,14 @@ final class Layout {
     return KeyRange.between(allLater().key(), allReady().rangeEnd());
   }
 
-  /** All keys whose changes may allow another item to be taken. */
+  /** All keys whose changes may allow another item to be taken, and the line of the takers. */
   KeyRange takeable() {
-    return KeyRange.between(allLater().key(), allTaken().rangeEnd());
+    return KeyRange.between(allLater().key(), KeyRange.prefix(takersInLine()).rangeEnd());
+  }
+
+  /** Each key below belongs to a consumer's session; see {@link Claims}. */
+  Bytes consumers() {
+    return key("consumers/");
   }
 
   /** Changed by each put to a queue with a capacity, so that only one concurrent put succeeds. */
@@ -220,8 +234,8 @@ final class Layout {
   }
 
   /** The processes that wait for an item. */
-  QueueRule takersInLine() {
-    return QueueRule.exclusive(name + "/waiting/takers", Bytes.EMPTY);
+  Bytes takersInLine() {
+    return key("waiting/takers/");
   }
 
   /** The processes that wait for room. */

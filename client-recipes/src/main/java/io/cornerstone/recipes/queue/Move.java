@@ -23,6 +23,12 @@ record Move(KeyValue from, Bytes to, Bytes value) {
         .then(moves.stream().map(move -> Op.put(move.to, move.value)).toList());
   }
 
+  /** The move alone, whatever becomes of the others in its transaction. */
+  Op op() {
+    return new Op.Nested(
+        List.of(compare()), List.of(Op.delete(from.key()), Op.put(to, value)), List.of());
+  }
+
   private Compare compare() {
     return Compare.modRevision(from.key(), Relation.EQUAL, from.modRevision());
   }

@@ -7,6 +7,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
@@ -21,11 +22,15 @@ import io.cornerstone.recipes.internal.contention.HeldWork;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -279,25 +284,78 @@ final class TakenItem<T> implements Delivery<T> {
     }
   }
 
+  /** Acknowledges the deliveries of each session in batches. */
+  static CompletableFuture<Void> ackAll(List<? extends Delivery<?>> deliveries) {
+    List<CompletableFuture<?>> outcomes = new ArrayList<>();
+    Map<Session, List<Ending>> bySession = new LinkedHashMap<>();
+    for (Delivery<?> delivery : deliveries) {
+      Settlement next = new Settlement(Kind.ACK);
+      if (delivery instanceof TakenItem<?> item && item.begin(next) == null) {
+        bySession
+            .computeIfAbsent(item.session, session -> new ArrayList<>())
+            .add(new Ending(item, item.ackOps(), next));
+        outcomes.add(next.done());
+      } else {
+        outcomes.add(delivery.ack());
+      }
+    }
+    for (List<Ending> all : bySession.values()) {
+      for (int i = 0; i < all.size(); i += Claims.BATCH_MAX) {
+        List<Ending> batch = all.subList(i, Math.min(all.size(), i + Claims.BATCH_MAX));
+        Txn txn = batch.get(0).item().client().txn().then(batch.stream().map(Ending::op).toList());
+        send(txn, batch, TxnResult::nested);
+      }
+    }
+    return CompletableFuture.allOf(outcomes.toArray(CompletableFuture<?>[]::new));
+  }
+
+  /** A settlement that has begun, with its operations. */
+  private record Ending(TakenItem<?> item, List<Op> ops, Settlement settlement) {
+    Op op() {
+      return new Op.Nested(item.compares(), ops, List.of(item.readBody()));
+    }
+  }
+
+  private Op readBody() {
+    return Op.get(spec.layout().body(id), GetOptions.DEFAULT.withKeysOnly());
+  }
+
   private void settle(List<Op> ops, Settlement next) {
-    Txn txn = client().txn().guardedBy(this).then(ops).otherwise(Op.get(spec.layout().body(id)));
+    Txn txn = client().txn().guardedBy(this).then(ops).otherwise(readBody());
+    send(txn, List.of(new Ending(this, ops, next)), (answer, index) -> answer);
+  }
+
+  /** Sends the transaction of deliveries of one session; {@code part} finds the result of each. */
+  private static void send(
+      Txn txn, List<Ending> endings, BiFunction<TxnResult, Integer, TxnResult> part) {
+    Session session = endings.get(0).item().session;
     AtomicReference<@Nullable IndeterminateException> doubt = new AtomicReference<>();
     var unused =
         Retry.untilAnswered(
-                client(),
+                session.client(),
                 () -> txn.commit().whenComplete((answer, failure) -> note(failure, doubt)),
                 failure -> session.state().isFinal())
             .whenComplete(
                 (answer, failure) -> {
-                  if (failure == null) {
-                    answered(answer, doubt.get(), next);
-                  } else if (next.kind() != Kind.ACK && session.state().isFinal()) {
-                    settled(next, ReleaseOutcome.ALREADY_LOST);
-                  } else {
-                    Throwable reason = doubt.get();
-                    next.done().completeExceptionally(reason == null ? failure : reason);
+                  for (int i = 0; i < endings.size(); i++) {
+                    Ending ending = endings.get(i);
+                    if (failure == null) {
+                      ending
+                          .item()
+                          .answered(part.apply(answer, i), doubt.get(), ending.settlement());
+                    } else {
+                      ending.item().failed(failure, doubt.get(), ending.settlement());
+                    }
                   }
                 });
+  }
+
+  private void failed(Throwable failure, @Nullable IndeterminateException doubt, Settlement next) {
+    if (next.kind() != Kind.ACK && session.state().isFinal()) {
+      settled(next, ReleaseOutcome.ALREADY_LOST);
+    } else {
+      next.done().completeExceptionally(doubt == null ? failure : doubt);
+    }
   }
 
   static void note(
@@ -321,18 +379,19 @@ final class TakenItem<T> implements Delivery<T> {
   }
 
   /**
-   * If the lease still exists, no other process can have removed the item. Only the cluster knows
-   * that: the session notices a revocation at its next renewal.
+   * If the lease still exists, no other process can have removed the item. A write with the lease
+   * proves that, since it follows every revocation in the log. The session notices a revocation
+   * only at its next renewal, and a lagging leader can report a time to live after one.
    */
   private void confirmAck(IndeterminateException doubt, Settlement next) {
+    ContenderKey proof = new ContenderKey(session, spec.layout().consumers(), Bytes.EMPTY);
     var unused =
-        Retry.untilAnswered(
-                client(),
-                () -> client().leases().timeToLive(session.leaseId()),
-                failure -> session.state().isFinal())
+        proof
+            .enter(List.of(), failure -> session.state().isFinal())
             .whenComplete(
-                (lease, failure) -> {
-                  if (failure == null && lease.exists()) {
+                (written, failure) -> {
+                  proof.abandon();
+                  if (failure == null) {
                     settled(next, ReleaseOutcome.RELEASED);
                   } else {
                     next.done().completeExceptionally(doubt);

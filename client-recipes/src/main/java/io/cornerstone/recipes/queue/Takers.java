@@ -1,108 +1,307 @@
 package io.cornerstone.recipes.queue;
 
-import io.cornerstone.client.Bytes;
-import io.cornerstone.client.Client;
-import io.cornerstone.client.watch.WatchEvent;
+import io.cornerstone.client.EtcdException;
+import io.cornerstone.client.Registration;
+import io.cornerstone.client.lease.LeaseState;
+import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.protocol.StatusCode;
+import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionKeeper;
+import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
-/** The callers of this process that wait for an item. One loop takes items for all of them. */
-final class Takers<T> implements WorkLoop.Work {
-  private final Client client;
+/**
+ * The callers of this process that want items. One state machine takes items for all of them.
+ *
+ * <pre>
+ * IDLE        a caller comes                       TAKING, or NO_SESSION
+ * NO_SESSION  a session begins                     TAKING
+ * TAKING      items, or others were faster         TAKING
+ * TAKING      no free item                         WAITING if in the line, else JOINING
+ * JOINING     in the line                          TAKING
+ * WAITING     its turn, or a caller cannot wait    TAKING
+ * any         no caller, and no request under way  IDLE
+ * </pre>
+ */
+final class Takers<T> implements TakerLine.Listener {
+  /** A closed client opens no session and reports nothing, so a read asks it this often. */
+  private static final Duration PROBE_PAUSE = Duration.ofSeconds(1);
+
+  private final SessionKeeper sessions;
+  private final QueueSpec<T> spec;
+  private final SerialExecutor owner;
   private final Claims<T> claims;
-  private final WorkLoop loop;
-  private final Queue<CompletableFuture<Delivery<T>>> waiting = new ConcurrentLinkedQueue<>();
-  private volatile boolean isClosed;
+  private final Set<Caller<?>> callers = new LinkedHashSet<>();
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
-  Takers(SessionKeeper sessions, QueueSpec<T> spec, Claims<T> claims) {
-    this.client = sessions.client();
-    this.claims = claims;
-    Bytes taken = spec.layout().taken();
-    this.loop =
-        new WorkLoop(
-            sessions,
-            spec.layout().takersInLine(),
-            spec.layout().takeable(),
-            event -> mayFreeAnItem(taken, event),
-            this);
+  private State state = State.IDLE;
+  private boolean isClosing;
+  private int cleanups; // Deletions of keys and cancellations that are under way.
+  private @Nullable TakerLine line;
+  private @Nullable Registration sessionWait;
+  private @Nullable Registration probeTimer;
+
+  private enum State {
+    IDLE,
+    NO_SESSION,
+    TAKING,
+    JOINING,
+    WAITING
   }
 
-  /** Items become free when they are put, or when the key of their delivery is deleted. */
-  private static boolean mayFreeAnItem(Bytes taken, WatchEvent event) {
-    return event instanceof WatchEvent.Put put
-        ? put.kv().version() == 1 && !event.key().startsWith(taken)
-        : event.key().startsWith(taken);
-  }
+  private final class Caller<R> {
+    final int count;
+    final boolean canWait;
+    final Function<List<Delivery<T>>, R> toResult;
+    final CompletableFuture<R> result = new CompletableFuture<>();
 
-  CompletableFuture<Delivery<T>> take() {
-    CompletableFuture<Delivery<T>> taker = new CompletableFuture<>();
-    waiting.add(taker);
-    var unused =
-        taker.whenComplete(
-            (delivery, failure) -> {
-              if (waiting.removeIf(other -> other == taker)) {
-                loop.callerLeft();
-              }
-            });
-    if (isClosed) {
-      taker.cancel(false);
+    Caller(int count, boolean canWait, Function<List<Delivery<T>>, R> toResult) {
+      this.count = count;
+      this.canWait = canWait;
+      this.toResult = toResult;
     }
-    loop.start();
-    return taker;
-  }
 
-  @Override
-  public boolean isWanted() {
-    return !waiting.isEmpty();
-  }
-
-  @Override
-  public CompletableFuture<Optional<WorkLoop.Obstacle>> step(Session session) {
-    int count = Math.max(1, Math.min(waiting.size(), Claims.BATCH_MAX));
-    return claims
-        .take(session, count)
-        .thenApply(
-            taken -> {
-              handOut(taken.items());
-              return taken.obstacle();
-            });
-  }
-
-  /** Delivers the items. Items for callers that have stopped waiting return to the queue. */
-  private void handOut(List<TakenItem<T>> items) {
-    for (TakenItem<T> item : items) {
-      CompletableFuture<Delivery<T>> taker = waiting.poll();
-      if (taker == null) {
-        item.undo();
-      } else {
-        client
-            .callbackExecutor()
-            .execute(
-                () -> {
-                  if (!taker.complete(item)) {
-                    item.undo();
-                  }
-                });
+    /** Items for a caller that has stopped waiting return to the queue. */
+    void give(List<TakenItem<T>> items) {
+      if (!result.complete(toResult.apply(List.copyOf(items)))) {
+        items.forEach(TakenItem::undo);
       }
     }
   }
 
-  @Override
-  public void fail(Throwable failure) {
-    for (var taker = waiting.poll(); taker != null; taker = waiting.poll()) {
-      taker.completeExceptionally(failure);
+  Takers(SessionKeeper sessions, QueueSpec<T> spec) {
+    this.sessions = sessions;
+    this.spec = spec;
+    this.owner = new SerialExecutor(sessions.client().callbackExecutor());
+    this.claims = new Claims<>(spec, owner);
+  }
+
+  CompletableFuture<Delivery<T>> take() {
+    return add(new Caller<>(1, true, items -> items.get(0)));
+  }
+
+  CompletableFuture<List<Delivery<T>>> takeBatch(int count) {
+    return add(new Caller<>(Math.min(count, Claims.BATCH_MAX), true, items -> items));
+  }
+
+  CompletableFuture<Optional<Delivery<T>>> tryTake() {
+    return add(new Caller<>(1, false, items -> items.stream().findFirst()));
+  }
+
+  /** Cancels all callers. Completes when the keys of this consumer are gone. */
+  CompletableFuture<Void> close() {
+    owner.execute(
+        () -> {
+          isClosing = true;
+          for (Caller<?> caller : callers) {
+            owner.deliver(() -> caller.result.cancel(false));
+            closeAfter(caller.result);
+          }
+          callers.clear();
+          advanceUnlessBusy();
+        });
+    return closed.copy();
+  }
+
+  private <R> CompletableFuture<R> add(Caller<R> caller) {
+    owner.execute(() -> arrived(caller));
+    owner.whenDone(caller.result, result -> left(caller), failure -> left(caller));
+    return caller.result;
+  }
+
+  private void arrived(Caller<?> caller) {
+    if (isClosing) {
+      owner.deliver(() -> caller.result.cancel(false));
+      return;
+    }
+    callers.add(caller);
+    if (state == State.IDLE || (state == State.WAITING && !caller.canWait)) {
+      advance();
     }
   }
 
-  /** Cancels all waiting callers. */
-  CompletableFuture<Void> close() {
-    isClosed = true;
-    waiting.forEach(taker -> taker.cancel(false));
-    return loop.lastRound();
+  private void left(Caller<?> caller) {
+    if (callers.remove(caller) && callers.isEmpty()) {
+      advanceUnlessBusy();
+    }
+  }
+
+  private void advanceUnlessBusy() {
+    if (state != State.TAKING && state != State.JOINING) {
+      advance();
+    }
+  }
+
+  /** Chooses the next state. No request is under way. */
+  private void advance() {
+    endSessionWait();
+    Session session = callers.isEmpty() ? null : sessions.current().orElse(null);
+    if (line != null && line.session() != session) {
+      leaveLine();
+    }
+    if (session != null) {
+      take(session);
+    } else if (!callers.isEmpty()) {
+      state = State.NO_SESSION;
+      sessionWait = sessions.onSession(next -> owner.execute(this::sessionBegan));
+      probe(sessionWait);
+    } else {
+      state = State.IDLE;
+      if (isClosing) {
+        closeAfter(claims.removeFence());
+      }
+    }
+  }
+
+  private void sessionBegan() {
+    if (state == State.NO_SESSION && sessions.current().isPresent()) {
+      advance();
+    }
+  }
+
+  private void probe(Registration wait) {
+    probeTimer =
+        owner.schedule(
+            PROBE_PAUSE,
+            () ->
+                owner.whenDone(
+                    sessions.client().kv().get(spec.layout().gate()),
+                    answer -> probed(wait, null),
+                    failure -> probed(wait, failure)));
+  }
+
+  private void probed(Registration wait, @Nullable Throwable failure) {
+    if (wait != sessionWait) {
+      return;
+    }
+    if (failure instanceof EtcdException e && e.code() == StatusCode.CANCELLED) {
+      failCallers(failure);
+      advance();
+    } else {
+      probe(wait);
+    }
+  }
+
+  private void endSessionWait() {
+    if (sessionWait != null && probeTimer != null) {
+      sessionWait.close();
+      probeTimer.close();
+      sessionWait = null;
+    }
+  }
+
+  private void take(Session session) {
+    state = State.TAKING;
+    if (line != null) {
+      line.beginTaking();
+    }
+    // The read says nothing about the time of callers that come while it is under way.
+    List<Caller<?>> present = callers.stream().limit(Claims.BATCH_MAX).toList();
+    int count = Math.min(Claims.BATCH_MAX, present.stream().mapToInt(c -> c.count).sum());
+    claims.take(session, count, result -> ended(session, present, result));
+  }
+
+  private void ended(Session session, List<Caller<?>> present, ClaimResult<T> result) {
+    if (result instanceof ClaimResult.Empty<T> empty) {
+      present.stream().filter(caller -> !caller.canWait).forEach(caller -> give(caller, List.of()));
+      await(session, empty);
+      return;
+    }
+    if (result instanceof ClaimResult.Claimed<T> claimed) {
+      handOut(claimed.items());
+    } else if (result instanceof ClaimResult.Failed<T> failed) {
+      failed(session, failed.cause());
+    }
+    advance();
+  }
+
+  private void await(Session session, ClaimResult.Empty<T> empty) {
+    if (callers.isEmpty() || callers.stream().anyMatch(caller -> !caller.canWait)) {
+      advance();
+    } else if (line == null) {
+      state = State.JOINING;
+      line = new TakerLine(spec, owner, session, this);
+      line.join();
+    } else {
+      state = State.WAITING;
+      line.await(empty);
+    }
+  }
+
+  private void handOut(List<TakenItem<T>> items) {
+    int next = 0;
+    while (next < items.size() && !callers.isEmpty()) {
+      Caller<?> caller = callers.iterator().next();
+      int end = caller.result.isDone() ? next : Math.min(items.size(), next + caller.count);
+      give(caller, items.subList(next, end));
+      next = end;
+    }
+    items.subList(next, items.size()).forEach(TakenItem::undo);
+  }
+
+  private void give(Caller<?> caller, List<TakenItem<T>> items) {
+    callers.remove(caller);
+    if (!items.isEmpty() || !caller.canWait) {
+      owner.deliver(() -> caller.give(items));
+    }
+  }
+
+  @Override
+  public void onTurn() {
+    advance();
+  }
+
+  @Override
+  public void onBroken(@Nullable Throwable failure) {
+    if (line != null && (failure != null || line.session().state().isFinal())) {
+      failed(line.session(), failure == null ? line.session().expired() : failure);
+    }
+    leaveLine();
+    if (state != State.TAKING) {
+      advance();
+    }
+  }
+
+  /** Another session follows one that was lost, but none follows one that was closed. */
+  private void failed(Session session, Throwable failure) {
+    if (failure instanceof EtcdException refused
+        && refused.error().filter(error -> error == EtcdError.LEASE_NOT_FOUND).isPresent()) {
+      session.leaseIsGone();
+    }
+    if (!(session.state() instanceof LeaseState.Lost)) {
+      failCallers(session.state().isFinal() ? session.expired() : failure);
+    }
+  }
+
+  private void failCallers(Throwable failure) {
+    for (Caller<?> caller : callers) {
+      owner.deliver(() -> caller.result.completeExceptionally(failure));
+    }
+    callers.clear();
+  }
+
+  private void leaveLine() {
+    if (line != null) {
+      closeAfter(line.leave());
+      line = null;
+    }
+  }
+
+  private void closeAfter(CompletableFuture<?> cleanup) {
+    cleanups++;
+    owner.whenDone(cleanup, done -> cleanedUp(), failure -> cleanedUp());
+  }
+
+  private void cleanedUp() {
+    if (--cleanups == 0 && isClosing && state == State.IDLE) {
+      owner.deliver(() -> closed.complete(null));
+    }
   }
 }

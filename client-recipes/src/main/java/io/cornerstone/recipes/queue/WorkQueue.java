@@ -10,10 +10,10 @@ import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.internal.Blocking;
 import io.cornerstone.recipes.internal.Delays;
-import io.cornerstone.recipes.internal.Retry;
-import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
@@ -54,11 +54,12 @@ import java.util.function.Function;
  * cluster deletes {@code taken} with the lease, and the item is free again. An acknowledgement
  * deletes all three keys if {@code taken} exists. Every transaction checks the revision of a key
  * that it changes, so a repeated or delayed request has no effect. Waiting processes form a line,
- * and the first one reacts to a new item at once; the others follow after half a second.
+ * and the first one reacts to a new item at once. If it is dead, the next follows after 250 ms.
  *
- * <p>Each item needs about three requests, and taking becomes slower the more items are in
- * progress. The queue is suitable for up to some hundred items per second, but not for event
- * streams. Delays are measured by the clocks of the processes, which should be synchronized.
+ * <p>The requests per item do not grow with the number of consumers. The queue is not suitable for
+ * event streams. A take makes up to 40 delayed items ready, in the order of their times, so
+ * priorities do not hold among more items that are due at once. Delays are measured by the clocks
+ * of the processes, which should be synchronized.
  *
  * <p>Thread-safe. Close the queue before the {@link SessionKeeper}.
  *
@@ -68,7 +69,6 @@ public final class WorkQueue<T> implements AutoCloseable {
   private final SessionKeeper sessions;
   private final QueueSpec<T> spec;
   private final Producer producer;
-  private final Claims<T> claims;
   private final Takers<T> takers;
   private volatile boolean isClosed;
 
@@ -93,8 +93,7 @@ public final class WorkQueue<T> implements AutoCloseable {
             requireNonNull(options, "options"),
             Delays.clock(sessions.client().callbackExecutor()));
     this.producer = new Producer(sessions, spec);
-    this.claims = new Claims<>(spec);
-    this.takers = new Takers<>(sessions, spec, claims);
+    this.takers = new Takers<>(sessions, spec);
   }
 
   /** As {@link #put(Object, ItemOptions)}, with {@link ItemOptions#DEFAULT}. */
@@ -213,6 +212,31 @@ public final class WorkQueue<T> implements AutoCloseable {
     return limited(take(), timeout);
   }
 
+  /**
+   * Takes the next items with one claim, and waits until there is at least one. Each is a delivery
+   * of its own. To stop waiting, cancel the future, as for {@link #take()}.
+   *
+   * @param countMax the most items to take; a call returns no more than 32
+   * @throws IllegalArgumentException if the count is not positive
+   * @throws IllegalStateException if the queue object is closed
+   */
+  public CompletableFuture<List<Delivery<T>>> takeBatch(int countMax) {
+    if (countMax < 1) {
+      throw new IllegalArgumentException("countMax must be positive: " + countMax);
+    }
+    requireOpen();
+    return takers.takeBatch(countMax);
+  }
+
+  /**
+   * Acknowledges deliveries, up to 32 with one request. Each succeeds or fails alone, as with
+   * {@link Delivery#ack()}. The future completes after all of them, and fails if one has failed;
+   * {@code ack()} of a delivery then tells its outcome.
+   */
+  public CompletableFuture<Void> ackAll(Collection<? extends Delivery<T>> deliveries) {
+    return TakenItem.ackAll(List.copyOf(deliveries));
+  }
+
   private <F> CompletableFuture<F> limited(CompletableFuture<F> future, Duration timeout) {
     Registration timer =
         Visibility.after(
@@ -231,22 +255,7 @@ public final class WorkQueue<T> implements AutoCloseable {
    */
   public CompletableFuture<Optional<Delivery<T>>> tryTake() {
     requireOpen();
-    CompletableFuture<Optional<Delivery<T>>> result = new CompletableFuture<>();
-    CompletableFuture<Session> session = WorkLoop.session(sessions);
-    var unusedEnd = result.whenComplete((done, failure) -> session.cancel(false));
-    var unused =
-        session
-            .thenCompose(present -> claims.take(present, 1))
-            .whenComplete(
-                (taken, failure) -> {
-                  if (failure != null) {
-                    result.completeExceptionally(Retry.unwrap(failure));
-                  } else if (!result.complete(
-                      taken.items().stream().<Delivery<T>>map(i -> i).findFirst())) {
-                    taken.items().forEach(TakenItem::undo);
-                  }
-                });
-    return limited(result, sessions.client().config().callTimeout());
+    return limited(takers.tryTake(), sessions.client().config().callTimeout());
   }
 
   Client client() {

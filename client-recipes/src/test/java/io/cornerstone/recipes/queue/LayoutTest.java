@@ -37,13 +37,14 @@ class LayoutTest {
     assertThat(layout.backlog().contains(layout.ready("x"))).isTrue();
     assertThat(layout.backlog().contains(layout.later(1, "x"))).isTrue();
     assertThat(layout.takeable().contains(layout.taken().concat(Bytes.of("x")))).isTrue();
+    assertThat(layout.takeable().contains(layout.takersInLine())).isTrue();
     for (Bytes other :
         List.of(
             layout.body("x"),
             layout.dead("x"),
             layout.gate(),
             layout.writers(),
-            layout.takersInLine().ownPrefix(),
+            layout.consumers(),
             layout.writersInLine().ownPrefix())) {
       assertThat(layout.takeable().contains(other)).as(other.toString()).isFalse();
     }

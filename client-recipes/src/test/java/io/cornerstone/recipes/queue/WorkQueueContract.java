@@ -4,11 +4,15 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.txn.Op;
+import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.session.SessionKeeper;
@@ -20,6 +24,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -93,6 +98,59 @@ abstract class WorkQueueContract {
 
   private void awaitTakersInLine(int count) {
     await(() -> client.kv().get(KeyRange.prefix("jobs/waiting/takers/")).join().count() == count);
+  }
+
+  @Test
+  void batchesAreTakenInOrderAndEachOfTheirItemsIsAcknowledgedAlone() throws Exception {
+    WorkQueue<String> queue = queue(here);
+    List<String> payloads = IntStream.range(0, 40).mapToObj(i -> "item " + i).toList();
+    get(
+        CompletableFuture.allOf(
+            payloads.stream().map(queue::put).toArray(CompletableFuture<?>[]::new)));
+    List<Delivery<String>> items = new ArrayList<>(get(queue.takeBatch(100)));
+    assertThat(items).hasSize(32);
+    items.addAll(get(queue.takeBatch(100)));
+    assertThat(items).extracting(Delivery::payload).isEqualTo(payloads);
+    get(client.kv().delete(items.get(3).key()));
+
+    assertThatThrownBy(() -> get(queue.ackAll(items))).hasCauseInstanceOf(HoldLostException.class);
+
+    assertThat(counts()).isEqualTo(new QueueCounts(1, 0, 0, 0));
+    get(items.get(4).ack());
+    Delivery<String> again = get(queue.take());
+    assertThat(again.payload()).isEqualTo("item 3");
+    get(again.ack());
+  }
+
+  @Test
+  void theClusterAcceptsTheLongestChainsOfClaims() throws Exception {
+    Layout layout = new Layout("jobs");
+    KeyValue gone =
+        get(client.txn().then(Op.put("results/a", "0"), Op.get("results/a")).commit())
+            .get(1)
+            .kvs()
+            .get(0);
+    for (int size : new int[] {1, 3, 4, 16, Claims.BATCH_MAX}) {
+      List<Bytes> slots =
+          IntStream.range(0, size).mapToObj(i -> Bytes.of("jobs/taken/" + i)).toList();
+      List<KeyValue> candidates =
+          IntStream.range(0, ClaimChain.candidatesMax(size))
+              .mapToObj(
+                  i -> new KeyValue(layout.ready("id" + i), gone.value(), 1, 1, 1, gone.lease()))
+              .toList();
+      ClaimChain chain = new ClaimChain(layout, candidates, slots, PutOptions.DEFAULT);
+
+      TxnResult answer =
+          get(
+              client
+                  .txn()
+                  .then(chain.op())
+                  .otherwise(Op.get("jobs/gate"))
+                  .otherwise(slots.stream().map(Op::get).toList())
+                  .commit());
+
+      assertThat(chain.won(answer.nested(0), answer.revision())).isEmpty();
+    }
   }
 
   @Test

@@ -94,7 +94,7 @@ class WorkQueueFaultIT {
 
   @Test
   void eachAnswerCanBeLostWithoutAnyEffect() throws Exception {
-    roundTrip(0); // Creates the key of the writer.
+    roundTrip(0); // Creates the keys of the writer and the consumer.
     long requests = roundTrip(1);
     assertThat(requests).as("read, put; read, take; ack; read").isEqualTo(6);
     for (int lost = 0; lost < requests; lost++) {
@@ -102,7 +102,8 @@ class WorkQueueFaultIT {
         tapped.holdNext("commit").complete(null); // Passes.
       }
       tapped.loseNextAnswer("commit", LOST);
-      assertThat(roundTrip(2 + lost)).isEqualTo(requests + 1);
+      // A lost claim also reads its payload, and a lost ack proves its lease.
+      assertThat(roundTrip(2 + lost)).isBetween(requests + 1, requests + 2);
     }
   }
 
@@ -120,6 +121,7 @@ class WorkQueueFaultIT {
 
   @Test
   void aTakeThatArrivesLateTakesNothing() throws Exception {
+    roundTrip(0);
     get(queue.put("a"));
     tapped.holdNext("commit").complete(null); // The read before the take.
     CompletableFuture<Void> late = tapped.delayNext("commit", LOST);
@@ -135,6 +137,7 @@ class WorkQueueFaultIT {
 
   @Test
   void anItemWhoseTakerIsCancelledMeanwhileGoesBackUncounted() throws Exception {
+    roundTrip(0);
     get(queue.put("a"));
     tapped.holdNext("commit").complete(null);
     CompletableFuture<Void> answer = tapped.holdNextAnswer("commit");
@@ -147,6 +150,51 @@ class WorkQueueFaultIT {
     Delivery<String> item = get(queue.take());
     assertThat(item.deliveries()).isEqualTo(1);
     get(item.ack());
+  }
+
+  @Test
+  void aLateClaimDoesNotTakeTheNextItemOfItsChain() throws Exception {
+    roundTrip(0);
+    get(CompletableFuture.allOf(queue.put("a"), queue.put("b")));
+    tapped.holdNext("commit").complete(null); // The read before the take.
+    CompletableFuture<Void> late = tapped.delayNext("commit", LOST);
+    get(get(queue.take()).ack());
+
+    late.complete(null);
+
+    Delivery<String> next = get(queue.take());
+    assertThat(next.payload()).isEqualTo("b");
+    assertThat(next.deliveries()).isEqualTo(1);
+    get(next.ack());
+  }
+
+  @Test
+  void aClaimThatIsRefusedAfterALostAnswerFreesItsItem() throws Exception {
+    roundTrip(0);
+    get(queue.put("a"));
+    tapped.holdNext("commit").complete(null);
+    tapped.loseNextAnswer("commit", LOST);
+    tapped.failNext("commit", DENIED);
+
+    assertThatThrownBy(() -> get(queue.take())).hasCause(DENIED);
+
+    get(get(queue.tryTake()).orElseThrow().ack());
+  }
+
+  @Test
+  void aBatchSurvivesLostAnswersWithoutAskingForTheTimeToLive() throws Exception {
+    roundTrip(0);
+    get(CompletableFuture.allOf(queue.put("a"), queue.put("b"), queue.put("c")));
+    tapped.holdNext("commit").complete(null);
+    tapped.loseNextAnswer("commit", LOST);
+    List<Delivery<String>> items = get(queue.takeBatch(5));
+    assertThat(items).extracting(Delivery::payload).containsExactly("a", "b", "c");
+
+    tapped.loseNextAnswer("commit", LOST);
+    get(queue.ackAll(items));
+
+    assertThat(tapped.calls).doesNotContain("timeToLive");
+    assertThat(get(queue.counts())).isEqualTo(new QueueCounts(0, 0, 0, 0));
   }
 
   @Test

@@ -7,9 +7,11 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Op;
+import io.cornerstone.recipes.queue.QueueCounts;
 import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.session.SessionKeeper;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
+import io.cornerstone.testkit.simulation.SimulatedProcess;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.World;
 import java.time.Duration;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.Test;
 /** Workers share a queue while they fail: the result of each item is written exactly once. */
 class WorkQueueSimulationTest {
   private static final int ITEMS = 30;
+  private static final Duration LONG_TTL = Duration.ofSeconds(60);
   private static final KeyRange RESULTS = KeyRange.prefix("results/");
 
   @Test
@@ -59,12 +62,52 @@ class WorkQueueSimulationTest {
         .containsAll(stored);
   }
 
+  @Test
+  void aDeadProcessDelaysNobodyBeyondWhatItHeld() {
+    Simulation.run(3, WorkQueueSimulationTest::runWithDeaths);
+  }
+
+  /** Workers die at random moments: waiting, claiming, or with an item. One survives. */
+  private static void runWithDeaths(World world) {
+    SimulatedCluster cluster = world.cluster(1);
+    List<SimulatedProcess> living = new ArrayList<>();
+    for (int i = 0; i < 6; i++) {
+      SimulatedProcess process = world.process("worker" + i);
+      work(open(process.connect(cluster), LONG_TTL), process.executor());
+      living.add(process);
+    }
+    Client client = cluster.newClient();
+    WorkQueue<String> queue = open(client, LONG_TTL);
+    int items = 0;
+    while (living.size() > 1) {
+      for (int i = world.random().nextInt(1, 5); i > 0; i--) {
+        world.await(queue.put("item " + items++));
+      }
+      world.advance(Duration.ofMillis(world.random().nextInt(20)));
+      living.remove(world.random().nextInt(living.size())).kill();
+      world.await(queue.put("item " + items++));
+      world.advance(Duration.ofSeconds(3));
+
+      QueueCounts counts = world.await(queue.counts());
+      assertThat(counts.waiting()).as("free items that no living worker takes").isZero();
+      assertThat(counts.taken())
+          .as("at most one per dead worker")
+          .isLessThanOrEqualTo(6 - living.size());
+    }
+    world.advance(LONG_TTL.plusSeconds(5));
+    assertThat(results(world, client)).hasSize(items).allMatch(result -> result.version() == 1);
+  }
+
   private static List<KeyValue> results(World world, Client client) {
     return world.await(client.kv().get(RESULTS)).kvs();
   }
 
   private static WorkQueue<String> open(Client client) {
-    SessionKeeper sessions = SessionKeeper.start(client, Duration.ofSeconds(5));
+    return open(client, Duration.ofSeconds(5));
+  }
+
+  private static WorkQueue<String> open(Client client, Duration ttl) {
+    SessionKeeper sessions = SessionKeeper.start(client, ttl);
     return new WorkQueue<>(sessions, "jobs", Codec.UTF8);
   }
 

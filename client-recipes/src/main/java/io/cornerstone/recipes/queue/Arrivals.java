@@ -1,0 +1,122 @@
+package io.cornerstone.recipes.queue;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.watch.WatchEvent;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * What a waiting consumer concludes from the changes of a queue, without a request: how many items
+ * are free, when the next delayed one is due, and how many consumers wait before it.
+ */
+final class Arrivals {
+  static final long NEVER = Long.MAX_VALUE;
+
+  private static final int DELAYED_MAX = 64;
+
+  private final Layout layout;
+  private final Bytes ready;
+  private final Bytes later;
+  private final Bytes line;
+  private final Set<Bytes> behind = new HashSet<>();
+  private final TreeSet<Bytes> delayed = new TreeSet<>();
+  private long rank;
+  private long revision;
+  private long free;
+
+  /** From this time on, items may be due that are not in {@code delayed}. */
+  private long horizonMillis = NEVER;
+
+  Arrivals(Layout layout, long rank) {
+    this.layout = layout;
+    this.ready = layout.allReady().key();
+    this.later = layout.allLater().key();
+    this.line = layout.takersInLine();
+    this.rank = rank;
+  }
+
+  long rank() {
+    return rank;
+  }
+
+  long free() {
+    return free;
+  }
+
+  long dueMillis() {
+    return Math.min(horizonMillis, delayed.isEmpty() ? NEVER : Layout.dueMillis(delayed.first()));
+  }
+
+  /** Starts again from a read that found no free item. */
+  void reset(ClaimResult.Empty<?> read) {
+    revision = read.revision();
+    free = 0;
+    delayed.clear();
+    delayed.addAll(read.delayed());
+    horizonMillis =
+        read.hasMoreDelayed() && !delayed.isEmpty() ? Layout.dueMillis(delayed.last()) : NEVER;
+  }
+
+  /** Follows the line. Each event since this consumer has joined it must be passed once. */
+  void lineChanged(List<WatchEvent> events) {
+    for (WatchEvent event : events) {
+      if (!event.key().startsWith(line)) {
+        continue;
+      }
+      if (event instanceof WatchEvent.Put) {
+        behind.add(event.key());
+      } else if (!behind.remove(event.key())) {
+        rank = Math.max(0, rank - 1);
+      }
+    }
+  }
+
+  /** Follows the items. The events must be those of whole revisions. */
+  void itemsChanged(List<WatchEvent> events) {
+    Map<Long, List<WatchEvent>> transactions =
+        events.stream()
+            .filter(event -> event.modRevision() > revision)
+            .collect(
+                Collectors.groupingBy(WatchEvent::modRevision, TreeMap::new, Collectors.toList()));
+    transactions.values().forEach(this::apply);
+  }
+
+  /** A delivery that ends while its item stays frees that item. */
+  private void apply(List<WatchEvent> transaction) {
+    long added = 0;
+    long returned = 0;
+    for (WatchEvent event : transaction) {
+      Bytes key = event.key();
+      if (event instanceof WatchEvent.Put put) {
+        if (key.startsWith(layout.taken())) {
+          added -= put.kv().version() == 1 && Layout.isId(put.kv().value().utf8()) ? 1 : 0;
+        } else if (key.startsWith(ready)) {
+          added += put.kv().version() == 1 && layout.isItem(put.kv()) ? 1 : 0;
+        } else if (key.startsWith(later) && layout.isItem(put.kv())) {
+          delay(key);
+        }
+      } else if (key.startsWith(layout.taken())) {
+        returned++;
+      } else if (key.startsWith(ready)) {
+        returned--;
+      } else {
+        delayed.remove(key);
+      }
+    }
+    free = Math.max(0, free + added + Math.max(0, returned));
+  }
+
+  private void delay(Bytes key) {
+    delayed.add(key);
+    if (delayed.size() > DELAYED_MAX) {
+      Bytes last = delayed.last();
+      delayed.remove(last);
+      horizonMillis = Math.min(horizonMillis, Layout.dueMillis(last));
+    }
+  }
+}

@@ -1,0 +1,123 @@
+package io.cornerstone.recipes.queue;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.kv.GetResult;
+import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.kv.PutOptions;
+import io.cornerstone.client.txn.Compare;
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.client.txn.Relation;
+import io.cornerstone.client.txn.TxnResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One operation that takes the first items that are still free, so that a consumer that loses a
+ * race gets the next items with the same request. Pure.
+ *
+ * <p>The candidates form blocks with one item per slot. The operation finds the first block with an
+ * unchanged item, by halves, since parsers limit the depth of a message. It takes each unchanged
+ * item of that block, and reads only their payloads.
+ *
+ * @param candidates the {@code ready} keys of items that were free, in the order of the queue
+ * @param slots the keys for the deliveries
+ * @param attached binds a key to the session
+ */
+record ClaimChain(
+    Layout layout, List<KeyValue> candidates, List<Bytes> slots, PutOptions attached) {
+  /**
+   * The cluster adds up the operations along a chain, and allows 128. The enclosing transaction
+   * needs one per slot and one more, the root one, and the claim at the end three.
+   */
+  private static final int OPS_MAX = 123;
+
+  /** An item that was taken, with the index of its slot. */
+  record Won(int slot, KeyValue entry, long token, @Nullable Bytes body) {
+    Won with(GetResult payload) {
+      return new Won(slot, entry, token, payload.first().map(KeyValue::value).orElse(null));
+    }
+  }
+
+  /** How many candidates fit into a chain. */
+  static int candidatesMax(int slots) {
+    return slots * (OPS_MAX / slots - 1);
+  }
+
+  Op op() {
+    return new Op.Nested(List.of(), search(0, candidates.size()), List.of());
+  }
+
+  private List<Op> search(int first, int end) {
+    if (end - first <= slots.size()) {
+      return IntStream.range(first, end)
+          .mapToObj(i -> claim(candidates.get(i), slots.get(i - first)))
+          .toList();
+    }
+    int middle = middle(first, end);
+    List<Compare> allChanged =
+        candidates.subList(first, middle).stream()
+            .map(kv -> compare(kv, Relation.NOT_EQUAL))
+            .toList();
+    return List.of(new Op.Nested(allChanged, search(middle, end), search(first, middle)));
+  }
+
+  private int middle(int first, int end) {
+    int blocks = (end - first + slots.size() - 1) / slots.size();
+    return first + blocks / 2 * slots.size();
+  }
+
+  private static Compare compare(KeyValue entry, Relation relation) {
+    return Compare.modRevision(entry.key(), relation, entry.modRevision());
+  }
+
+  private Op claim(KeyValue entry, Bytes slot) {
+    String id = Layout.idOf(entry.key());
+    return new Op.Nested(
+        List.of(compare(entry, Relation.EQUAL)),
+        List.of(
+            Op.put(entry.key(), Codec.DECIMAL.encode(Backlog.deliveries(entry) + 1)),
+            Op.put(slot, Bytes.of(id), attached),
+            Op.get(layout.body(id))),
+        List.of());
+  }
+
+  /** The items that the operation took, from its result and the revision of its transaction. */
+  List<Won> won(TxnResult result, long revision) {
+    TxnResult block = result;
+    int first = 0;
+    int end = candidates.size();
+    while (end - first > slots.size()) {
+      block = block.nested(0);
+      if (block.succeeded()) {
+        first = middle(first, end);
+      } else {
+        end = middle(first, end);
+      }
+    }
+    List<Won> won = new ArrayList<>();
+    for (int slot = 0; slot < block.results().size(); slot++) {
+      TxnResult claim = block.nested(slot);
+      if (claim.succeeded()) {
+        Bytes body = claim.get(2).first().map(KeyValue::value).orElse(null);
+        won.add(new Won(slot, candidates.get(first + slot), revision, body));
+      }
+    }
+    return won;
+  }
+
+  /** The items that an earlier attempt took, without payloads, from the slots that exist. */
+  List<Won> found(List<KeyValue> deliveries) {
+    List<Won> won = new ArrayList<>();
+    for (KeyValue delivery : deliveries) {
+      Bytes key = layout.ready(delivery.value().utf8());
+      int slot = slots.indexOf(delivery.key());
+      candidates.stream()
+          .filter(kv -> kv.key().equals(key) && kv.modRevision() < delivery.createRevision())
+          .forEach(kv -> won.add(new Won(slot, kv, delivery.createRevision(), null)));
+    }
+    return won;
+  }
+}

@@ -1,0 +1,200 @@
+package io.cornerstone.recipes.queue;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.EtcdException;
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.Registration;
+import io.cornerstone.client.kv.GetOptions;
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.client.watch.WatchBatch;
+import io.cornerstone.client.watch.WatchEnd;
+import io.cornerstone.client.watch.WatchEvent;
+import io.cornerstone.client.watch.WatchListener;
+import io.cornerstone.client.watch.Watcher;
+import io.cornerstone.protocol.StatusCode;
+import io.cornerstone.recipes.internal.SerialExecutor;
+import io.cornerstone.recipes.internal.contention.ContenderKey;
+import io.cornerstone.recipes.session.Session;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The place of a consumer among those that wait for an item. Belongs to the executor of {@link
+ * Takers}.
+ *
+ * <p>All waiting consumers watch the queue. With n free items, the first n of them act at once. The
+ * others act only if items stay free for a time that grows with their rank, since those before them
+ * may be dead. The line only reduces the number of requests; claims are correct without it.
+ */
+final class TakerLine {
+  private static final Duration PATIENCE = Duration.ofMillis(200);
+  private static final Duration PATIENCE_PER_RANK = Duration.ofMillis(50);
+
+  /** A timer is renewed after this time at the latest. */
+  private static final long DUE_MILLIS_MAX = Duration.ofDays(1).toMillis();
+
+  private final QueueSpec<?> spec;
+  private final SerialExecutor owner;
+  private final Session session;
+  private final Listener listener;
+  private final ContenderKey place;
+
+  /** The events since the consumer began to take, some of which its last read may have missed. */
+  private final List<WatchEvent> unseen = new ArrayList<>();
+
+  private State state = State.JOINING;
+  private Arrivals arrivals;
+  private @Nullable Watcher watcher;
+  private @Nullable Registration sessionEnd;
+  private @Nullable Registration timer;
+  private long timerMillis = Arrivals.NEVER;
+  private long freeSinceMillis = Arrivals.NEVER;
+
+  private enum State {
+    JOINING,
+    TAKING,
+    WAITING,
+    LEFT
+  }
+
+  /** Called in steps of the owner, and not after {@link #leave}. */
+  interface Listener {
+    /** The consumer has joined the line, or an item may be free for it. */
+    void onTurn();
+
+    /** The line is of no more use: after a failure, or since events or the session are gone. */
+    void onBroken(@Nullable Throwable failure);
+  }
+
+  TakerLine(QueueSpec<?> spec, SerialExecutor owner, Session session, Listener listener) {
+    this.spec = spec;
+    this.owner = owner;
+    this.session = session;
+    this.listener = listener;
+    this.place = new ContenderKey(session, spec.layout().takersInLine(), Bytes.EMPTY);
+    this.arrivals = new Arrivals(spec.layout(), 0);
+  }
+
+  Session session() {
+    return session;
+  }
+
+  /** Ends with a call of the listener, before which the consumer must not leave. */
+  void join() {
+    Op ahead =
+        Op.get(KeyRange.prefix(spec.layout().takersInLine()), GetOptions.DEFAULT.withCountOnly());
+    owner.whenDone(
+        place.enter(List.of(ahead), failure -> session.state().isFinal()),
+        this::joined,
+        listener::onBroken);
+  }
+
+  private void joined(TxnResult entered) {
+    state = State.TAKING;
+    arrivals = new Arrivals(spec.layout(), entered.succeeded() ? entered.get(0).count() : 0);
+    sessionEnd = session.onEnded(last -> owner.execute(() -> broken(null)));
+    watcher =
+        session
+            .client()
+            .watch()
+            .range(spec.layout().takeable())
+            .from(entered.revision() + 1)
+            .listen(new Changes());
+    listener.onTurn();
+  }
+
+  /** The consumer is about to read the queue, and will see all changes that have arrived. */
+  void beginTaking() {
+    state = State.TAKING;
+    unseen.clear();
+    setTimer(Arrivals.NEVER);
+  }
+
+  /** Waits for a turn after a read that found no free item. */
+  void await(ClaimResult.Empty<?> read) {
+    state = State.WAITING;
+    freeSinceMillis = Arrivals.NEVER;
+    arrivals.reset(read);
+    arrivals.itemsChanged(unseen);
+    unseen.clear();
+    decide();
+  }
+
+  private void changed(List<WatchEvent> events) {
+    arrivals.lineChanged(events);
+    if (state == State.TAKING) {
+      unseen.addAll(events);
+    } else if (state == State.WAITING) {
+      arrivals.itemsChanged(events);
+      decide();
+    }
+  }
+
+  private void decide() {
+    long now = spec.clock().millis();
+    freeSinceMillis = arrivals.free() == 0 ? Arrivals.NEVER : Math.min(freeSinceMillis, now);
+    long since = Math.min(freeSinceMillis, arrivals.dueMillis());
+    long rank = arrivals.rank();
+    long patience = rank == 0 ? 0 : PATIENCE.plus(PATIENCE_PER_RANK.multipliedBy(rank)).toMillis();
+    if (arrivals.free() > rank || since <= now - patience) {
+      listener.onTurn();
+    } else {
+      setTimer(since > Arrivals.NEVER - patience ? Arrivals.NEVER : since + patience);
+    }
+  }
+
+  private void setTimer(long atMillis) {
+    if (atMillis == timerMillis) {
+      return;
+    }
+    if (timer != null) {
+      timer.close();
+    }
+    timerMillis = atMillis;
+    long delay = Math.max(1, Math.min(DUE_MILLIS_MAX, atMillis - spec.clock().millis()));
+    timer =
+        atMillis == Arrivals.NEVER
+            ? null
+            : owner.schedule(Duration.ofMillis(delay), listener::onTurn);
+  }
+
+  private void broken(@Nullable Throwable failure) {
+    if (state != State.LEFT) {
+      listener.onBroken(failure);
+    }
+  }
+
+  /** Completes when the key in the line is gone. */
+  CompletableFuture<Void> leave() {
+    state = State.LEFT;
+    setTimer(Arrivals.NEVER);
+    if (watcher != null) {
+      watcher.close();
+    }
+    if (sessionEnd != null) {
+      sessionEnd.close();
+    }
+    return place.abandon();
+  }
+
+  private final class Changes implements WatchListener {
+    @Override
+    public void onEvents(WatchBatch batch) {
+      owner.execute(() -> changed(batch.events()));
+    }
+
+    @Override
+    public void onClosed(WatchEnd end) {
+      EtcdException failure =
+          end instanceof WatchEnd.Refused refused && !refused.isHistoryChange()
+              ? new EtcdException(
+                  StatusCode.FAILED_PRECONDITION, refused.error().orElse(null), refused.reason())
+              : null;
+      owner.execute(() -> broken(failure));
+    }
+  }
+}
