@@ -3,6 +3,7 @@ package io.cornerstone.recipes.lock;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.JointAcquirer;
 import io.cornerstone.recipes.internal.contention.JointHold;
@@ -17,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * A request for a {@link Mutex} that can stay blocked after its hold has ended. It puts a second
  * key with its own lease at the same position of the queue. The lock is free when both keys are
- * gone.
+ * gone. If the second lease ends during the wait, the request queues again with a new one.
  */
 abstract class AfterHold implements JointAcquirer.Entry {
   private final Session session;
@@ -76,8 +77,14 @@ abstract class AfterHold implements JointAcquirer.Entry {
   @Override
   public CompletableFuture<List<JointAcquirer.Part>> open() {
     Client client = session.client();
-    return ttl(client)
-        .thenCompose(ttl -> Session.open(client, ttl))
+    return Retry.untilAnswered(
+            client,
+            () -> ttl(client).thenCompose(ttl -> Session.open(client, ttl)),
+            failure -> session.state().isFinal())
+        .exceptionallyCompose(
+            failure ->
+                CompletableFuture.failedFuture(
+                    session.state().isFinal() ? session.expired() : failure))
         .thenApply(
             opened -> {
               second = Optional.of(opened);
