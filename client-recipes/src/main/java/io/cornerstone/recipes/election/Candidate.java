@@ -8,15 +8,14 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.internal.Blocking;
-import io.cornerstone.recipes.internal.Delays;
-import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.Slot;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,13 +42,41 @@ public final class Candidate implements AutoCloseable {
   private final Bytes value;
   private final Listener listener;
   private final Slot sessions = new Slot();
+  private final Slot pause = new Slot();
+  private final SerialExecutor steps;
 
-  /** The current or the last candidacy. */
-  private final AtomicReference<CompletableFuture<LeaderKey>> candidacy =
-      new AtomicReference<>(new CompletableFuture<>());
+  /**
+   * The listener gets the calls for one leadership before the next campaign starts.
+   *
+   * <pre>
+   * IDLE         a session is open                              CAMPAIGNING
+   * CAMPAIGNING  elected                                        LEADING
+   *              the session has ended, or closed               IDLE
+   *              the cluster refuses                            PAUSED
+   * LEADING      the listener knows of the end                  IDLE
+   *              the same, after onElected has thrown           PAUSED
+   * PAUSED       the pause is over, or a new session is open    IDLE
+   * </pre>
+   *
+   * A closed candidate stays IDLE.
+   */
+  private enum State {
+    IDLE,
+    CAMPAIGNING,
+    LEADING,
+    PAUSED
+  }
 
+  private State state = State.IDLE;
+  private @Nullable Session session; // The newest.
+  private CompletableFuture<LeaderKey> candidacy = new CompletableFuture<>(); // Or the last one.
+  private boolean isRefused; // Since the last election.
+
+  /** The current or the last leadership. Steps publish it for the threads of the user. */
+  private volatile @Nullable LeaderKey leader;
+
+  /** Set by the thread that closes, so that it takes effect before steps that are queued. */
   private volatile boolean isClosed;
-  private volatile boolean isRefused; // Since the last election.
 
   /** Called on the client's callback executor. */
   @FunctionalInterface
@@ -88,6 +115,7 @@ public final class Candidate implements AutoCloseable {
     this.election = election;
     this.value = value;
     this.listener = listener;
+    this.steps = new SerialExecutor(election.client().callbackExecutor());
   }
 
   /**
@@ -102,60 +130,95 @@ public final class Candidate implements AutoCloseable {
             requireNonNull(election, "election"),
             requireNonNull(value, "value"),
             requireNonNull(listener, "listener"));
-    candidate.sessions.put(sessions.onSession(candidate::campaign));
+    candidate.sessions.put(
+        sessions.onSession(next -> candidate.steps.execute(() -> candidate.opened(next))));
     return candidate;
   }
 
   /** The current leadership; empty while this process does not lead. */
   public Optional<Leadership> leadership() {
-    CompletableFuture<LeaderKey> last = requireNonNull(candidacy.get());
-    return last.isDone() && !last.isCompletedExceptionally()
-        ? Optional.<Leadership>of(last.join()).filter(Leadership::isHeld)
-        : Optional.empty();
+    return Optional.<Leadership>ofNullable(leader).filter(Leadership::isHeld);
   }
 
-  private void campaign(Session session) {
-    if (isClosed || session.state().isFinal()) {
-      return; // Continues with the next session of the keeper.
+  private void opened(Session next) {
+    if (next.state().isFinal() || next.equals(session)) {
+      return; // Its successor may have been reported first.
     }
-    CompletableFuture<LeaderKey> elected =
-        election.candidacy(session, value, LeaderKey::won).acquire();
-    // If the session has ended meanwhile, the next one may already have a candidacy.
-    var unusedCurrent = candidacy.updateAndGet(last -> session.state().isFinal() ? last : elected);
-    if (isClosed) {
-      closeAsync();
+    session = next;
+    // A candidacy that cannot be cancelled has a result, whose step follows.
+    if (state == State.CAMPAIGNING ? candidacy.cancel(true) : state != State.LEADING) {
+      campaign();
     }
+  }
+
+  private void campaign() {
+    state = State.IDLE;
+    pause.put(() -> {});
+    Session current = session;
+    if (isClosed || current == null || current.state().isFinal()) {
+      return;
+    }
+    state = State.CAMPAIGNING;
+    CompletableFuture<LeaderKey> next = new CompletableFuture<>();
+    candidacy = next;
+    steps.whenDone(
+        next,
+        this::elected,
+        failure -> {
+          if (next == candidacy) {
+            failed(current, failure);
+          }
+        });
+    steps.deliver(() -> contend(current, next));
+  }
+
+  /** Not a step, so that a slow start does not delay the campaign of the next session. */
+  private void contend(Session current, CompletableFuture<LeaderKey> result) {
+    if (result.isDone()) {
+      return;
+    }
+    CompletableFuture<LeaderKey> won = election.candidacy(current, value, LeaderKey::won).acquire();
+    var unusedCancel = result.whenComplete((key, failure) -> won.cancel(true));
     var unused =
-        elected.whenComplete(
+        won.whenComplete(
             (key, failure) -> {
-              if (failure == null) {
-                elected(session, key);
-              } else {
-                failed(session, Retry.unwrap(failure));
+              if (failure != null) {
+                result.completeExceptionally(failure);
+              } else if (!result.complete(key)) {
+                key.release();
               }
             });
   }
 
-  private void failed(Session session, Throwable failure) {
-    if (isClosed || session.state().isFinal()) {
+  private void failed(Session used, Throwable failure) {
+    if (isClosed || used.state().isFinal()) {
+      campaign();
       return;
     }
     if (!isRefused) {
       isRefused = true;
       LOG.warn("the cluster refuses a candidacy; trying again", failure);
     }
-    campaignLater(session);
+    campaignLater();
   }
 
-  private void campaignLater(Session session) {
-    Delays.after(FAILURE_PAUSE, session.client().callbackExecutor())
-        .execute(() -> campaign(session));
+  private void campaignLater() {
+    state = State.PAUSED;
+    pause.put(steps.schedule(FAILURE_PAUSE, this::campaign));
   }
 
-  private void elected(Session session, LeaderKey key) {
+  private void elected(LeaderKey key) {
+    state = State.LEADING;
     isRefused = false;
+    leader = key;
+    steps.deliver(() -> lead(key));
+  }
+
+  /** Makes all calls of the listener for one leadership. Not a step. */
+  private void lead(LeaderKey key) {
     if (isClosed) {
-      return; // The close releases the leadership.
+      steps.execute(this::campaign); // The close releases the leadership.
+      return;
     }
     try {
       listener.onElected(key);
@@ -166,7 +229,7 @@ public final class Candidate implements AutoCloseable {
               .whenComplete(
                   (outcome, refusal) -> {
                     reportEnd(key);
-                    campaignLater(session);
+                    steps.execute(this::campaignLater);
                   });
       return;
     }
@@ -181,7 +244,7 @@ public final class Candidate implements AutoCloseable {
                     reportLoss(key, lost.join());
                   }
                   reportEnd(key);
-                  campaign(session);
+                  steps.execute(this::campaign);
                 });
   }
 
@@ -209,10 +272,27 @@ public final class Candidate implements AutoCloseable {
   public CompletableFuture<Void> closeAsync() {
     isClosed = true;
     sessions.close();
-    CompletableFuture<LeaderKey> last = requireNonNull(candidacy.get());
-    return last.cancel(true) || last.isCompletedExceptionally()
-        ? CompletableFuture.completedFuture(null)
-        : last.join().release().thenAccept(outcome -> {});
+    pause.close();
+    LeaderKey current = leader;
+    // On this thread, since work that closes its own candidate must not be interrupted.
+    CompletableFuture<?> released =
+        current == null ? CompletableFuture.completedFuture(null) : current.release();
+    CompletableFuture<Void> withdrawn = new CompletableFuture<>();
+    steps.execute(() -> withdraw(current, withdrawn));
+    return CompletableFuture.allOf(released, withdrawn);
+  }
+
+  /** Ends the last candidacy, which may have been won since the close looked at the leader. */
+  private void withdraw(@Nullable LeaderKey released, CompletableFuture<Void> withdrawn) {
+    CompletableFuture<LeaderKey> last = candidacy;
+    if (last.cancel(true) || last.isCompletedExceptionally() || last.join().equals(released)) {
+      steps.deliver(() -> withdrawn.complete(null));
+    } else {
+      steps.whenDone(
+          last.join().release(),
+          outcome -> steps.deliver(() -> withdrawn.complete(null)),
+          refusal -> steps.deliver(() -> withdrawn.completeExceptionally(refusal)));
+    }
   }
 
   /** As {@link #closeAsync}, and waits for it, at most as long as the client's call timeout. */

@@ -217,6 +217,7 @@ public class OwnedKey implements Hold {
             .whenComplete(
                 (existed, failure) -> {
                   if (failure != null) {
+                    endWithSession();
                     next.completeExceptionally(Retry.unwrap(failure));
                   } else {
                     next.complete(
@@ -227,6 +228,12 @@ public class OwnedKey implements Hold {
                   }
                 });
     return next.copy();
+  }
+
+  /** The key stays until a later release succeeds, or until the session ends. */
+  private void endWithSession() {
+    Registration end = session.onEnded(last -> over.complete(null));
+    var unused = over.thenRun(end::close);
   }
 
   @Override
