@@ -209,6 +209,10 @@ public final class Mutex {
    * Hold#onReleaseRequested}. If it does not release the lock within the grace period, it loses the
    * lock. Does nothing if the lock is free or held by this session.
    *
+   * <p>The grace period starts when the request is stored. After it, a live holder stops its work
+   * and deletes its key by itself. The key of any other holder stays for one TTL of its session,
+   * since it may still rely on the lock. The future completes when the key is gone.
+   *
    * @param reason a text for the holder
    * @param grace how long the holder may take; positive
    * @return true if the lock was free or the holder released it; false if the holder lost it
