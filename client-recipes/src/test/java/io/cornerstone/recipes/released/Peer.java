@@ -1,0 +1,55 @@
+package io.cornerstone.recipes.released;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** A process that uses one version of the recipes. Both versions share these types. */
+public interface Peer extends AutoCloseable {
+  /** What a contender asks for. A semaphore has three permits. */
+  enum Kind {
+    MUTEX,
+    READER,
+    WRITER,
+    PERMIT,
+    LEADER
+  }
+
+  /** A hold. */
+  record Held(long token, Runnable release) {}
+
+  /** A delivery. */
+  record Item(String payload, int deliveries, Runnable ack, Runnable nack) {}
+
+  CompletableFuture<Held> acquire(Kind kind, String name);
+
+  Optional<Held> tryAcquire(Kind kind, String name);
+
+  long leaderToken(String name);
+
+  /** Puts an item into a queue that delivers it at most twice. */
+  void put(String queue, String payload, int priority, Duration delay);
+
+  CompletableFuture<Item> take(String queue);
+
+  /** The numbers of waiting, taken, delayed and dead items. */
+  List<Long> counts(String queue);
+
+  /** Returns the dead items to the queue, and their payloads to the caller. */
+  List<String> replayDead(String queue);
+
+  CompletableFuture<Long> add(String counter, long delta);
+
+  long count(String counter);
+
+  void register(String service, String instance);
+
+  List<String> instances(String service);
+
+  /** Revokes the leases of the process, as their expiry does. */
+  void expire();
+
+  @Override
+  void close();
+}

@@ -1,0 +1,222 @@
+package io.cornerstone.recipes.released;
+
+import static io.cornerstone.recipes.released.RecipesPeer.get;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.client.Client;
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.lock.Semaphore;
+import io.cornerstone.recipes.released.Peer.Held;
+import io.cornerstone.recipes.released.Peer.Item;
+import io.cornerstone.recipes.released.Peer.Kind;
+import io.cornerstone.recipes.session.Session;
+import io.cornerstone.testkit.cluster.TestCluster;
+import io.cornerstone.testkit.junit.WithCluster;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * The recipes of the release share their names with those of this tree. Runs with {@code
+ * -Dcornerstone.released=DIR}, a built source tree of the release.
+ */
+@WithCluster
+@EnabledIfSystemProperty(named = "cornerstone.released", matches = ".+")
+class ReleasedRecipesIT {
+  private static Class<? extends Peer> releasedType;
+
+  private Client client;
+  private Peer released;
+  private Peer current;
+
+  @BeforeAll
+  static void load() throws Exception {
+    // Stays open: the threads of a closed client can still load classes.
+    URLClassLoader loader =
+        RecipesPeer.loaderOf(Path.of(System.getProperty("cornerstone.released")));
+    releasedType = loader.loadClass(RecipesPeer.class.getName()).asSubclass(Peer.class);
+    assertThat(loader.loadClass(Semaphore.class.getName())).isNotSameAs(Semaphore.class);
+  }
+
+  @BeforeEach
+  void start(TestCluster cluster, Client client) throws Exception {
+    this.client = client;
+    released = releasedType.getConstructor(List.class).newInstance(cluster.endpoints());
+    current = new RecipesPeer(cluster.endpoints());
+  }
+
+  @AfterEach
+  void stop() {
+    released.close();
+    current.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "MUTEX, 1, MUTEX",
+    "WRITER, 1, WRITER",
+    "WRITER, 1, READER",
+    "READER, 2, WRITER",
+    "PERMIT, 3, PERMIT",
+    "LEADER, 1, LEADER"
+  })
+  void holdersExcludeTheOtherVersion(Kind holding, int holders, Kind waiting) {
+    for (Peer first : List.of(released, current)) {
+      Peer second = first == released ? current : released;
+      String name = holding + "-" + waiting + "-" + (first == released);
+      List<Held> holds = new ArrayList<>();
+      for (int i = 0; i < holders; i++) { // Shared holds are shared between the versions.
+        holds.add(get((i == 1 ? second : first).acquire(holding, name)));
+      }
+      assertThat(second.tryAcquire(waiting, name)).isEmpty();
+      awaitKeys(name, holders);
+      CompletableFuture<Held> waiter = second.acquire(waiting, name);
+      awaitKeys(name, holders + 1);
+      if (holding == Kind.LEADER) {
+        assertThat(second.leaderToken(name)).isEqualTo(holds.get(0).token());
+      }
+      assertThat(waiter).isNotDone();
+
+      holds.forEach(hold -> hold.release().run());
+
+      assertThat(get(waiter).token()).isGreaterThan(holds.get(holders - 1).token());
+    }
+  }
+
+  @Test
+  void severalPermitsCountForTheRelease() {
+    try (Session session = get(Session.open(client))) {
+      Semaphore semaphore = new Semaphore(session, "several", 3);
+      Hold two = get(semaphore.acquire(2));
+      Held third = get(released.acquire(Kind.PERMIT, "several"));
+      assertThat(released.tryAcquire(Kind.PERMIT, "several")).isEmpty();
+      awaitKeys("several", 3);
+      CompletableFuture<Hold> all = semaphore.acquire(3);
+      awaitKeys("several", 6);
+      CompletableFuture<Held> last = released.acquire(Kind.PERMIT, "several");
+      two.close();
+      awaitKeys("several", 5);
+      assertThat(all).isNotDone();
+
+      third.release().run();
+      Hold three = get(all);
+      awaitKeys("several", 4);
+      assertThat(last).isNotDone();
+      three.close();
+
+      assertThat(get(last).token()).isGreaterThan(three.fencingToken());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void itemsInEveryStateAreReadWhole(boolean isWrittenByRelease) {
+    Peer writer = isWrittenByRelease ? released : current;
+    Peer reader = isWrittenByRelease ? current : released;
+    String queue = "states-" + isWrittenByRelease;
+    writer.put(queue, "dead", 0, Duration.ZERO);
+    get(writer.take(queue)).nack().run();
+    get(writer.take(queue)).nack().run();
+    writer.put(queue, "in flight", 0, Duration.ZERO);
+    get(writer.take(queue));
+    writer.put(queue, "ready", 0, Duration.ZERO);
+    writer.put(queue, "urgent", 5, Duration.ZERO);
+    writer.put(queue, "tomorrow", 0, Duration.ofDays(1));
+    assertThat(reader.counts(queue)).containsExactly(2L, 1L, 1L, 1L);
+
+    assertThat(handle(reader, queue)).isEqualTo("urgent 1");
+    assertThat(handle(reader, queue)).isEqualTo("ready 1");
+    writer.put(queue, "soon", 0, Duration.ofMillis(100));
+    assertThat(handle(reader, queue)).isEqualTo("soon 1");
+    writer.expire();
+    assertThat(handle(reader, queue)).isEqualTo("in flight 2");
+    assertThat(reader.replayDead(queue)).containsExactly("dead");
+    assertThat(handle(reader, queue)).isEqualTo("dead 1");
+
+    assertThat(reader.counts(queue)).containsExactly(0L, 0L, 1L, 0L);
+  }
+
+  @Test
+  void bothVersionsWorkOnOneQueue() {
+    int each = 20;
+    List<String> handled = new CopyOnWriteArrayList<>();
+    List<CompletableFuture<Void>> threads = new ArrayList<>();
+    for (int t = 0; t < 4; t++) {
+      Peer peer = t % 2 == 0 ? released : current;
+      int first = t * each;
+      threads.add(repeat(each, i -> peer.put("mixed", "" + (first + i), 0, Duration.ZERO)));
+      threads.add(repeat(each, i -> handled.add(handle(peer, "mixed"))));
+    }
+    threads.forEach(RecipesPeer::get);
+
+    assertThat(handled)
+        .containsExactlyInAnyOrderElementsOf(
+            IntStream.range(0, 4 * each).mapToObj(i -> i + " 1").toList());
+    assertThat(released.counts("mixed")).containsOnly(0L);
+    assertThat(current.counts("mixed")).containsOnly(0L);
+  }
+
+  @Test
+  void incrementsOfBothVersionsAddUp() {
+    get(released.add("counter", 1_000));
+    assertThat(current.count("counter")).isEqualTo(1_000);
+    List<Long> results = new CopyOnWriteArrayList<>();
+
+    List.of(released, current, released, current).stream()
+        .map(peer -> repeat(15, i -> results.add(get(peer.add("counter", 1)))))
+        .toList()
+        .forEach(RecipesPeer::get);
+
+    assertThat(results)
+        .containsExactlyInAnyOrderElementsOf(LongStream.rangeClosed(1_001, 1_060).boxed().toList());
+    assertThat(released.count("counter")).isEqualTo(1_060);
+    assertThat(current.count("counter")).isEqualTo(1_060);
+  }
+
+  @Test
+  void bothVersionsSeeAllRegistrations() {
+    released.register("service", "old:1");
+    current.register("service", "new:1");
+
+    assertThat(current.instances("service")).containsExactlyInAnyOrder("old:1", "new:1");
+    assertThat(released.instances("service")).containsExactlyInAnyOrder("old:1", "new:1");
+  }
+
+  /** Takes and acknowledges an item. Returns its payload and its number of deliveries. */
+  private static String handle(Peer peer, String queue) {
+    Item item = get(peer.take(queue));
+    item.ack().run();
+    return item.payload() + " " + item.deliveries();
+  }
+
+  private static CompletableFuture<Void> repeat(int times, IntConsumer action) {
+    return CompletableFuture.runAsync(
+        () -> IntStream.range(0, times).forEach(action), task -> new Thread(task).start());
+  }
+
+  private void awaitKeys(String name, int count) {
+    BooleanSupplier isReached =
+        () -> get(client.kv().get(KeyRange.prefix(name + "/"))).count() == count;
+    long until = System.nanoTime() + Duration.ofSeconds(30).toNanos();
+    while (!isReached.getAsBoolean()) {
+      assertThat(System.nanoTime() - until).as("%d keys under %s", count, name).isNegative();
+    }
+  }
+}
