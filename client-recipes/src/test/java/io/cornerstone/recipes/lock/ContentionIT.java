@@ -12,8 +12,12 @@ import io.cornerstone.recipes.session.Session;
 import io.cornerstone.testkit.junit.WithCluster;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -67,6 +71,39 @@ class ContentionIT {
     holds.forEach(Hold::close);
 
     assertThat(get(healthy).isHeld()).isTrue();
+  }
+
+  @Test
+  void threadsOfCohortsAndOfAPlainMutexExcludeEachOther() throws Exception {
+    CohortMutex first = new CohortMutex(session, "cohorts");
+    CohortMutex second = new CohortMutex(session, "cohorts", Duration.ofMillis(1));
+    Mutex plain = new Mutex(session, "cohorts");
+    List<Supplier<CompletableFuture<Hold>>> threads = new ArrayList<>();
+    threads.addAll(Collections.nCopies(4, first::acquire));
+    threads.addAll(Collections.nCopies(4, second::acquire));
+    threads.add(plain::acquire);
+    AtomicInteger inside = new AtomicInteger();
+    List<Long> tokens = new CopyOnWriteArrayList<>();
+    List<CompletableFuture<Void>> ends = new ArrayList<>();
+    for (Supplier<CompletableFuture<Hold>> acquire : threads) {
+      Runnable rounds =
+          () -> {
+            for (int i = 0; i < 10; i++) {
+              try (Hold hold = acquire.get().join()) {
+                assertThat(inside.incrementAndGet()).isOne();
+                tokens.add(hold.fencingToken());
+                inside.decrementAndGet();
+              }
+            }
+          };
+      ends.add(CompletableFuture.runAsync(rounds, task -> new Thread(task).start()));
+    }
+
+    for (CompletableFuture<Void> end : ends) {
+      get(end);
+    }
+    assertThat(tokens).hasSize(90).isSorted();
+    Queues.await(client, "cohorts/", 0);
   }
 
   @Test
