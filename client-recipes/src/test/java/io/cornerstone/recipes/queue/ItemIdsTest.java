@@ -113,6 +113,25 @@ class ItemIdsTest {
   }
 
   @Test
+  void aPutWithAKeyWhoseResponseIsLostReturnsItsOwnId() {
+    QueueRig.run(
+        rig -> {
+          rig.await(rig.queue.put("registers"));
+          rig.drain();
+          rig.tapped.holdNext("commit").complete(null); // The read.
+          rig.tapped.loseNextAnswer("commit", QueueRig.lost());
+          CompletableFuture<Void> repeat = rig.tapped.holdNext("commit");
+          CompletableFuture<String> id = rig.queue.submit("once", KEYED);
+          Delivery<String> item = rig.await(rig.other().take());
+          rig.await(item.ack());
+          repeat.complete(null);
+
+          assertThat(rig.await(id)).isEqualTo(item.itemId());
+          assertThat(rig.itemKeys()).isEmpty();
+        });
+  }
+
+  @Test
   void waitingAndDelayedItemsCanBeCancelledOnce() {
     QueueRig.run(
         rig -> {
