@@ -9,15 +9,14 @@ import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.queue.PutBatch.Outcome;
 import io.cornerstone.recipes.queue.PutBatch.Writer;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.session.SessionExpiredException;
 import io.cornerstone.recipes.session.SessionKeeper;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -46,8 +45,6 @@ import org.jspecify.annotations.Nullable;
  * without a key in that session, and otherwise READING. A failure also leads there.
  */
 final class Producer {
-  private static final Duration PROBE_PAUSE = Duration.ofSeconds(1);
-
   private enum State {
     IDLE,
     AWAITING_SESSION,
@@ -151,11 +148,10 @@ final class Producer {
     }
   }
 
-  /** A keeper whose client is closed opens no session and reports nothing, so a read finds out. */
   private void awaitSession() {
     state = State.AWAITING_SESSION;
     sessionWait.add(sessions.onSession(session -> owner.execute(this::sessionOpened)));
-    probe();
+    sessionWait.add(sessions.onEnded(() -> owner.execute(this::keeperEnded)));
   }
 
   private void sessionOpened() {
@@ -164,22 +160,10 @@ final class Producer {
     }
   }
 
-  private void probe() {
-    CompletableFuture<?> read = sessions.client().kv().get(spec.layout().gate());
-    Registration wait = sessionWait.get(0);
-    owner.whenDone(read, answer -> probed(wait, null), failure -> probed(wait, failure));
-  }
-
-  private void probed(Registration wait, @Nullable Throwable failure) {
-    if (!sessionWait.contains(wait)) {
-      return;
-    }
-    if (failure instanceof EtcdException refused && refused.code() == StatusCode.CANCELLED) {
-      fail(pending, refused);
+  private void keeperEnded() {
+    if (state == State.AWAITING_SESSION) {
+      fail(pending, new SessionExpiredException("the session keeper or its client is closed"));
       next();
-    } else {
-      sessionWait.subList(1, sessionWait.size()).clear(); // The timer that has run.
-      sessionWait.add(owner.schedule(PROBE_PAUSE, this::probe));
     }
   }
 

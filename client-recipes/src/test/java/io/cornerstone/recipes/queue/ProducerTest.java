@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.client.Bytes;
-import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.recipes.session.SessionExpiredException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +23,19 @@ class ProducerTest {
           rig.client.close();
           rig.settle();
 
-          assertThat(rig.failureOf(rig.queue.put("job"))).isInstanceOf(EtcdException.class);
+          assertThat(rig.failureOf(rig.queue.put("job")))
+              .isInstanceOf(SessionExpiredException.class);
+        });
+  }
+
+  @Test
+  void aPutFailsIfNoSessionWillFollow() {
+    QueueRig.run(
+        rig -> {
+          rig.await(rig.sessions.closeAsync());
+
+          assertThat(rig.failureOf(rig.queue.put("job")))
+              .isInstanceOf(SessionExpiredException.class);
         });
   }
 
