@@ -105,6 +105,13 @@ public final class TappedClient {
                         }));
   }
 
+  /** Returns the answer to the next call of this name, which also arrives as usual. */
+  public CompletableFuture<Object> nextAnswer(String method) {
+    CompletableFuture<Object> seen = new CompletableFuture<>();
+    onNext(method, call -> () -> call.get().whenComplete((answer, none) -> seen.complete(answer)));
+    return seen;
+  }
+
   /** The next call of this name fails at once, but is sent later, with the returned future. */
   public CompletableFuture<Void> delayNext(String method, Throwable failure) {
     CompletableFuture<Void> gate = new CompletableFuture<>();

@@ -203,6 +203,26 @@ class CohortMutexTest {
   }
 
   @Test
+  void aForcedReleaseEndsTheTurn() {
+    simulate(
+        () -> {
+          Hold first = world.await(cohort.acquire());
+          CompletableFuture<Void> call = first.callAsync(CompletableFuture::new);
+          CompletableFuture<Hold> other = waiting(plain.acquire());
+          CompletableFuture<Hold> second = waiting(cohort.acquire());
+
+          assertThat(world.await(plain.requestRelease("now", MOMENT))).isFalse();
+
+          assertThat(failureOf(call)).isInstanceOf(HoldLostException.class);
+          world.await(other);
+          first.release();
+          waiting(second);
+          other.join().release();
+          assertThat(world.await(second).isHeld()).isTrue();
+        });
+  }
+
+  @Test
   void aRefusedReleaseCanBeRepeated() {
     simulate(
         () -> {
