@@ -41,6 +41,17 @@ public interface KeepAlive extends AutoCloseable {
   }
 
   /**
+   * Finds out whether the cluster still has the history in which this handle was created, and was
+   * not restored from a backup since. Also works after a loss. Waits while the cluster is
+   * unreachable, until the future is cancelled; does not complete once the client is closed.
+   *
+   * @return true if the cluster has responded and shows no sign of another history
+   */
+  default CompletableFuture<Boolean> isSameHistory() {
+    return CompletableFuture.completedFuture(false);
+  }
+
+  /**
    * Stops renewing the lease. The lease is not revoked; it expires. Does nothing when repeated or
    * when the lease is lost.
    */

@@ -8,10 +8,12 @@ import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.GetOptions;
+import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.lease.KeepAlive;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.internal.Blocking;
 import io.cornerstone.recipes.internal.Delays;
 import io.cornerstone.recipes.internal.Listeners;
@@ -37,7 +39,11 @@ import java.util.function.Consumer;
  * <p>A session is lost when the cluster has ended its lease, when the lease was not renewed in time
  * by the monotonic clock of this process, when the cluster was restored from a backup or has lost
  * its data, or when the client is closed. A lost session cannot be restored; open another one, or
- * use a {@link SessionKeeper}. Thread-safe.
+ * use a {@link SessionKeeper}.
+ *
+ * <p>A lease that was not renewed in time may still exist, because a cluster extends all leases
+ * after an outage. The session revokes it once the cluster responds, unless the session is detached
+ * or the cluster was restored. Thread-safe.
  */
 public final class Session implements AutoCloseable {
   /** The default TTL, as in etcd's Go client. */
@@ -55,6 +61,7 @@ public final class Session implements AutoCloseable {
   private final CompletableFuture<Void> lost = new CompletableFuture<>();
   private final AtomicBoolean closed = new AtomicBoolean();
   private final CompletableFuture<Void> revoked = new CompletableFuture<>();
+  private final LostLease lostLease;
   private final Deque<String> freeSuffixes = new ConcurrentLinkedDeque<>();
   private final long firstSuffix; // 0 unless the session was resumed.
   private final AtomicLong suffixes;
@@ -66,6 +73,7 @@ public final class Session implements AutoCloseable {
     this.firstSuffix = firstSuffix;
     this.suffixes = new AtomicLong(firstSuffix);
     this.endListeners = new Listeners<>(client.callbackExecutor());
+    this.lostLease = new LostLease(client, keepAlive);
     this.log = new SessionLog(keepAlive.id());
     Registration unusedLog = states.add(log::changed);
     var unused = keepAlive.ended().thenAccept(this::ended);
@@ -146,18 +154,32 @@ public final class Session implements AutoCloseable {
     CompletableFuture<Session> result = new CompletableFuture<>();
     // The keys that the former process left were named when the store had fewer revisions.
     var unused =
-        client
-            .kv()
-            .get(KeyRange.single("session"), GetOptions.DEFAULT.withCountOnly())
+        currentRevision(client)
             .whenComplete(
-                (read, failure) -> {
+                (revision, failure) -> {
                   if (failure != null) {
                     result.completeExceptionally(Retry.unwrap(failure));
                   } else if (!result.isDone()) {
-                    resume(client, lease, read.revision() << SUFFIXES_PER_REVISION_LOG, result);
+                    resume(client, lease, revision << SUFFIXES_PER_REVISION_LOG, result);
                   }
                 });
     return result;
+  }
+
+  /** A grant is linearizable too, and needs no permission for any key. Its lease expires. */
+  private static CompletableFuture<Long> currentRevision(Client client) {
+    return client
+        .kv()
+        .get(KeyRange.single("session"), GetOptions.DEFAULT.withCountOnly())
+        .thenApply(GetResult::revision)
+        .exceptionallyCompose(
+            failure ->
+                has(failure, StatusCode.PERMISSION_DENIED)
+                    ? client
+                        .leases()
+                        .grant(Duration.ofSeconds(1))
+                        .thenApply(granted -> granted.header().revision())
+                    : CompletableFuture.failedFuture(failure));
   }
 
   private static void resume(
@@ -191,6 +213,11 @@ public final class Session implements AutoCloseable {
     }
     log.ended(last, lossDetail());
     endListeners.tell(last);
+    if (last.equals(new LeaseState.Lost(LeaseState.LostCause.NOT_CONFIRMED_IN_TIME))) {
+      lostLease.revoke();
+    } else {
+      lostLease.leave();
+    }
     if (!closed.get()) {
       lost.complete(null);
     }
@@ -264,6 +291,11 @@ public final class Session implements AutoCloseable {
    */
   public Registration onState(Consumer<? super LeaseState> listener) {
     return states.add(requireNonNull(listener, "listener"));
+  }
+
+  /** Completes after the end of the session, when it no longer tries to revoke a lost lease. */
+  CompletableFuture<Void> settled() {
+    return lostLease.settled();
   }
 
   /** The number of listeners for the end of the session. */
@@ -343,6 +375,7 @@ public final class Session implements AutoCloseable {
    * session is closed.
    */
   public void detach() {
+    lostLease.leave();
     if (closed.compareAndSet(false, true)) {
       keepAlive.close();
       revoked.complete(null);
@@ -358,12 +391,18 @@ public final class Session implements AutoCloseable {
             .whenComplete(
                 (answer, failure) -> {
                   timeout.complete(false);
-                  if (failure == null || isUnknownLease(failure)) {
+                  if (failure == null
+                      || isUnknownLease(failure)
+                      || has(failure, StatusCode.CANCELLED)) {
                     revoked.complete(null);
                   } else {
                     revoked.completeExceptionally(failure);
                   }
                 });
+  }
+
+  private static boolean has(Throwable failure, StatusCode code) {
+    return Retry.unwrap(failure) instanceof EtcdException e && e.code() == code;
   }
 
   private static boolean isUnknownLease(Throwable failure) {

@@ -34,6 +34,9 @@ public final class SessionKeeper implements AutoCloseable {
   private static final long PAUSE_MILLIS = 50;
   private static final long PAUSE_MILLIS_MAX = 5_000;
 
+  /** The longest time for which a new session waits until the lease of the lost one is revoked. */
+  private static final Duration REVOCATION_WAIT = Duration.ofSeconds(10);
+
   private final Client client;
   private final Duration ttl;
   private final Listeners<Boolean> endListeners;
@@ -42,6 +45,7 @@ public final class SessionKeeper implements AutoCloseable {
   private final List<Consumer<? super Session>> listeners = new ArrayList<>();
   private CompletableFuture<Session> lastOpening = new CompletableFuture<>();
   private @Nullable Session current;
+  private @Nullable Session previous; // The last session that was lost.
   private boolean isClosed;
   private boolean isRecovering; // A session was lost, or could not be opened.
 
@@ -116,22 +120,35 @@ public final class SessionKeeper implements AutoCloseable {
 
   private void open(long pauseMillis) {
     CompletableFuture<Session> opening;
+    Session lost;
     synchronized (lock) {
       if (isClosed) {
         return;
       }
       opening = Session.open(client, ttl);
       lastOpening = opening;
+      lost = previous;
     }
     var unused =
         opening.whenComplete(
             (session, failure) -> {
               if (failure == null) {
-                opened(session);
+                afterRevocation(lost, () -> opened(session));
               } else {
                 failed(Retry.unwrap(failure), pauseMillis);
               }
             });
+  }
+
+  /** The keys of the lost session go first, so that a process is never in a group twice. */
+  private void afterRevocation(@Nullable Session lost, Runnable then) {
+    if (lost == null) {
+      then.run();
+      return;
+    }
+    CompletableFuture<Void> settled = lost.settled();
+    Delays.limit(settled, null, REVOCATION_WAIT, client.callbackExecutor());
+    var unused = settled.thenRunAsync(then, client.callbackExecutor());
   }
 
   private void opened(Session session) {
@@ -147,8 +164,7 @@ public final class SessionKeeper implements AutoCloseable {
       }
     }
     if (!isWanted) {
-      session.closeAsync();
-      return;
+      return; // The close or the detach has taken over the session.
     }
     if (hasRecovered) {
       LOG.info("recovered with the new session {}", session.leaseId());
@@ -172,6 +188,7 @@ public final class SessionKeeper implements AutoCloseable {
 
   private void reopen() {
     synchronized (lock) {
+      previous = current;
       current = null;
       isRecovering = true;
     }
@@ -203,6 +220,13 @@ public final class SessionKeeper implements AutoCloseable {
    */
   public void detach() {
     var unused = stop().thenAccept(Session::detach);
+    Session lost;
+    synchronized (lock) {
+      lost = previous;
+    }
+    if (lost != null) {
+      lost.detach();
+    }
   }
 
   /** Prevents further sessions, and returns the last one. */

@@ -146,6 +146,18 @@ public final class HistoryTracker {
         });
   }
 
+  /**
+   * Finds out whether the cluster continues a history, and changes nothing. Asks the endpoints in
+   * turn until one responds.
+   *
+   * @param since a revision of that history; the Raft log must be long enough for all later ones
+   * @param isWanted whether the caller still needs the result
+   */
+  public void checkContinues(
+      History known, long since, BooleanSupplier isWanted, Consumer<Boolean> then) {
+    new ContinuityCheck(known, since, isWanted, then).read();
+  }
+
   /** Adds a listener, before the first request. Listeners run in this order. */
   void onChange(Consumer<HistoryChange> listener) {
     listeners.add(listener);
@@ -281,6 +293,55 @@ public final class HistoryTracker {
 
   private static boolean continues(History known, long floor, ResponseHeader header) {
     return header.getClusterId() == known.clusterId() && header.getRevision() >= floor;
+  }
+
+  /** A linearizable read shows a lower revision, and a status shows a raised one. */
+  private final class ContinuityCheck {
+    private final History known;
+    private final long since;
+    private final BooleanSupplier isWanted;
+    private final Consumer<Boolean> then;
+    private int attempts;
+
+    ContinuityCheck(History known, long since, BooleanSupplier isWanted, Consumer<Boolean> then) {
+      this.known = known;
+      this.since = since;
+      this.isWanted = isWanted;
+      this.then = then;
+    }
+
+    void read() {
+      if (!isWanted.getAsBoolean()) {
+        return;
+      }
+      List<String> endpoints = others("");
+      if (endpoints.isEmpty()) {
+        loop.schedule(RETRY_NANOS, this::read);
+        return;
+      }
+      String endpoint = endpoints.get(Math.floorMod(attempts++, endpoints.size()));
+      long floor = known.revision();
+      members.read(
+          endpoint,
+          readableKey,
+          header -> {
+            if (header == null) {
+              read(); // The read has taken its whole timeout.
+            } else if (continues(known, floor, header)) {
+              members.status(endpoint, this::answered);
+            } else {
+              then.accept(false);
+            }
+          });
+    }
+
+    private void answered(@Nullable StatusResponse status) {
+      if (status == null) {
+        read();
+      } else {
+        then.accept(known == current && !isLogTooShort(known, status, since));
+      }
+    }
   }
 
   /** Reads at one endpoint, and at the others if the result contradicts the known history. */

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,7 @@ final class KeepAliveHandle implements KeepAlive {
   private final Listener listener;
   private final SuspendDetector clock;
   private final Consumer<KeepAliveHandle> onClose;
+  private final Supplier<CompletableFuture<Boolean>> historyCheck;
   private final SerialTasks tasks;
   private final ClientFuture<LeaseState> ended;
   private final AtomicReference<LeaseState> state;
@@ -37,12 +39,14 @@ final class KeepAliveHandle implements KeepAlive {
       Listener listener,
       SuspendDetector clock,
       Executor callbacks,
-      Consumer<KeepAliveHandle> onClose) {
+      Consumer<KeepAliveHandle> onClose,
+      Supplier<CompletableFuture<Boolean>> historyCheck) {
     this.id = id;
     this.validity = validity;
     this.listener = listener;
     this.clock = clock;
     this.onClose = onClose;
+    this.historyCheck = historyCheck;
     this.tasks = new SerialTasks(callbacks);
     this.ended = new ClientFuture<>(callbacks);
     this.state =
@@ -92,6 +96,11 @@ final class KeepAliveHandle implements KeepAlive {
     return current() instanceof LeaseState.Lost
         ? Optional.ofNullable(lossDetail)
         : Optional.empty();
+  }
+
+  @Override
+  public CompletableFuture<Boolean> isSameHistory() {
+    return historyCheck.get();
   }
 
   /** Sets the detail of the loss that follows. */

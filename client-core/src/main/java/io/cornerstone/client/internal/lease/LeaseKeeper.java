@@ -3,6 +3,7 @@ package io.cornerstone.client.internal.lease;
 import io.cornerstone.client.Diagnosis;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.internal.env.Loop;
+import io.cornerstone.client.internal.history.History;
 import io.cornerstone.client.internal.history.HistoryChange;
 import io.cornerstone.client.internal.history.HistoryGate;
 import io.cornerstone.client.internal.transport.CallSpec;
@@ -26,8 +27,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -126,12 +130,35 @@ public final class LeaseKeeper {
   private KeepAlive keep(LeaseId id, Validity validity, KeepAlive.Listener listener) {
     KeepAliveHandle handle =
         new KeepAliveHandle(
-            id, validity, listener, clock, transport.callbacks(), this::closedByUser);
+            id,
+            validity,
+            listener,
+            clock,
+            transport.callbacks(),
+            this::closedByUser,
+            historyCheck());
     loop.execute(() -> add(handle));
     if (transport.isClosed()) {
       handle.moveTo(new LeaseState.Closed()); // The loop may have ended.
     }
     return handle;
+  }
+
+  /** Returns a check that compares the cluster with what the client knows at this moment. */
+  private Supplier<CompletableFuture<Boolean>> historyCheck() {
+    History known = transport.history().current();
+    long since = known.revision();
+    return () -> {
+      CompletableFuture<Boolean> result = new CompletableFuture<>();
+      Consumer<Boolean> then =
+          isSame -> transport.callbacks().execute(() -> result.complete(isSame));
+      loop.execute(
+          () ->
+              transport
+                  .history()
+                  .checkContinues(known, since, () -> !closed && !result.isDone(), then));
+      return result;
+    };
   }
 
   /** The state of the stream. Runs on the client loop. */
