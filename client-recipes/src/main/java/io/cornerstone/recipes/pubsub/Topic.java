@@ -7,13 +7,11 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.PutResult;
-import io.cornerstone.client.watch.Watch;
-import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEnd;
-import io.cornerstone.client.watch.WatchEvent;
-import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.recipes.internal.Names;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +37,7 @@ public final class Topic<T> {
   private final Client client;
   private final Bytes key;
   private final Codec<T> codec;
+  private final Set<StartingPoint> starting = ConcurrentHashMap.newKeySet();
 
   /** Receives the messages of a topic, on the client's callback executor, one call at a time. */
   @FunctionalInterface
@@ -57,8 +56,8 @@ public final class Topic<T> {
     }
 
     /**
-     * The last call: the required history was {@linkplain WatchEnd.Compacted compacted}, the
-     * cluster has {@linkplain WatchEnd.Refused#isHistoryChange another history} or refuses to
+     * The last call: a message that was not received was {@linkplain WatchEnd.Compacted compacted},
+     * the cluster has {@linkplain WatchEnd.Refused#isHistoryChange another history} or refuses to
      * return the messages, or the subscription was closed.
      */
     default void onEnded(WatchEnd end) {}
@@ -82,12 +81,31 @@ public final class Topic<T> {
    * @return the revision of the message
    */
   public CompletableFuture<Long> publish(T message) {
-    return client.kv().put(key, codec.encode(message)).thenApply(PutResult::revision);
+    Bytes encoded = codec.encode(message);
+    CompletableFuture<Long> published = new CompletableFuture<>();
+    starting.forEach(start -> start.include(published));
+    CompletableFuture<PutResult> put = client.kv().put(key, encoded);
+    var unused =
+        put.whenComplete(
+            (done, failure) ->
+                published.complete(failure == null ? done.revision() : Long.MAX_VALUE));
+    return put.thenApply(PutResult::revision);
   }
 
-  /** Receives all messages that are published from now on. */
+  /**
+   * Receives all messages that are published after this method has returned. For that it reads the
+   * current revision, and waits for the response for at most two seconds. If the cluster takes
+   * longer, the subscription starts when it responds, but still includes the messages that this
+   * object publishes meanwhile. {@link #subscribeFrom} never waits.
+   */
   public Registration subscribe(Subscriber<? super T> subscriber) {
-    return subscribe(client.watch().key(key), subscriber);
+    Subscription<T> subscription = new Subscription<>(client, key, codec, subscriber);
+    StartingPoint start = new StartingPoint(client, key);
+    starting.add(start);
+    var unused = start.found().whenComplete((position, failure) -> starting.remove(start));
+    subscription.start(start.found());
+    start.find();
+    return subscription;
   }
 
   /**
@@ -96,48 +114,8 @@ public final class Topic<T> {
    * @throws IllegalArgumentException if the revision is not positive
    */
   public Registration subscribeFrom(long revision, Subscriber<? super T> subscriber) {
-    return subscribe(client.watch().key(key).from(revision), subscriber);
-  }
-
-  private Registration subscribe(Watch watch, Subscriber<? super T> subscriber) {
-    requireNonNull(subscriber, "subscriber");
-    return watch.withoutDeletes().listen(new Messages(subscriber))::close;
-  }
-
-  private final class Messages implements WatchListener {
-    private final Subscriber<? super T> subscriber;
-
-    Messages(Subscriber<? super T> subscriber) {
-      this.subscriber = subscriber;
-    }
-
-    @Override
-    public void onEvents(WatchBatch batch) {
-      for (WatchEvent event : batch.events()) {
-        if (event instanceof WatchEvent.Put put) {
-          deliver(put.kv().value(), put.modRevision());
-        }
-      }
-    }
-
-    private void deliver(Bytes encoded, long revision) {
-      try {
-        T message;
-        try {
-          message = codec.decode(encoded);
-        } catch (RuntimeException e) {
-          subscriber.onUndecodable(revision, e);
-          return;
-        }
-        subscriber.onMessage(message, revision);
-      } catch (RuntimeException e) {
-        LOG.error("a subscriber threw an exception; it will receive the next message", e);
-      }
-    }
-
-    @Override
-    public void onClosed(WatchEnd end) {
-      subscriber.onEnded(end);
-    }
+    Subscription<T> subscription = new Subscription<>(client, key, codec, subscriber);
+    subscription.watch(Position.before(revision));
+    return subscription;
   }
 }

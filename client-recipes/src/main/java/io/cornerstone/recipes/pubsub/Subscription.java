@@ -1,0 +1,188 @@
+package io.cornerstone.recipes.pubsub;
+
+import static java.util.Objects.requireNonNull;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.EtcdException;
+import io.cornerstone.client.Registration;
+import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.kv.GetResult;
+import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.watch.WatchBatch;
+import io.cornerstone.client.watch.WatchEnd;
+import io.cornerstone.client.watch.WatchEvent;
+import io.cornerstone.client.watch.WatchListener;
+import io.cornerstone.protocol.StatusCode;
+import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.Slot;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Passes the messages of a topic to one subscriber. It is a chain of phases, each a watcher or a
+ * read. A phase owns the {@link Position}, and its last act is to start the next phase or to report
+ * the end. The subscriber runs in the calls of the watcher, so a slow one holds the watcher back.
+ */
+final class Subscription<T> implements Registration {
+  private static final Logger LOG = LoggerFactory.getLogger(Topic.class);
+
+  private final Client client;
+  private final Bytes key;
+  private final Codec<T> codec;
+  private final Topic.Subscriber<? super T> subscriber;
+  private final Slot phase = new Slot();
+
+  Subscription(Client client, Bytes key, Codec<T> codec, Topic.Subscriber<? super T> subscriber) {
+    this.client = client;
+    this.key = key;
+    this.codec = codec;
+    this.subscriber = requireNonNull(subscriber, "subscriber");
+  }
+
+  /** Starts at a position that is not known yet. */
+  void start(CompletableFuture<Position> position) {
+    await(position, this::watch);
+  }
+
+  /** Starts or continues at a position. */
+  void watch(Position position) {
+    Slot watcher = new Slot(); // First: the watcher may start the next phase at once.
+    phase.put(watcher);
+    watcher.put(client.watch().key(key).from(position.next()).listen(new Events(position))::close);
+  }
+
+  @Override
+  public void close() {
+    phase.close();
+  }
+
+  private <R> void await(CompletableFuture<R> result, Consumer<R> then) {
+    phase.put(() -> result.cancel(false));
+    var unused =
+        result.whenCompleteAsync(
+            (value, failure) -> {
+              if (failure == null) {
+                then.accept(value);
+              } else if (Retry.unwrap(failure) instanceof EtcdException e
+                  && e.code() != StatusCode.CANCELLED) {
+                end(new WatchEnd.Refused(String.valueOf(e.getMessage()), e.error()));
+              } else {
+                end(new WatchEnd.Closed());
+              }
+            },
+            client.callbackExecutor());
+  }
+
+  /** Continues after a compaction if the key shows that no message is lost. */
+  private void recover(Position position, WatchEnd.Compacted compacted, boolean wasLive) {
+    CompletableFuture<Void> abandoned = new CompletableFuture<>();
+    CompletableFuture<GetResult> reading =
+        Retry.untilAnswered(client, () -> client.kv().get(key), failure -> abandoned.isDone());
+    var unused = reading.whenComplete((read, failure) -> abandoned.complete(null));
+    await(
+        reading,
+        read -> {
+          KeyValue now = read.first().orElse(null);
+          // Without an earlier sight of the key, its messages may have been deleted with it.
+          boolean isSeen = position.isKnown() || wasLive;
+          boolean isNext = now != null && isSeen && position.isFollowedBy(now);
+          if (isNext || (position.isCurrent(now) && (isSeen || now != null))) {
+            await(
+                isRestored(compacted, read.revision()),
+                isRestored -> resume(read, isNext, isRestored, compacted));
+          } else {
+            end(compacted);
+          }
+        });
+  }
+
+  /** A log entry creates at most one revision, so a much shorter log shows a raised revision. */
+  private CompletableFuture<Boolean> isRestored(WatchEnd.Compacted compacted, long revision) {
+    long growth = revision - compacted.nextRevision();
+    return client
+        .maintenance()
+        .status()
+        .handle(
+            (status, failure) ->
+                growth < 0
+                    || (failure == null
+                        && status.raft().commitIndex() > 0
+                        && growth / 2 > status.raft().commitIndex()));
+  }
+
+  private void resume(GetResult read, boolean isNext, boolean isRestored, WatchEnd compacted) {
+    if (isRestored) {
+      end(compacted);
+      return;
+    }
+    if (isNext) {
+      deliver(read.kvs().get(0));
+    }
+    watch(Position.after(read));
+  }
+
+  private void deliver(KeyValue kv) {
+    T message;
+    try {
+      message = requireNonNull(codec.decode(kv.value()), "the codec returned null");
+    } catch (Throwable e) {
+      RuntimeException cause =
+          e instanceof RuntimeException unchecked ? unchecked : new IllegalArgumentException(e);
+      call(() -> subscriber.onUndecodable(kv.modRevision(), cause));
+      return;
+    }
+    call(() -> subscriber.onMessage(message, kv.modRevision()));
+  }
+
+  private void end(WatchEnd end) {
+    if (!(end instanceof WatchEnd.Closed)) {
+      LOG.warn("the subscription of topic {} has ended: {}", key, end);
+    }
+    call(() -> subscriber.onEnded(end));
+  }
+
+  private static void call(Runnable subscriberCall) {
+    try {
+      subscriberCall.run();
+    } catch (Throwable e) {
+      LOG.error("a subscriber threw; it still receives later messages", e);
+    }
+  }
+
+  private final class Events implements WatchListener {
+    private Position position;
+    private boolean wasLive; // The watcher ran until a connection was lost.
+
+    Events(Position position) {
+      this.position = position;
+    }
+
+    @Override
+    public void onEvents(WatchBatch batch) {
+      for (WatchEvent event : batch.events()) {
+        KeyValue message = event instanceof WatchEvent.Put put ? put.kv() : null;
+        position = Position.after(event.modRevision(), message);
+        if (message != null) {
+          deliver(message);
+        }
+      }
+    }
+
+    @Override
+    public void onConnectionChange(boolean isConnected) {
+      wasLive = true;
+    }
+
+    @Override
+    public void onClosed(WatchEnd end) {
+      if (end instanceof WatchEnd.Compacted compacted) {
+        recover(position, compacted, wasLive);
+      } else {
+        end(end);
+      }
+    }
+  }
+}
