@@ -81,6 +81,10 @@ public interface Balancer<T> {
    * Chooses the same instance for the same session, user or key. If an instance leaves, only its
    * callers move to others (rendezvous hashing).
    *
+   * <p>The instances of a {@link ServiceView} are identified by their keys, so an {@linkplain
+   * ServiceRegistration#update update} moves no caller, and an instance that registers again counts
+   * as a new one. The elements of other lists are identified by their hash codes.
+   *
    * @param caller identifies the session, user or key
    */
   static <T> Balancer<T> sticky(Object caller) {
@@ -89,7 +93,7 @@ public interface Balancer<T> {
       int chosen = 0;
       long best = Long.MIN_VALUE;
       for (int i = 0; i < instances.size(); i++) {
-        long rank = mix(((long) seed << 32) ^ instances.get(i).hashCode());
+        long rank = mix(((long) seed << 32) ^ Instances.identity(instances, i));
         if (rank > best) {
           best = rank;
           chosen = i;

@@ -111,7 +111,9 @@ public final class ServiceView<T> implements AutoCloseable {
       }
       known = now;
       List<T> before = instances;
-      instances = now.values().stream().flatMap(decoded -> decoded.instance().stream()).toList();
+      Map<Bytes, T> valid = new LinkedHashMap<>();
+      now.forEach((key, decoded) -> decoded.instance().ifPresent(one -> valid.put(key, one)));
+      instances = new Instances<>(valid);
       if (!instances.equals(before)) {
         listeners.forEach(this::tell);
       }
@@ -122,7 +124,7 @@ public final class ServiceView<T> implements AutoCloseable {
       Optional<T> instance = Optional.empty();
       try {
         instance = Optional.of(codec.decode(kv.value()));
-      } catch (RuntimeException e) {
+      } catch (Throwable e) {
         LOG.warn("an instance of a service cannot be decoded; it is left out: {}", kv.key(), e);
       }
       return new Decoded<>(kv.value(), instance);
@@ -131,7 +133,7 @@ public final class ServiceView<T> implements AutoCloseable {
     private void tell(Consumer<? super List<T>> listener) {
       try {
         listener.accept(instances);
-      } catch (RuntimeException e) {
+      } catch (Throwable e) {
         LOG.error("a listener for the instances of a service threw; the others are called", e);
       }
     }

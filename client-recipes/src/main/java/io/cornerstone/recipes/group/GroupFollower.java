@@ -10,9 +10,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Derives the members of a group and their changes from its keys. */
 final class GroupFollower implements RangeFollower.Listener {
+  private static final Logger LOG = LoggerFactory.getLogger(Group.class);
+
   private final Bytes prefix;
   private final GroupListener listener;
 
@@ -41,16 +45,24 @@ final class GroupFollower implements RangeFollower.Listener {
     isFirst = false;
     before.values().stream()
         .filter(member -> !isSame(member, now.get(member.key())))
-        .forEach(listener::onLeft);
+        .forEach(member -> call(() -> listener.onLeft(member)));
     for (GroupMember member : now.values()) {
       GroupMember known = before.get(member.key());
       if (!isSame(member, known)) {
-        listener.onJoined(member);
+        call(() -> listener.onJoined(member));
       } else if (!member.equals(known)) {
-        listener.onChanged(member);
+        call(() -> listener.onChanged(member));
       }
     }
     listener.onMembers(List.copyOf(now.values()));
+  }
+
+  private static void call(Runnable listenerCall) {
+    try {
+      listenerCall.run();
+    } catch (Throwable e) {
+      LOG.error("a listener of a group threw; it still receives all other calls", e);
+    }
   }
 
   /** Whether both are the same membership. A key can be deleted and created again. */

@@ -90,7 +90,7 @@ public final class RangeFollower implements Registration {
               if (condition.test(keys)) {
                 result.complete(null);
               }
-            } catch (RuntimeException e) {
+            } catch (Throwable e) {
               result.completeExceptionally(e);
             }
           }
@@ -169,7 +169,7 @@ public final class RangeFollower implements Registration {
     }
     try {
       listenerCall.run();
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
       LOG.error("a listener threw; it is still called for later changes", e);
     }
   }

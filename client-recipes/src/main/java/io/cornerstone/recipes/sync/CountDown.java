@@ -9,6 +9,8 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.internal.Names;
 import io.cornerstone.recipes.internal.RangeFollower;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A latch for any number of processes: waits until a given number of events have been reported.
@@ -23,6 +25,8 @@ import java.util.concurrent.CompletableFuture;
  * <p>The remaining number is stored as decimal text in the key with this name. Thread-safe.
  */
 public final class CountDown {
+  private static final Logger LOG = LoggerFactory.getLogger(CountDown.class);
+
   private final Client client;
   private final Bytes key;
   private final SharedValue<Long> value;
@@ -77,8 +81,17 @@ public final class CountDown {
         KeyRange.single(key),
         keys -> {
           var kv = keys.get(key);
-          return kv != null && Codec.DECIMAL.decode(kv.value()) == 0;
+          return kv != null && isZero(kv.value());
         });
+  }
+
+  private boolean isZero(Bytes stored) {
+    try {
+      return Codec.DECIMAL.decode(stored) == 0;
+    } catch (RuntimeException e) {
+      LOG.warn("the value of latch {} is not a number; the wait continues", key);
+      return false;
+    }
   }
 
   /**

@@ -1,0 +1,35 @@
+package io.cornerstone.recipes.discovery;
+
+import io.cornerstone.client.Bytes;
+import java.util.AbstractList;
+import java.util.List;
+import java.util.Map;
+import java.util.RandomAccess;
+
+/** An immutable list of descriptions that also knows which registration each belongs to. */
+final class Instances<T> extends AbstractList<T> implements RandomAccess {
+  private final List<T> descriptions;
+  private final int[] keyHashes;
+
+  Instances(Map<Bytes, T> byKey) {
+    this.descriptions = List.copyOf(byKey.values());
+    this.keyHashes = byKey.keySet().stream().mapToInt(key -> key.utf8().hashCode()).toArray();
+  }
+
+  /** A hash of the key of an instance if the list is from a view; otherwise of its description. */
+  static int identity(List<?> instances, int index) {
+    return instances instanceof Instances<?> keyed
+        ? keyed.keyHashes[index]
+        : instances.get(index).hashCode();
+  }
+
+  @Override
+  public T get(int index) {
+    return descriptions.get(index);
+  }
+
+  @Override
+  public int size() {
+    return descriptions.size();
+  }
+}
