@@ -1,17 +1,8 @@
 package io.cornerstone.recipes.restore;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.io.File;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.nio.file.Files;
+import io.cornerstone.recipes.Mutation;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
-import javax.tools.ToolProvider;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,14 +18,6 @@ class RestoreMutationTest {
   private static final String CLIENT = "../client-core/src/main/java/io/cornerstone/client/";
   private static final String RECIPES = "src/main/java/io/cornerstone/recipes/";
   private static final String TRACKER = CLIENT + "internal/history/HistoryTracker.java";
-  private static final String DETECTED = "detected by ";
-
-  /**
-   * One bug.
-   *
-   * @param original text that occurs exactly once in the file
-   */
-  record Mutation(String name, String file, String original, String replacement) {}
 
   private static final List<Mutation> MUTATIONS =
       List.of(
@@ -98,53 +81,12 @@ class RestoreMutationTest {
               ""));
 
   static List<Mutation> mutations() {
-    String wanted = System.getProperty("mutations").replaceFirst("^true$", "");
-    return MUTATIONS.stream().filter(mutation -> mutation.name().contains(wanted)).toList();
+    return Mutation.selected(MUTATIONS);
   }
 
   @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("mutations")
   void theSimulationDetects(Mutation mutation, @TempDir Path directory) throws Exception {
-    Path file = Path.of(mutation.file());
-    String source = Files.readString(file);
-    assertThat(source).containsOnlyOnce(mutation.original());
-    Path changed = directory.resolve(file.getFileName());
-    Files.writeString(changed, source.replace(mutation.original(), mutation.replacement()));
-    String jars =
-        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-    String[] javac = {"-d", directory.toString(), "-cp", jars, "-proc:none", changed.toString()};
-    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, javac)).isZero();
-
-    Process run =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                directory + File.pathSeparator + jars,
-                RestoreMutationTest.class.getName())
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
-            .start();
-    List<String> found = run.inputReader().lines().filter(l -> l.startsWith(DETECTED)).toList();
-
-    System.out.printf("| %s | %s |%n", mutation.name(), found);
-    assertThat(found).isNotEmpty();
-  }
-
-  /** Runs the tests of the simulation until one fails. */
-  public static void main(String[] arguments) throws ReflectiveOperationException {
-    var tests =
-        Stream.of(RestoreSimulationTest.class.getDeclaredMethods())
-            .filter(method -> method.isAnnotationPresent(Test.class))
-            .sorted(Comparator.comparing(Method::getName))
-            .toList();
-    for (var test : tests) {
-      try {
-        test.invoke(new RestoreSimulationTest());
-      } catch (InvocationTargetException e) {
-        String failure = String.valueOf(e.getCause()).lines().findFirst().orElse("");
-        System.out.println(DETECTED + test.getName() + ": " + failure);
-        return;
-      }
-    }
+    mutation.assertDetectedBy(RestoreSimulationTest.class, directory);
   }
 }
