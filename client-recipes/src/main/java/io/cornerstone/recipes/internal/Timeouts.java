@@ -22,10 +22,12 @@ public final class Timeouts {
   /**
    * The failure of a wait for a hold.
    *
+   * @param subject names the lock and its holder, as far as they are known
    * @param cause the last failure of a request, if there was one
    */
-  public static TimeoutException notAcquired(Duration timeout, @Nullable Throwable cause) {
-    TimeoutException late = new TimeoutException("not acquired within " + timeout);
+  public static TimeoutException notAcquired(
+      Duration timeout, String subject, @Nullable Throwable cause) {
+    TimeoutException late = new TimeoutException("not acquired within " + timeout + ": " + subject);
     late.initCause(cause);
     return late;
   }

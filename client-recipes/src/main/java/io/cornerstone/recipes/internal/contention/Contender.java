@@ -3,6 +3,7 @@ package io.cornerstone.recipes.internal.contention;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
+import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
@@ -118,12 +119,27 @@ final class Contender<T> {
   /** Starts to contend for a limited time; the result then fails with {@link TimeoutException}. */
   CompletableFuture<T> start(Duration timeout) {
     start();
-    Timeouts.limit(
-        client,
-        result,
-        timeout,
-        () -> steps.execute(() -> fail(Timeouts.notAcquired(timeout, lastFailure))));
+    Timeouts.limit(client, result, timeout, () -> describeTimeout(timeout, this::fail));
     return result;
+  }
+
+  /** Passes the error for a wait that has timed out to a step. */
+  void describeTimeout(Duration timeout, Consumer<TimeoutException> step) {
+    steps.execute(() -> step.accept(Timeouts.notAcquired(timeout, subject(), lastFailure)));
+  }
+
+  /** The name of each queue, with its holder where that is known without a request. */
+  private String subject() {
+    List<String> names = new ArrayList<>();
+    for (QueueRule rule : queues.keySet()) {
+      String prefix = rule.ownPrefix().utf8();
+      Optional<KeyValue> holder =
+          positions.isEmpty() ? Optional.empty() : positions.get(names.size()).holder();
+      names.add(
+          prefix.substring(0, prefix.length() - 1)
+              + holder.map(kv -> " (held by session " + kv.lease().hex() + ")").orElse(""));
+    }
+    return String.join(", ", names);
   }
 
   private void begin() {

@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -56,25 +58,13 @@ public final class JointAcquirer implements Contention<Hold> {
   @Override
   public CompletableFuture<Hold> acquire(Duration timeout) {
     Timeouts.requirePositive(timeout);
-    CompletableFuture<Hold> result = acquire();
-    limit(result, timeout);
-    return result;
+    return new Request<Hold>(hold -> hold, null).start(timeout);
   }
 
   @Override
   public CompletableFuture<Optional<Hold>> tryAcquire() {
-    CompletableFuture<Optional<Hold>> result =
-        new Request<Optional<Hold>>(Optional::of, Optional.empty()).start();
-    limit(result, client.config().callTimeout());
-    return result;
-  }
-
-  private void limit(CompletableFuture<?> result, Duration timeout) {
-    Timeouts.limit(
-        client,
-        result,
-        timeout,
-        () -> result.completeExceptionally(Timeouts.notAcquired(timeout, null)));
+    return new Request<Optional<Hold>>(Optional::of, Optional.empty())
+        .start(client.config().callTimeout());
   }
 
   private enum State {
@@ -100,6 +90,7 @@ public final class JointAcquirer implements Contention<Hold> {
     private final CompletableFuture<T> result = new CompletableFuture<>();
 
     private State state = State.OPENING;
+    private @Nullable Contender<Long> contender; // The last one.
     private @Nullable CompletableFuture<Long> admission; // Of the last contender.
 
     Request(Function<Hold, T> whenAdmitted, @Nullable T whenBlocked) {
@@ -111,6 +102,22 @@ public final class JointAcquirer implements Contention<Hold> {
       steps.execute(this::open);
       steps.whenDone(result, value -> cancel(), failure -> cancel());
       return result;
+    }
+
+    CompletableFuture<T> start(Duration timeout) {
+      CompletableFuture<T> started = start();
+      Timeouts.limit(client, result, timeout, () -> steps.execute(() -> giveUp(timeout)));
+      return started;
+    }
+
+    private void giveUp(Duration timeout) {
+      Consumer<TimeoutException> fail =
+          late -> client.callbackExecutor().execute(() -> result.completeExceptionally(late));
+      if (contender == null) {
+        fail.accept(Timeouts.notAcquired(timeout, "no key could be requested yet", null));
+      } else {
+        contender.describeTimeout(timeout, fail);
+      }
     }
 
     private void open() {
@@ -126,8 +133,8 @@ public final class JointAcquirer implements Contention<Hold> {
         return;
       }
       state = State.CONTENDING;
-      admission =
-          new Contender<Long>(parts, revision -> revision, whenBlocked == null ? null : 0L).start();
+      contender = new Contender<>(parts, revision -> revision, whenBlocked == null ? null : 0L);
+      admission = contender.start();
       steps.whenDone(
           admission,
           revision -> {

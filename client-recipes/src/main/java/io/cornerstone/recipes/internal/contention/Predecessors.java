@@ -19,6 +19,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -204,6 +205,13 @@ final class Predecessors {
   /** Whether there are no older rivals than those that were read. */
   boolean areAllKnown() {
     return nextPage == null && candidates.isEmpty();
+  }
+
+  /** The oldest rival, which is a holder, if it is among those that were read. */
+  Optional<KeyValue> holder() {
+    return areAllKnown()
+        ? found.values().stream().reduce((newer, older) -> older)
+        : Optional.empty();
   }
 
   /** Takes the deletion of a key after {@link #readAt} into account. */

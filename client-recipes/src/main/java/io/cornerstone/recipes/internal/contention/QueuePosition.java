@@ -125,6 +125,11 @@ final class QueuePosition {
     stop(State.CLOSED);
   }
 
+  /** The holder that this position waits for, if the reads have shown it. */
+  Optional<KeyValue> holder() {
+    return state == State.WAITING ? predecessors.holder() : Optional.empty();
+  }
+
   private Txn readOwnKey() {
     return client.txn().then(Op.get(own.key())).otherwise(Op.get(own.key()));
   }
