@@ -7,6 +7,8 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.internal.coordinator.Activity;
 import io.cornerstone.recipes.internal.coordinator.Futures;
 import io.cornerstone.recipes.internal.coordinator.Scope;
+import io.cornerstone.recipes.queue.DeadLetter;
+import io.cornerstone.recipes.queue.DeadLetters;
 import io.cornerstone.recipes.queue.ItemOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.queue.Worker;
@@ -37,20 +39,44 @@ public final class CoordinatedQueue<T> {
   }
 
   /** As {@link #put(Object, ItemOptions)}, with the default options. */
-  public void put(T payload) throws InterruptedException {
-    put(payload, ItemOptions.DEFAULT);
+  @CanIgnoreReturnValue
+  public String put(T payload) throws InterruptedException {
+    return put(payload, ItemOptions.DEFAULT);
   }
 
   /**
    * Adds an item. Waits while the queue is full or the cluster is unreachable. After an interrupt
    * the item may be in the queue.
+   *
+   * @return the id of the item, or of the earlier one with its {@linkplain
+   *     ItemOptions#withDeduplicationKey deduplication key}
    */
-  public void put(T payload, ItemOptions options) throws InterruptedException {
+  @CanIgnoreReturnValue
+  public String put(T payload, ItemOptions options) throws InterruptedException {
     try {
-      Futures.get(queue.put(payload, options));
+      return Futures.get(queue.submit(payload, options));
     } finally {
       Reference.reachabilityFence(queue); // Closing must find it, to end this wait.
     }
+  }
+
+  /**
+   * Removes an item that waits or is delayed, and returns whether it did; see {@link
+   * WorkQueue#cancel}. After an interrupt the item may be gone.
+   */
+  public boolean cancel(String itemId) throws InterruptedException {
+    return scope.await(queue.cancel(itemId));
+  }
+
+  /** The first page of dead letters, with at most {@code count}; see {@link DeadLetters#first}. */
+  public List<DeadLetter<T>> deadLetters(int count) throws InterruptedException {
+    return Futures.get(queue.deadLetters().first(count));
+  }
+
+  /** The page that follows the dead letter with this id; see {@link DeadLetters#after}. */
+  public List<DeadLetter<T>> deadLettersAfter(String itemId, int count)
+      throws InterruptedException {
+    return Futures.get(queue.deadLetters().after(itemId, count));
   }
 
   /** As {@link #startWorker}, for a handler that needs only the payload. */
@@ -98,7 +124,10 @@ public final class CoordinatedQueue<T> {
     return thread;
   }
 
-  /** The asynchronous recipe, with counts and dead letters. The coordinator closes it. */
+  /**
+   * The asynchronous recipe, which also counts items and replays dead letters. The coordinator
+   * closes it.
+   */
   public WorkQueue<T> async() {
     return queue;
   }

@@ -25,6 +25,7 @@ import io.cornerstone.recipes.internal.coordinator.WeakRegistry;
 import io.cornerstone.recipes.pubsub.Topic;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
+import io.cornerstone.recipes.session.EphemeralKey;
 import io.cornerstone.recipes.session.SessionKeeper;
 import io.cornerstone.recipes.sync.Counter;
 import java.lang.ref.WeakReference;
@@ -186,6 +187,19 @@ public final class Coordinator implements AutoCloseable {
   /** The group with this name. Sends no request. */
   public CoordinatedGroup group(String name) {
     return new CoordinatedGroup(scope, new Group(client(), name));
+  }
+
+  /**
+   * Keeps a key with a value, as an {@link EphemeralKey} does, while this coordinator has a
+   * session. Waits for the cluster at most for one call timeout, and continues in the background.
+   */
+  @CanIgnoreReturnValue
+  public <T> CoordinatedEntry<T> ephemeralKey(String key, Codec<T> codec, T value)
+      throws InterruptedException {
+    scope.requireOpen();
+    EphemeralKey kept = EphemeralKey.start(sessions(), key, codec.encode(value));
+    return CoordinatedEntry.start(
+        scope, kept.created(), next -> kept.update(codec.encode(next)), kept::closeAsync);
   }
 
   /** The topic with this name. Sends no request. */

@@ -2,11 +2,20 @@ package io.cornerstone.recipes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.lease.LeaseId;
+import io.cornerstone.recipes.config.LiveConfig;
 import io.cornerstone.recipes.group.GroupMember;
+import io.cornerstone.recipes.lock.MultiLock;
+import io.cornerstone.recipes.lock.Mutex;
+import io.cornerstone.recipes.queue.DeadLetter;
+import io.cornerstone.recipes.queue.ItemOptions;
+import io.cornerstone.recipes.queue.QueueOptions;
+import io.cornerstone.recipes.session.Session;
 import io.cornerstone.testkit.junit.WithCluster;
 import java.time.Duration;
 import java.util.List;
@@ -130,6 +139,38 @@ class CoordinatorRecipesIT {
   }
 
   @Test
+  void aKeyComesBackAndEndsWithTheCoordinator() throws Exception {
+    anna.ephemeralKey("load", Codec.DECIMAL, 1L).update(2L);
+    LeaseId lost = client.kv().get("load").join().kvs().get(0).lease();
+    client.leases().revoke(lost).join();
+    LiveConfig<Long> seen = LiveConfig.open(client, "load", Codec.DECIMAL);
+    try (seen) {
+      assertThat(seen.ready().get().get()).isEqualTo(2);
+    }
+    anna.close();
+    assertThat(client.kv().get("load").join().kvs()).isEmpty();
+  }
+
+  @Test
+  void theTimeoutsOfTheAsynchronousRecipesNameTheLockAndItsHolder() throws Exception {
+    assertThat(anna.lock("report").asLock().tryLock()).isTrue();
+    String holder = anna.sessions().current().orElseThrow().leaseId().hex();
+    Mutex mutex = bert.lock("report").async();
+    Duration timeout = BRIEF;
+    String message;
+    do { // The holder is unknown until the cluster has answered.
+      timeout = timeout.multipliedBy(2);
+      message = catchThrowable(mutex.acquire(timeout)::join).toString();
+      assertThat(message).contains("TimeoutException: not acquired within " + timeout + ": report");
+    } while (!message.endsWith("(held by session " + holder + ")"));
+
+    Session session = bert.sessions().current().orElseThrow();
+    assertThatThrownBy(new MultiLock(session, List.of("free", "report")).acquire(timeout)::join)
+        .hasCauseInstanceOf(TimeoutException.class)
+        .hasMessageContaining(": free, report");
+  }
+
+  @Test
   void listenersOutliveTheObjectsThatTheyWereAddedTo() throws Exception {
     BlockingQueue<Object> changes = new LinkedBlockingQueue<>();
     CoordinatedEntry<String> instance = anna.service("orders", Codec.UTF8).register("a:1");
@@ -144,6 +185,26 @@ class CoordinatorRecipesIT {
     awaitChange(changes, 4L);
     instance.update("a:2");
     awaitChange(changes, List.of("a:2"));
+  }
+
+  @Test
+  void aQueueDeduplicatesCancelsAndPagesThroughDeadLetters() throws Exception {
+    CoordinatedQueue<String> jobs =
+        anna.queue("jobs", Codec.UTF8, QueueOptions.DEFAULT.withDeliveriesMax(1));
+    ItemOptions once = ItemOptions.DEFAULT.withDeduplicationKey("order-17");
+    String id = jobs.put("first", once);
+    assertThat(jobs.put("duplicate", once)).isEqualTo(id);
+    assertThat(jobs.cancel(id)).isTrue();
+    assertThat(jobs.cancel(id)).isFalse();
+
+    List<String> ids = List.of(jobs.put("a"), jobs.put("b"));
+    for (int i = 0; i < ids.size(); i++) {
+      jobs.async().take().join().nack().join();
+    }
+    assertThat(jobs.deadLetters(1)).extracting(DeadLetter::itemId).containsExactly(ids.get(0));
+    assertThat(jobs.deadLettersAfter(ids.get(0), 5))
+        .extracting(DeadLetter::itemId)
+        .containsExactly(ids.get(1));
   }
 
   @Test
