@@ -51,6 +51,7 @@ public final class Cohort implements Contention<Hold> {
   }
 
   private final Client client;
+  private final String name;
   private final Contention<OwnedKey> cluster;
   private final Duration turnMax;
   private final SerialExecutor steps;
@@ -61,11 +62,13 @@ public final class Cohort implements Contention<Hold> {
   private @Nullable Turn turn; // While HELD.
 
   /**
+   * @param name of the lock, for errors
    * @param cluster acquires the key
    * @param turnMax no hand-over takes place later than this after the key was acquired
    */
-  public Cohort(Client client, Contention<OwnedKey> cluster, Duration turnMax) {
+  public Cohort(Client client, String name, Contention<OwnedKey> cluster, Duration turnMax) {
     this.client = client;
+    this.name = name;
     this.cluster = cluster;
     this.turnMax = turnMax;
     this.steps = new SerialExecutor(client.callbackExecutor());
@@ -92,7 +95,7 @@ public final class Cohort implements Contention<Hold> {
         client,
         result,
         timeout,
-        () -> result.completeExceptionally(Timeouts.notAcquired(timeout, null)));
+        () -> result.completeExceptionally(Timeouts.notAcquired(timeout, name, null)));
     return result;
   }
 
