@@ -53,8 +53,9 @@ import java.util.function.Function;
  * session. It has no effect if {@code ready} has changed in the meantime. If the worker dies, the
  * cluster deletes {@code taken} with the lease, and the item is free again. An acknowledgement
  * deletes all three keys if {@code taken} exists. Every transaction checks the revision of a key
- * that it changes, so a repeated or delayed request has no effect. Waiting processes form a line,
- * and the first one reacts to a new item at once. If it is dead, the next follows after 250 ms.
+ * that it changes, so a repeated or delayed request has no effect. For a claim, that is also the
+ * key of the consumer under {@code consumers/}. Waiting processes form a line, and the first one
+ * reacts to a new item at once. If it is dead, the next follows after 250 ms.
  *
  * <p>The requests per item do not grow with the number of consumers. The queue is not suitable for
  * event streams. A take makes up to 40 delayed items ready, in the order of their times, so
