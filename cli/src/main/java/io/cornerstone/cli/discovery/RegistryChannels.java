@@ -9,7 +9,6 @@ import io.cornerstone.internal.input.TlsManagers;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
-import io.grpc.TlsChannelCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.handler.ssl.util.InsecureTrustManagerFactory;
@@ -58,21 +57,18 @@ final class RegistryChannels {
   }
 
   private static ChannelCredentials credentials(RegistrySettings.Tls tls) throws IOException {
-    final TlsChannelCredentials.Builder builder = TlsChannelCredentials.newBuilder();
     try {
-      if (tls.isUnchecked()) {
-        builder.trustManager(InsecureTrustManagerFactory.INSTANCE.getTrustManagers());
-      } else {
-        builder.trustManager(
-            Tls.trust(tls.authorityFile().isEmpty() ? null : FileNames.path(tls.authorityFile())));
-      }
-      if (!tls.certificateFile().isEmpty()) {
-        builder.keyManager(
-            TlsManagers.key(FileNames.path(tls.certificateFile()), FileNames.path(tls.keyFile())));
-      }
+      return Tls.credentials(
+          tls.isUnchecked()
+              ? InsecureTrustManagerFactory.INSTANCE.getTrustManagers()[0]
+              : Tls.trust(
+                  tls.authorityFile().isEmpty() ? null : FileNames.path(tls.authorityFile())),
+          tls.certificateFile().isEmpty()
+              ? null
+              : TlsManagers.key(
+                  FileNames.path(tls.certificateFile()), FileNames.path(tls.keyFile())));
     } catch (IOException | GeneralSecurityException e) {
       throw new IOException("discovery TLS: " + TextFile.reason(e), e);
     }
-    return builder.build();
   }
 }

@@ -45,8 +45,10 @@ final class MemberChannels {
   static Upstreams open(ProxyConfig.Settings settings, EventLoops loops, Scheduler scheduler)
       throws IOException {
     boolean hasTls = !settings.memberTls.equals(TlsFiles.DEFAULT) || !settings.memberVerification;
+    boolean dialsTls =
+        hasTls || settings.endpoints.stream().anyMatch(url -> url.contains("https://"));
     EventLoops dialing =
-        hasTls ? loops.withTls(dialer(settings, scheduler).credentials(null)) : loops;
+        dialsTls ? loops.withTls(dialer(settings, scheduler).credentials(null)) : loops;
     ByteString namespace = ByteString.copyFromUtf8(settings.namespace);
     Upstreams members =
         new Upstreams(url -> new Upstream(url, channel(settings, dialing, url), namespace));

@@ -23,8 +23,10 @@ final class TlsFlags {
       new Side(
           file("cert-file", "Path of the server certificate for clients."),
           file("key-file", "Path of the key of cert-file."),
-          unusedFile("client-cert-file", "Path of the certificate with which etcd calls itself."),
-          unusedFile("client-key-file", "Path of the key of client-cert-file."),
+          file(
+              "client-cert-file",
+              "Path of the certificate with which etcd calls itself; only checked at the start."),
+          file("client-key-file", "Path of the key of client-cert-file."),
           flag(
               "client-cert-auth",
               "Require client certificates; their common name is the name of the user."),
@@ -100,11 +102,6 @@ final class TlsFlags {
 
   private static Flag<String> file(String name, String help) {
     return IN_SECURITY.works(name, FlagType.TEXT, "", help);
-  }
-
-  private static Flag<String> unusedFile(String name, String help) {
-    return IN_SECURITY.accepts(
-        name, FlagType.TEXT, "", help, "the JSON gateway needs no connection to the server");
   }
 
   private static Flag<Boolean> flag(String name, String help) {

@@ -34,6 +34,7 @@ public final class PemFile {
   private static final String KEY = "PRIVATE KEY";
   private static final String RSA_KEY = "RSA PRIVATE KEY";
   private static final String EC_KEY = "EC PRIVATE KEY";
+  private static final String INCOMPLETE = "an incomplete or damaged PEM block is ignored: file=";
   private static final byte[] RSA = Der.sequence(Der.oid("1.2.840.113549.1.1.1"), Der.nothing());
   private static final List<String> ALGORITHMS = List.of("EC", "RSA", "Ed25519");
 
@@ -85,7 +86,7 @@ public final class PemFile {
       throw new CertificateException("no certificate in " + file + blocks.hint());
     }
     if (blocks.hasIncompleteBlock()) {
-      warning.accept("an incomplete or damaged PEM block is ignored: file=" + file);
+      warning.accept(INCOMPLETE + file);
     }
     return found;
   }
@@ -253,21 +254,34 @@ public final class PemFile {
     throw new InvalidKeySpecException("the key in " + file + " does not name its curve");
   }
 
-  /** Reads a revocation list, in PEM or DER. */
-  public static X509CRL revocationList(Path file) throws IOException, GeneralSecurityException {
+  /**
+   * Reads all revocation lists of a file, in PEM or DER. Logs a warning if it leaves out an
+   * incomplete block.
+   */
+  public static List<X509CRL> revocationLists(Path file)
+      throws IOException, GeneralSecurityException {
     final PemBlocks blocks = PemBlocks.read(file);
-    byte[] encoded = blocks.bytes();
+    final List<X509CRL> found = new ArrayList<>();
     for (Block block : blocks.all()) {
       if (block.type().equals("X509 CRL")) {
-        encoded = block.content();
-        break;
+        found.add(revocationList(block.content(), "malformed revocation list in " + file));
       }
     }
+    if (found.isEmpty()) {
+      found.add(revocationList(blocks.bytes(), "no revocation list in " + file + blocks.hint()));
+    } else if (blocks.hasIncompleteBlock()) {
+      LoggerFactory.getLogger(PemFile.class).warn("{}{}", INCOMPLETE, file);
+    }
+    return found;
+  }
+
+  private static X509CRL revocationList(byte[] encoded, String failure)
+      throws GeneralSecurityException {
     try {
       return (X509CRL)
           CertificateFactory.getInstance("X.509").generateCRL(new ByteArrayInputStream(encoded));
     } catch (GeneralSecurityException e) {
-      throw new GeneralSecurityException("no revocation list in " + file + blocks.hint(), e);
+      throw new GeneralSecurityException(failure, e);
     }
   }
 }

@@ -5,9 +5,15 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.KeyStore.PrivateKeyEntry;
+import java.security.NoSuchAlgorithmException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -27,8 +33,20 @@ public final class TlsManagers {
     return trust(file == null ? null : PemFile.completeCertificates(file));
   }
 
-  /** Trusts these certificates; null for the JVM's default trust store. */
+  /** Trusts these certificates while they are valid; null for the JVM's default trust store. */
   public static X509ExtendedTrustManager trust(@Nullable List<X509Certificate> certificates)
+      throws IOException, GeneralSecurityException {
+    return trust(certificates, InstantSource.system());
+  }
+
+  /** As {@link #trust(List)}, with another clock for the first and the last one of a chain. */
+  public static X509ExtendedTrustManager trust(
+      @Nullable List<X509Certificate> certificates, InstantSource clock)
+      throws IOException, GeneralSecurityException {
+    return new CurrentTrust(undatedTrust(certificates), clock);
+  }
+
+  static X509ExtendedTrustManager undatedTrust(@Nullable List<X509Certificate> certificates)
       throws IOException, GeneralSecurityException {
     KeyStore store = null;
     if (certificates != null) {
@@ -49,11 +67,46 @@ public final class TlsManagers {
     final PrivateKeyEntry entry = PemFile.keyEntry(certificate, key);
     final KeyStore store = emptyStore();
     final char[] password = new char[0];
-    store.setKeyEntry("client", entry.getPrivateKey(), password, entry.getCertificateChain());
+    store.setKeyEntry("client", entry.getPrivateKey(), password, chain(entry));
     final KeyManagerFactory factory =
         KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     factory.init(store, password);
     return first(X509ExtendedKeyManager.class, factory.getKeyManagers());
+  }
+
+  /**
+   * Returns the certificate of an entry and then its issuers, each after the one that it has
+   * signed. Leaves out the other certificates, which the JDK's key stores would refuse.
+   */
+  public static X509Certificate[] chain(PrivateKeyEntry entry) {
+    final List<X509Certificate> rest =
+        Arrays.stream(entry.getCertificateChain())
+            .map(X509Certificate.class::cast)
+            .distinct()
+            .collect(Collectors.toCollection(ArrayList::new));
+    final List<X509Certificate> chain = new ArrayList<>();
+    Optional<X509Certificate> next = Optional.of(rest.get(0));
+    while (next.isPresent()) {
+      final X509Certificate last = next.get();
+      chain.add(last);
+      rest.remove(last);
+      next = rest.stream().filter(issuer -> hasSigned(issuer, last)).findFirst();
+    }
+    return chain.toArray(X509Certificate[]::new);
+  }
+
+  private static boolean hasSigned(X509Certificate issuer, X509Certificate certificate) {
+    if (!issuer.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())) {
+      return false;
+    }
+    try {
+      certificate.verify(issuer.getPublicKey());
+      return true;
+    } catch (NoSuchAlgorithmException e) {
+      return true; // The other side may know the algorithm.
+    } catch (GeneralSecurityException e) {
+      return false; // Another authority of the same name.
+    }
   }
 
   /**

@@ -113,6 +113,10 @@ final class TlsSetup {
             kind,
             () -> {
               final TlsSettings settings = settings(kind, tls, hosts(urls, advertised));
+              final Source<PrivateKeyEntry> clientKey = source(tls.clientIdentity());
+              if (clientKey != null) {
+                var unused = clientKey.reader().read(); // As in etcd, it must be usable.
+              }
               return new TlsAcceptor(settings, kind, threads(kind));
             }));
   }
@@ -200,7 +204,7 @@ final class TlsSetup {
         tls.allowedNames(),
         tls.allowedHosts(),
         tls.revocationList()
-            .map(file -> new Source<>(List.of(file), () -> PemFile.revocationList(file)))
+            .map(file -> new Source<>(List.of(file), () -> PemFile.revocationLists(file)))
             .orElse(null),
         isPeer && tls.checksAddress());
   }

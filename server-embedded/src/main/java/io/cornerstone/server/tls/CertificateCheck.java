@@ -9,11 +9,11 @@ import java.security.cert.X509CRL;
 import java.security.cert.X509CRLEntry;
 import java.security.cert.X509Certificate;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies the certificates of the other side, whether it was called or is the caller: the chain
@@ -26,13 +26,26 @@ final class CertificateCheck extends X509ExtendedTrustManager {
   private final Set<BigInteger> revoked = new HashSet<>();
 
   CertificateCheck(
-      X509ExtendedTrustManager chains, TlsSettings.Rules rules, @Nullable X509CRL revocationList) {
+      X509ExtendedTrustManager chains, TlsSettings.Rules rules, List<X509CRL> revocationLists) {
     this.chains = chains;
     this.rules = rules;
-    if (revocationList != null && revocationList.getRevokedCertificates() != null) {
-      for (X509CRLEntry entry : revocationList.getRevokedCertificates()) {
-        revoked.add(entry.getSerialNumber());
+    for (X509CRL list : revocationLists) {
+      final Set<? extends X509CRLEntry> entries = list.getRevokedCertificates();
+      if (entries != null) {
+        entries.forEach(entry -> revoked.add(entry.getSerialNumber()));
       }
+    }
+  }
+
+  /**
+   * Verifies the chain of a caller after the handshake, which skips that if it resumes a session.
+   * The rules need no second look, since sessions end when the files change.
+   */
+  void checkAgain(X509Certificate[] chain) throws CertificateException {
+    try {
+      chains.checkClientTrusted(chain, chain[0].getPublicKey().getAlgorithm());
+    } catch (CertificateException e) {
+      throw HandshakeErrors.explain(e, chain[0], null);
     }
   }
 
@@ -60,11 +73,11 @@ final class CertificateCheck extends X509ExtendedTrustManager {
 
   private void checkRules(X509Certificate[] chain) throws CertificateException {
     if (!isAllowed(chain[0])) {
-      throw HandshakeErrors.refusal("client certificate authentication failed");
+      throw new CertificateException("client certificate authentication failed");
     }
     for (X509Certificate certificate : chain) {
       if (revoked.contains(certificate.getSerialNumber())) {
-        throw HandshakeErrors.refusal(
+        throw new CertificateException(
             "transport: certificate serial %s revoked"
                 .formatted(certificate.getSerialNumber().toString(16).toLowerCase(Locale.ROOT)));
       }

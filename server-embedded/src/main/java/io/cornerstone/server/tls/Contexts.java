@@ -10,6 +10,7 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.ApplicationProtocolConfig.Selec
 import io.grpc.netty.shaded.io.netty.handler.ssl.ApplicationProtocolConfig.SelectorFailureBehavior;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ApplicationProtocolNames;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
+import io.grpc.netty.shaded.io.netty.handler.ssl.JdkSslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.OpenSsl;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
@@ -20,19 +21,29 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore.PrivateKeyEntry;
-import java.security.cert.X509Certificate;
+import java.security.PublicKey;
+import java.security.interfaces.ECPublicKey;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the contexts that all connections of one kind share. */
+/**
+ * Creates the contexts that all connections of one kind share.
+ *
+ * <p>The BoringSSL in gRPC refuses P-521 and Ed25519 keys of the other side, and has no setting for
+ * that. So the JDK handles all connections on which the other side shows a certificate.
+ */
 final class Contexts {
-  /** A resumed session skips the verification of certificates, so sessions end soon. */
-  private static final long SESSION_SECONDS = 300;
+  private static final long ACCEPTED_SESSION_SECONDS = 300;
+
+  /** A resumed session would skip the verification of the server. 0 would mean no limit. */
+  private static final long DIALED_SESSION_SECONDS = 1;
+
+  private static final int OPEN_SSL_CURVE_BITS_MAX = 384;
 
   /** Cannot be configured, as in etcd. */
   private static final List<String> SUITES_OF_TLS_1_3 =
@@ -40,17 +51,20 @@ final class Contexts {
 
   private Contexts() {}
 
-  /** Returns the implementation in use, for the log. */
-  static String provider(TlsSettings settings) {
-    return provider(settings.prefersJdk()) == SslProvider.JDK ? "JDK" : OpenSsl.versionString();
-  }
-
-  private static SslProvider provider(boolean prefersJdk) {
-    return !prefersJdk && OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK;
+  /**
+   * The context of connections that the server accepts.
+   *
+   * @param callers verifies their certificates; null if callers are not asked for one
+   */
+  record Accepting(SslContext ssl, @Nullable CertificateCheck callers) {
+    /** Returns the implementation in use, for the log. */
+    String provider() {
+      return ssl instanceof JdkSslContext ? "JDK" : OpenSsl.versionString();
+    }
   }
 
   /** Creates the context of connections that the server accepts. */
-  static Source<SslContext> ofServer(TlsSettings settings) {
+  static Source<Accepting> ofServer(TlsSettings settings, InstantSource clock) {
     final Source<PrivateKeyEntry> key = Objects.requireNonNull(settings.serverKey(), "serverKey");
     final TlsSettings.Rules rules = settings.rules();
     final boolean asks = rules.requiresCertificate() || rules.trusted() != null;
@@ -59,18 +73,34 @@ final class Contexts {
         () -> {
           final PrivateKeyEntry entry = key.reader().read();
           final SslContextBuilder builder =
-              SslContextBuilder.forServer(entry.getPrivateKey(), chain(entry));
-          if (asks) {
-            builder.clientAuth(ClientAuth.REQUIRE).trustManager(check(rules));
+              SslContextBuilder.forServer(entry.getPrivateKey(), TlsManagers.chain(entry));
+          final CertificateCheck callers = asks ? check(rules, clock) : null;
+          if (callers != null) {
+            builder.clientAuth(ClientAuth.REQUIRE).trustManager(callers);
           }
+          final boolean usesJdk =
+              asks || settings.prefersJdk() || !suitsOpenSsl(entry.getCertificate().getPublicKey());
+          builder
+              .sslProvider(usesJdk ? SslProvider.JDK : SslProvider.OPENSSL)
+              .sessionTimeout(ACCEPTED_SESSION_SECONDS);
           // In order of preference. HTTP clients offer both, but are served HTTP/1.1 only; gRPC
           // clients offer HTTP/2 alone.
-          return build(
-              builder,
-              settings,
-              ApplicationProtocolNames.HTTP_1_1,
-              ApplicationProtocolNames.HTTP_2);
+          return new Accepting(
+              build(
+                  builder,
+                  settings,
+                  ApplicationProtocolNames.HTTP_1_1,
+                  ApplicationProtocolNames.HTTP_2),
+              callers);
         });
+  }
+
+  private static boolean suitsOpenSsl(PublicKey key) {
+    final boolean isKnown =
+        key instanceof ECPublicKey onCurve
+            ? onCurve.getParams().getCurve().getField().getFieldSize() <= OPEN_SSL_CURVE_BITS_MAX
+            : key.getAlgorithm().equals("RSA");
+    return isKnown && OpenSsl.isAvailable();
   }
 
   /** Creates the context of connections that the server opens. */
@@ -80,13 +110,16 @@ final class Contexts {
     return new Source<>(
         files(key, rules),
         () -> {
-          final SslContextBuilder builder = SslContextBuilder.forClient();
+          final SslContextBuilder builder =
+              SslContextBuilder.forClient()
+                  .sslProvider(SslProvider.JDK)
+                  .sessionTimeout(DIALED_SESSION_SECONDS);
           if (key != null) {
             final PrivateKeyEntry entry = key.reader().read();
-            builder.keyManager(entry.getPrivateKey(), chain(entry));
+            builder.keyManager(entry.getPrivateKey(), TlsManagers.chain(entry));
           }
           if (rules.verifiesServers()) {
-            builder.trustManager(check(rules));
+            builder.trustManager(check(rules, InstantSource.system()));
           } else {
             builder.trustManager(InsecureTrustManagerFactory.INSTANCE);
           }
@@ -103,9 +136,7 @@ final class Contexts {
       builder.ciphers(suites, SupportedCipherSuiteFilter.INSTANCE);
     }
     return builder
-        .sslProvider(provider(settings.prefersJdk()))
         .protocols(settings.protocols())
-        .sessionTimeout(SESSION_SECONDS)
         .applicationProtocolConfig(
             new ApplicationProtocolConfig(
                 Protocol.ALPN,
@@ -125,22 +156,16 @@ final class Contexts {
     return files;
   }
 
-  private static X509Certificate[] chain(PrivateKeyEntry entry) {
-    final Object[] chain = entry.getCertificateChain();
-    return Arrays.copyOf(chain, chain.length, X509Certificate[].class);
-  }
-
-  private static TrustManager check(TlsSettings.Rules rules)
+  private static CertificateCheck check(TlsSettings.Rules rules, InstantSource clock)
       throws IOException, GeneralSecurityException {
     return new CertificateCheck(
-        TlsManagers.trust(rules.trusted() == null ? null : rules.trusted().reader().read()),
+        TlsManagers.trust(rules.trusted() == null ? null : rules.trusted().reader().read(), clock),
         rules,
-        rules.revoked() == null ? null : rules.revoked().reader().read());
+        rules.revoked() == null ? List.of() : rules.revoked().reader().read());
   }
 
   /** Reads a context, and again whenever its files have changed. */
-  static Reloaded<SslContext> reloaded(Source<SslContext> source)
-      throws IOException, GeneralSecurityException {
+  static <T> Reloaded<T> reloaded(Source<T> source) throws IOException, GeneralSecurityException {
     final ServerLog log = ServerLog.of(Contexts.class);
     return new Reloaded<>(source, log::info, log::warn);
   }

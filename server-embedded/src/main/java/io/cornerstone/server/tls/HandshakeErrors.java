@@ -3,9 +3,6 @@ package io.cornerstone.server.tls;
 import com.google.common.base.CharMatcher;
 import io.cornerstone.internal.input.HostNames;
 import io.grpc.netty.shaded.io.netty.handler.ssl.NotSslRecordException;
-import io.grpc.netty.shaded.io.netty.handler.ssl.OpenSsl;
-import io.grpc.netty.shaded.io.netty.handler.ssl.OpenSslCertificateException;
-import io.grpc.netty.shaded.io.netty.internal.tcnative.CertificateVerifier;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
@@ -33,7 +30,7 @@ final class HandshakeErrors {
   private static final Map<String, String> ALERTS =
       Map.of(
           "unknown ca", "unknown certificate authority",
-          "certificate unknown", "unknown certificate",
+          "certificate unknown", "bad certificate", // The JDK's alert for any refusal.
           "certificate expired", "expired certificate",
           "certificate revoked", "revoked certificate",
           "protocol version", "protocol version not supported");
@@ -80,16 +77,7 @@ final class HandshakeErrors {
    */
   static CertificateException explain(
       CertificateException refusal, X509Certificate leaf, @Nullable String host) {
-    final CertificateException explained = refusal(NOT_VERIFIED + flaw(refusal, leaf, host));
-    explained.initCause(refusal);
-    return explained;
-  }
-
-  /** Returns an exception that OpenSSL reports to the other side as a bad certificate. */
-  static CertificateException refusal(String message) {
-    return OpenSsl.isAvailable()
-        ? new OpenSslCertificateException(message, CertificateVerifier.X509_V_ERR_CERT_REJECTED)
-        : new CertificateException(message);
+    return new CertificateException(NOT_VERIFIED + flaw(refusal, leaf, host), refusal);
   }
 
   private static String flaw(

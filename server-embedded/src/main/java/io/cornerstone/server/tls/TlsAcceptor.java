@@ -8,13 +8,15 @@ import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.handler.codec.DecoderException;
-import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class TlsAcceptor {
   private static final ServerLog log = ServerLog.of(TlsAcceptor.class);
 
-  private final Reloaded<SslContext> context;
+  private final Reloaded<Contexts.Accepting> context;
   private final OpenHandshakes open;
   private final TlsThreads threads;
   private final boolean checksAddress;
@@ -51,14 +53,27 @@ public final class TlsAcceptor {
    */
   TlsAcceptor(TlsSettings settings, String kind, TlsThreads threads, Consumer<String> rejections)
       throws IOException, GeneralSecurityException {
-    this.context = Contexts.reloaded(Contexts.ofServer(settings));
+    this(settings, kind, threads, rejections, InstantSource.system());
+  }
+
+  /**
+   * @param clock decides whether certificates have expired
+   */
+  TlsAcceptor(
+      TlsSettings settings,
+      String kind,
+      TlsThreads threads,
+      Consumer<String> rejections,
+      InstantSource clock)
+      throws IOException, GeneralSecurityException {
+    this.context = Contexts.reloaded(Contexts.ofServer(settings, clock));
     this.open = new OpenHandshakes(new Warnings(threads.background(), rejections), kind);
     this.threads = threads;
     this.checksAddress = settings.rules().checksAddress();
     log.info(
         "starting with {} TLS: provider={} protocols={} client-cert-auth={}",
         kind,
-        Contexts.provider(settings),
+        context.get().provider(),
         settings.protocols(),
         settings.rules().requiresCertificate());
   }
@@ -87,6 +102,7 @@ public final class TlsAcceptor {
     final SslHandler handler =
         context
             .get()
+            .ssl()
             .newHandler(
                 channel.alloc(), task -> threads.handshakes().execute(ifOpen(channel, task)));
     handler.setHandshakeTimeoutMillis(0); // The attempt has its own deadline.
@@ -116,9 +132,18 @@ public final class TlsAcceptor {
 
     @Override
     public void succeeded(Channel channel, SSLSession session, Runnable accept) {
-      final X509Certificate certificate = certificate(session);
+      final X509Certificate[] chain = chain(session);
+      final CertificateCheck callers = chain.length == 0 ? null : context.get().callers();
+      try {
+        if (callers != null) {
+          callers.checkAgain(chain);
+        }
+      } catch (CertificateException e) {
+        attempt.fail(HandshakeErrors.reason(e));
+        return;
+      }
       if (!checksAddress
-          || certificate == null
+          || chain.length == 0
           || !(channel.remoteAddress() instanceof InetSocketAddress caller)) {
         end(accept);
         return;
@@ -129,7 +154,7 @@ public final class TlsAcceptor {
               ifOpen(
                   channel,
                   () -> {
-                    final Optional<String> flaw = flaw(certificate, caller); // May take long.
+                    final Optional<String> flaw = flaw(chain[0], caller); // May take long.
                     if (channel.isOpen()) {
                       channel
                           .eventLoop()
@@ -168,12 +193,12 @@ public final class TlsAcceptor {
     }
   }
 
-  private static @Nullable X509Certificate certificate(SSLSession session) {
+  private static X509Certificate[] chain(SSLSession session) {
     try {
       final Certificate[] chain = session.getPeerCertificates();
-      return chain.length > 0 && chain[0] instanceof X509Certificate leaf ? leaf : null;
+      return Arrays.copyOf(chain, chain.length, X509Certificate[].class);
     } catch (SSLPeerUnverifiedException e) {
-      return null; // The caller was not asked for one.
+      return new X509Certificate[0]; // The caller was not asked for one.
     }
   }
 }

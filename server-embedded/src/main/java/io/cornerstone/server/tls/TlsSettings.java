@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param rules which certificates of the other side are accepted
  * @param protocols versions, such as {@code TLSv1.3}
  * @param cipherSuites cipher suites for TLS 1.2; empty for the defaults
- * @param prefersJdk whether the JDK's implementation is used even if OpenSSL is available
+ * @param prefersJdk whether the JDK's implementation is used even where OpenSSL would do
  */
 public record TlsSettings(
     @Nullable Source<PrivateKeyEntry> serverKey,
@@ -48,7 +48,7 @@ public record TlsSettings(
       boolean verifiesServers,
       Set<String> allowedNames,
       Set<String> allowedHosts,
-      @Nullable Source<X509CRL> revoked,
+      @Nullable Source<List<X509CRL>> revoked,
       boolean checksAddress) {
     public Rules {
       allowedNames = Set.copyOf(allowedNames);

@@ -25,8 +25,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Issues certificates and revocation lists (RFC 5280). All keys are new ones on the curve P-256,
- * which every TLS library supports.
+ * Issues certificates and revocation lists (RFC 5280). New keys are on the curve P-256, which every
+ * TLS library supports.
  */
 public final class CertificateAuthority {
   private static final int SERIAL_BITS = 120;
@@ -78,8 +78,12 @@ public final class CertificateAuthority {
 
   /** Creates a key with a certificate for servers and clients. */
   public PrivateKeyEntry issue(CertificateTerms terms) {
+    return issue(terms, newKey(random));
+  }
+
+  /** Creates a certificate for servers and clients with a given key. */
+  public PrivateKeyEntry issue(CertificateTerms terms, KeyPair pair) {
     try {
-      final KeyPair pair = newKey(random);
       final byte[] issuer = certificate.getSubjectX500Principal().getEncoded();
       final byte[] signed =
           sign(key, body(random, terms, issuer, pair.getPublic(), certificate.getPublicKey()));
@@ -119,10 +123,14 @@ public final class CertificateAuthority {
     }
   }
 
-  private static KeyPair newKey(SecureRandom random) throws GeneralSecurityException {
-    final KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-    generator.initialize(new ECGenParameterSpec("secp256r1"), random);
-    return generator.generateKeyPair();
+  private static KeyPair newKey(SecureRandom random) {
+    try {
+      final KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+      generator.initialize(new ECGenParameterSpec("secp256r1"), random);
+      return generator.generateKeyPair();
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("the JVM cannot create a key", e);
+    }
   }
 
   /** Returns the part of a certificate that is signed. */

@@ -53,7 +53,7 @@ class CertificateFuzzTest {
 
   @Test
   void revocationLists() throws IOException {
-    fuzz("p256.crl", PemFile::revocationList);
+    fuzz("p256.crl", PemFile::revocationLists);
   }
 
   private interface FileUse {

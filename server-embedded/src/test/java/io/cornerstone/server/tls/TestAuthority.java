@@ -12,12 +12,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
+import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.KeyStore.PrivateKeyEntry;
 import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
+import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -33,8 +35,15 @@ import org.jspecify.annotations.Nullable;
 public final class TestAuthority {
   private static final char[] PASSWORD = new char[0];
 
-  private final CertificateAuthority authority =
-      CertificateAuthority.create(new SecureRandom(), terms("test authority", Duration.ofDays(1)));
+  private final CertificateAuthority authority;
+
+  public TestAuthority() {
+    this(Duration.ofDays(1));
+  }
+
+  TestAuthority(Duration validity) {
+    authority = CertificateAuthority.create(new SecureRandom(), terms("test authority", validity));
+  }
 
   private static CertificateTerms terms(String name, Duration validity, String... hosts) {
     return CertificateTerms.from(Instant.now(), validity, name, List.of(hosts));
@@ -43,6 +52,23 @@ public final class TestAuthority {
   /** Returns a certificate that is valid for a day. */
   public PrivateKeyEntry issue(String name, String... hosts) {
     return authority.issue(terms(name, Duration.ofDays(1), hosts));
+  }
+
+  /**
+   * @param keyType {@code Ed25519}, or the name of a curve
+   */
+  public PrivateKeyEntry issueWithKey(String keyType, String name, String... hosts)
+      throws GeneralSecurityException {
+    final boolean isEdwards = keyType.equals("Ed25519");
+    final KeyPairGenerator generator = KeyPairGenerator.getInstance(isEdwards ? keyType : "EC");
+    if (!isEdwards) {
+      generator.initialize(new ECGenParameterSpec(keyType));
+    }
+    return authority.issue(terms(name, Duration.ofDays(1), hosts), generator.generateKeyPair());
+  }
+
+  static PrivateKeyEntry selfSigned(Duration validity) {
+    return CertificateAuthority.selfSigned(new SecureRandom(), terms("self", validity));
   }
 
   PrivateKeyEntry issueExpired(String name) {
@@ -130,6 +156,10 @@ public final class TestAuthority {
 
   /** Returns a client context that trusts this authority. */
   public SSLContext client(@Nullable PrivateKeyEntry identity) {
+    return client(identity, "TLS");
+  }
+
+  SSLContext client(@Nullable PrivateKeyEntry identity, String protocol) {
     try {
       final KeyStore trusted = KeyStore.getInstance("PKCS12");
       trusted.load(null, null);
@@ -145,7 +175,7 @@ public final class TestAuthority {
       final KeyManagerFactory keys =
           KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
       keys.init(own, PASSWORD);
-      final SSLContext context = SSLContext.getInstance("TLS");
+      final SSLContext context = SSLContext.getInstance(protocol);
       final X509ExtendedKeyManager manager = (X509ExtendedKeyManager) keys.getKeyManagers()[0];
       context.init(
           new KeyManager[] {identity == null ? manager : new OneKey(manager)},

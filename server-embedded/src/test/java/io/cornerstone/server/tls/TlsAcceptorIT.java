@@ -36,6 +36,8 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -48,9 +50,11 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks of the certificates, which are the same with OpenSSL and with the JDK. */
 class TlsAcceptorIT {
@@ -62,6 +66,7 @@ class TlsAcceptorIT {
   private final List<String> log = new CopyOnWriteArrayList<>();
   private final ThreadScheduler scheduler =
       new ThreadScheduler((name, failure) -> log.add("uncaught " + failure));
+  private volatile Duration clockAhead = Duration.ZERO;
   private @Nullable Server server;
   @TempDir private Path directory;
 
@@ -105,7 +110,13 @@ class TlsAcceptorIT {
         SharedPort.configure(
                 NettyServerBuilder.forAddress(
                     new InetSocketAddress(LOOPBACK, 0),
-                    port.encrypted(new TlsAcceptor(settings, "client", threads, log::add))))
+                    port.encrypted(
+                        new TlsAcceptor(
+                            settings,
+                            "client",
+                            threads,
+                            log::add,
+                            () -> Instant.now().plus(clockAhead)))))
             .build()
             .start();
   }
@@ -205,6 +216,72 @@ class TlsAcceptorIT {
     assertThat(ask(authority.client(authority.issue("client")))).endsWith("hello");
   }
 
+  @Test
+  void refusesCertificatesWhoseTrustedCertificateHasExpired() throws Exception {
+    final Duration past = Duration.ofMinutes(-1);
+    final TestAuthority expired = new TestAuthority(past);
+    final PrivateKeyEntry late = TestAuthority.selfSigned(past);
+    final PrivateKeyEntry current = TestAuthority.selfSigned(Duration.ofDays(1));
+    final List<X509Certificate> trusted =
+        List.of(
+            expired.certificate(),
+            (X509Certificate) late.getCertificate(),
+            (X509Certificate) current.getCertificate(),
+            authority.certificate());
+    start(
+        Provider.OPEN_SSL,
+        new TlsSettings.Rules(
+            Source.inMemory(trusted), false, true, Set.of(), Set.of(), null, false));
+
+    assertThat(ask(authority.client(authority.issue("client")))).endsWith("hello");
+    assertThat(ask(authority.client(current))).endsWith("hello");
+    assertRefused(expired.issue("client"), "certificate has expired or is not yet valid");
+    assertRefused(late, "certificate has expired or is not yet valid");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
+  void refusesToResumeASessionWhoseCertificateHasExpired(String protocol) throws Exception {
+    start(Provider.OPEN_SSL, rules(Set.of(), Set.of(), false));
+    final SSLContext client = authority.client(authority.issue("client"), protocol);
+    assertThat(ask(client)).endsWith("hello");
+    assertThat(ask(client)).endsWith("hello");
+
+    clockAhead = Duration.ofDays(2);
+
+    assertNoAnswer(client);
+    awaitLog("certificate has expired or is not yet valid");
+  }
+
+  @Test
+  void allRevocationListsOfAFileCount() throws Exception {
+    final Path list = directory.resolve("lists.pem");
+    final List<PrivateKeyEntry> revoked = List.of(authority.issue("a"), authority.issue("b"));
+    final StringBuilder text = new StringBuilder();
+    for (PrivateKeyEntry client : revoked) {
+      authority.writeRevocationList(list, client);
+      text.append("-----BEGIN X509 CRL-----\n")
+          .append(Base64.getMimeEncoder().encodeToString(Files.readAllBytes(list)))
+          .append("\n-----END X509 CRL-----\n");
+    }
+    Files.writeString(list, text);
+    start(Provider.OPEN_SSL, revoking(list));
+
+    assertThat(ask(authority.client(authority.issue("c")))).endsWith("hello");
+    revoked.forEach(client -> assertRefused(client, " revoked"));
+  }
+
+  private TlsSettings.Rules revoking(Path list) {
+    return new TlsSettings.Rules(
+        Source.inMemory(List.of(authority.certificate())),
+        false,
+        true,
+        Set.of(),
+        Set.of(),
+        new Source<>(List.of(list), () -> PemFile.revocationLists(list)),
+        false);
+  }
+
   @ParameterizedTest
   @EnumSource
   void logsCallersWithoutTlsAndThoseThatRefuseTheServer(Provider provider) throws Exception {
@@ -284,19 +361,10 @@ class TlsAcceptorIT {
     final PrivateKeyEntry client = authority.issue("client");
     authority.writeRevocationList(list);
     TestAuthority.write(certificate, key, serverKey);
-    final TlsSettings.Rules rules =
-        new TlsSettings.Rules(
-            Source.inMemory(List.of(authority.certificate())),
-            false,
-            true,
-            Set.of(),
-            Set.of(),
-            new Source<>(List.of(list), () -> PemFile.revocationList(list)),
-            false);
     start(
         provider,
         new Source<>(List.of(certificate, key), () -> PemFile.keyEntry(certificate, key)),
-        rules);
+        revoking(list));
     final SSLContext context = authority.client(client);
     assertThat(ask(context)).endsWith("hello");
 

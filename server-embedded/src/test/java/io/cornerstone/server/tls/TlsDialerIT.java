@@ -128,4 +128,14 @@ class TlsDialerIT {
         .isEqualTo(Status.Code.UNIMPLEMENTED);
     assertRefused(ofHost, ofHost, prefersJdk, "is valid for 127.0.0.1, not example.com");
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"secp521r1", "Ed25519"})
+  void bothSidesMayHaveAKeyThatOpenSslLacks(String keyType) throws Exception {
+    final PrivateKeyEntry usual = authority.issue(MEMBER, "127.0.0.1");
+    final PrivateKeyEntry rare = authority.issueWithKey(keyType, MEMBER, "127.0.0.1");
+
+    assertThat(call(usual, rare, false)).isEqualTo(Status.Code.UNIMPLEMENTED);
+    assertThat(call(rare, usual, false)).isEqualTo(Status.Code.UNIMPLEMENTED);
+  }
 }

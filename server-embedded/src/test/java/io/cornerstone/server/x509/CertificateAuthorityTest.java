@@ -113,7 +113,7 @@ class CertificateAuthorityTest {
         .isEqualTo(openssl("pkey -in key.pem -pubout"));
     assertThat(openssl("crl -inform DER -in list.der -CAfile ca.pem -noout")).contains("verify OK");
     write("list.pem", openssl("crl -inform DER -in list.der"));
-    assertThat(PemFile.revocationList(directory.resolve("list.pem"))).isEqualTo(list);
+    assertThat(PemFile.revocationLists(directory.resolve("list.pem"))).containsExactly(list);
     assertThat(openssl(verify + " -crl_check -CRLfile list.pem cert.pem"))
         .contains("certificate revoked");
   }

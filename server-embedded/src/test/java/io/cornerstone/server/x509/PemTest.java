@@ -180,8 +180,8 @@ class PemTest {
   @Test
   void readsARevocationListWithAMark() throws Exception {
     String text = Files.readString(Path.of(getClass().getResource("/keys/p256.crl.pem").toURI()));
-    assertThat(PemFile.revocationList(write("marked", "\uFEFF" + text)))
-        .isEqualTo(PemFile.revocationList(write("plain", text)));
+    assertThat(PemFile.revocationLists(write("marked", "\uFEFF" + text)))
+        .isEqualTo(PemFile.revocationLists(write("plain", text)));
   }
 
   private static String stackTrace(Throwable failure) {

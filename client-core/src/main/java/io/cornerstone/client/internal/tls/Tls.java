@@ -6,11 +6,16 @@ import io.cornerstone.internal.input.Source;
 import io.cornerstone.internal.input.TextFile;
 import io.cornerstone.internal.input.TlsManagers;
 import io.grpc.ChannelCredentials;
-import io.grpc.TlsChannelCredentials;
+import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.shaded.io.grpc.netty.NettySslContextChannelCredentials;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,6 +25,9 @@ import org.slf4j.LoggerFactory;
 public final class Tls {
   private static final Logger LOG = LoggerFactory.getLogger(Tls.class);
 
+  /** A resumed session would skip the verification of the server. 0 would mean no limit. */
+  private static final long SESSION_SECONDS = 1;
+
   private Tls() {}
 
   /**
@@ -28,20 +36,36 @@ public final class Tls {
    * @throws IllegalArgumentException if a file cannot be read or has invalid content
    */
   public static ChannelCredentials credentials(TlsFiles files) {
-    TlsChannelCredentials.Builder builder = TlsChannelCredentials.newBuilder();
     Path certificate = files.certificate().orElse(null);
     Path key = files.key().orElse(null);
     try {
-      builder.trustManager(trust(files.trustedCa().orElse(null)));
-      if (certificate != null && key != null) {
-        builder.keyManager(
-            new ReloadingKey(
-                reloaded(List.of(certificate, key), () -> TlsManagers.key(certificate, key))));
-      }
+      return credentials(
+          trust(files.trustedCa().orElse(null)),
+          certificate == null || key == null
+              ? null
+              : new ReloadingKey(
+                  reloaded(List.of(certificate, key), () -> TlsManagers.key(certificate, key))));
     } catch (IOException | GeneralSecurityException e) {
       throw new IllegalArgumentException("TLS files cannot be used: " + TextFile.reason(e), e);
     }
-    return builder.build();
+  }
+
+  /**
+   * Returns credentials that use the JDK's TLS, since the BoringSSL in gRPC refuses P-521 and
+   * Ed25519 keys.
+   *
+   * @param key presents the client's certificate; null for none
+   */
+  public static ChannelCredentials credentials(TrustManager trust, @Nullable KeyManager key)
+      throws SSLException {
+    SslContextBuilder builder =
+        GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK)
+            .sessionTimeout(SESSION_SECONDS)
+            .trustManager(trust);
+    if (key != null) {
+      builder.keyManager(key);
+    }
+    return NettySslContextChannelCredentials.create(builder.build());
   }
 
   /** Verifies servers by the certificates in a file; null for the JVM's default trust store. */
