@@ -6,6 +6,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
@@ -23,8 +24,6 @@ import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,12 +103,13 @@ public final class DoubleBarrier {
     CompletableFuture<Void> result = next.entered;
     CompletableFuture<Void> reverted =
         earlier == null ? CompletableFuture.completedFuture(null) : earlier.reverted;
+    Op count = Op.get(KeyRange.prefix(prefix), GetOptions.DEFAULT.withCountOnly());
     CompletableFuture<TxnResult> entry =
         reverted.thenCompose(
             gone ->
                 result.isDone()
                     ? CompletableFuture.failedFuture(new CancellationException())
-                    : next.place.enter(List.of(), failure -> result.isDone()));
+                    : next.place.enter(List.of(count), failure -> result.isDone()));
     var sessionEnd = session.onEnded(last -> result.completeExceptionally(session.expired()));
     var unused =
         result.whenComplete(
@@ -130,31 +130,49 @@ public final class DoubleBarrier {
               if (failure != null) {
                 result.completeExceptionally(Retry.unwrap(failure));
               } else if (!result.isDone()) {
-                awaitOthers(next, ContenderKey.createRevision(entered));
+                awaitOthers(next, entered);
               }
             });
     return result;
   }
 
   /**
-   * Completes the entry when all have entered. The first member that sees it leaves a mark for
-   * those that look later, when some may have left again. A mark from before the own entry is a
-   * remainder of an earlier round.
+   * Completes the entry when all have entered. Only a member that may be the last one reads the
+   * others. If they are complete it leaves a mark, and all others wait for that mark. A mark from
+   * before the own entry is a remainder of an earlier round.
    */
-  private void awaitOthers(Round own, long entry) {
+  private void awaitOthers(Round own, TxnResult entered) {
     CompletableFuture<Void> result = own.entered;
+    long entry = ContenderKey.createRevision(entered);
+    boolean mayBeLast = !entered.succeeded() || entered.get(0).count() + 1 >= members;
     var unused =
-        await(result, keys -> isMarkedAfter(entry, keys) || contenders(keys).count() >= members)
+        (mayBeLast ? areAllPresent(result) : CompletableFuture.completedFuture(false))
+            .thenCompose(
+                isComplete ->
+                    isComplete
+                        ? CompletableFuture.<Void>completedFuture(null)
+                        : until(
+                            result,
+                            RangeFollower.await(
+                                client, KeyRange.single(mark), keys -> isMarkedAfter(entry, keys))))
             .thenCompose(seen -> mark(own, entry))
             .whenComplete((marked, failure) -> complete(result, failure));
   }
 
-  /** Waits until the keys of the barrier satisfy a condition, or the result is done. */
-  private CompletableFuture<Void> await(
-      CompletableFuture<Void> result, Predicate<Map<Bytes, KeyValue>> condition) {
-    CompletableFuture<Void> seen = RangeFollower.await(client, KeyRange.prefix(prefix), condition);
-    var unused = result.whenComplete((done, failure) -> seen.cancel(true));
-    return seen;
+  private CompletableFuture<Boolean> areAllPresent(CompletableFuture<Void> result) {
+    return Retry.untilAnswered(
+            client, () -> client.kv().get(KeyRange.prefix(prefix)), failure -> result.isDone())
+        .thenApply(
+            read ->
+                read.kvs().stream().filter(kv -> ContenderNames.isContender(prefix, kv)).count()
+                    >= members);
+  }
+
+  /** Ends a wait when the result is done. */
+  private static CompletableFuture<Void> until(
+      CompletableFuture<Void> result, CompletableFuture<Void> wait) {
+    var unused = result.whenComplete((done, failure) -> wait.cancel(true));
+    return wait;
   }
 
   private static void complete(CompletableFuture<Void> result, @Nullable Throwable failure) {
@@ -188,10 +206,6 @@ public final class DoubleBarrier {
     return kv != null && kv.modRevision() > entry;
   }
 
-  private Stream<KeyValue> contenders(Map<Bytes, KeyValue> keys) {
-    return keys.values().stream().filter(kv -> ContenderNames.isContender(prefix, kv));
-  }
-
   /**
    * Leaves the barrier. Completes when all members have left. Has no effect if this object has not
    * entered.
@@ -209,15 +223,12 @@ public final class DoubleBarrier {
     var unused =
         last.place
             .remove()
-            .thenCompose(removed -> await(result, keys -> haveAllLeft(last, keys)))
+            .thenCompose(
+                removed ->
+                    until(result, new Stragglers(client, prefix, mark, last.markedAt).await()))
             .thenCompose(seen -> removeMark(last))
             .whenComplete((done, failure) -> complete(result, failure));
     return result;
-  }
-
-  /** Members that entered after the mark belong to the next round, which may have begun already. */
-  private boolean haveAllLeft(Round last, Map<Bytes, KeyValue> keys) {
-    return contenders(keys).noneMatch(kv -> kv.createRevision() < last.markedAt);
   }
 
   private CompletableFuture<Void> removeMark(Round last) {

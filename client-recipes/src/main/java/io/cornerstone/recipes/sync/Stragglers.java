@@ -1,0 +1,136 @@
+package io.cornerstone.recipes.sync;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.kv.GetOptions;
+import io.cornerstone.client.kv.GetResult;
+import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.recipes.internal.RangeFollower;
+import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.SerialExecutor;
+import io.cornerstone.recipes.internal.contention.ContenderNames;
+import java.time.Duration;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Waits until all members of a round of a {@link DoubleBarrier} have left, without reading them
+ * all.
+ *
+ * <p>The last member that leaves deletes the mark of the round, which wakes the others. A member
+ * that dies cannot do that, so each waiter also follows one remaining member. When that one is
+ * gone, the waiter pauses before it finds the next: most departures then cost it nothing.
+ */
+final class Stragglers {
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final int PAGE_FIRST = 2; // A member, and possibly the mark.
+
+  private final Client client;
+  private final Bytes prefix;
+  private final Bytes mark;
+  private final long markedAt;
+  private final SerialExecutor serial;
+  private final CompletableFuture<Void> gone = new CompletableFuture<>();
+  private @Nullable CompletableFuture<Void> markChange;
+  private @Nullable CompletableFuture<Void> departure;
+  private boolean hasMarkChanged;
+
+  /**
+   * @param markedAt members that entered after this revision belong to the next round
+   */
+  Stragglers(Client client, Bytes prefix, Bytes mark, long markedAt) {
+    this.client = client;
+    this.prefix = prefix;
+    this.mark = mark;
+    this.markedAt = markedAt;
+    this.serial = new SerialExecutor(client.callbackExecutor());
+  }
+
+  /** Completes when all have left. Cancelling the future ends the wait. Call it once. */
+  CompletableFuture<Void> await() {
+    if (markedAt == 0) { // The mark was deleted from outside.
+      return CompletableFuture.completedFuture(null);
+    }
+    serial.whenDone(gone, done -> stop(), failure -> stop());
+    serial.execute(() -> find(PAGE_FIRST));
+    return gone;
+  }
+
+  private void find(long limit) {
+    if (gone.isDone()) {
+      return;
+    }
+    GetOptions youngest =
+        GetOptions.DEFAULT
+            .withCreateRevision(0, markedAt - 1)
+            .withSort(GetOptions.SortTarget.CREATE_REVISION, GetOptions.SortOrder.DESCENDING)
+            .withLimit(limit);
+    serial.whenDone(
+        Retry.untilAnswered(
+            client,
+            () -> client.kv().get(KeyRange.prefix(prefix), youngest),
+            failure -> gone.isDone()),
+        page -> found(page, limit),
+        this::fail);
+  }
+
+  private void found(GetResult page, long limit) {
+    KeyValue member =
+        page.kvs().stream()
+            .filter(kv -> ContenderNames.isContender(prefix, kv))
+            .findFirst()
+            .orElse(null);
+    if (member == null && page.more()) {
+      find(limit * 8);
+    } else if (member == null) {
+      serial.deliver(() -> gone.complete(null));
+    } else if (!gone.isDone()) {
+      follow(member);
+    }
+  }
+
+  private void follow(KeyValue member) {
+    cancel(departure);
+    departure = changeOf(member.key(), member.modRevision());
+    serial.whenDone(
+        departure,
+        done -> serial.schedule(hasMarkChanged ? Duration.ZERO : PAUSE, () -> find(PAGE_FIRST)),
+        this::fail);
+    if (markChange == null) {
+      markChange = changeOf(mark, markedAt);
+      serial.whenDone(
+          markChange,
+          done -> {
+            hasMarkChanged = true;
+            find(PAGE_FIRST);
+          },
+          this::fail);
+    }
+  }
+
+  private CompletableFuture<Void> changeOf(Bytes key, long modRevision) {
+    return RangeFollower.await(
+        client,
+        KeyRange.single(key),
+        keys -> keys.values().stream().noneMatch(kv -> kv.modRevision() == modRevision));
+  }
+
+  private void fail(Throwable failure) {
+    if (!(failure instanceof CancellationException)) {
+      serial.deliver(() -> gone.completeExceptionally(failure));
+    }
+  }
+
+  private void stop() {
+    cancel(markChange);
+    cancel(departure);
+  }
+
+  private static void cancel(@Nullable CompletableFuture<Void> wait) {
+    if (wait != null) {
+      wait.cancel(false);
+    }
+  }
+}
