@@ -1,18 +1,45 @@
 package io.cornerstone.recipes.sync;
 
+import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.kv.GetResult;
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.client.txn.TxnResult;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * An integer that several processes change atomically. It is stored as decimal text and starts at
  * 0.
  *
+ * <p>Concurrent additions on one object share a request, so use one object per process. If many
+ * processes add at the same time, a {@link ShardedCounter} is faster.
+ *
  * <p>A change that fails with {@link io.cornerstone.client.IndeterminateException} may have taken
  * effect. It is not retried, since the counter might change twice. Thread-safe.
  */
 public final class Counter {
   private final SharedValue<Long> value;
+  private final Additions additions;
+
+  private record OneKey(Bytes key) implements Additions.Layout {
+    @Override
+    public Bytes choose(GetResult read) {
+      return key;
+    }
+
+    @Override
+    public List<Op> reads() {
+      return List.of();
+    }
+
+    @Override
+    public long total(TxnResult write, long number) {
+      return number;
+    }
+  }
 
   /**
    * Creates a counter object. Sends no request.
@@ -21,6 +48,8 @@ public final class Counter {
    */
   public Counter(Client client, String name) {
     this.value = new SharedValue<>(client, name, Codec.DECIMAL);
+    Bytes key = Bytes.of(name);
+    this.additions = new Additions(client, KeyRange.single(key), new OneKey(key));
   }
 
   /** The current number. */
@@ -40,7 +69,7 @@ public final class Counter {
    * @return the new number
    */
   public CompletableFuture<Long> add(long delta) {
-    return value.update(number -> Math.addExact(number.orElse(0L), delta));
+    return additions.add(delta);
   }
 
   /**
