@@ -12,7 +12,6 @@ import io.cornerstone.recipes.queue.DeadLetters;
 import io.cornerstone.recipes.queue.ItemOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.queue.Worker;
-import java.lang.ref.Reference;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -53,11 +52,7 @@ public final class CoordinatedQueue<T> {
    */
   @CanIgnoreReturnValue
   public String put(T payload, ItemOptions options) throws InterruptedException {
-    try {
-      return Futures.get(queue.submit(payload, options));
-    } finally {
-      Reference.reachabilityFence(queue); // Closing must find it, to end this wait.
-    }
+    return Futures.get(queue.submit(payload, options));
   }
 
   /**

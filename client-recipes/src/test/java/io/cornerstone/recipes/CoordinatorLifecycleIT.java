@@ -114,13 +114,25 @@ class CoordinatorLifecycleIT {
       working.await();
       proxy.refuse();
       Future<?> waiter = threads.submit(() -> coordinator.lock("outage/b").call(LONG, hold -> 1));
-      CompletableFuture<Void> put = coordinator.queue("outage/q", Codec.UTF8).async().put("item");
-      var take = coordinator.queue("outage/q", Codec.UTF8).async().take();
-      System.gc(); // These calls must end although their queues are unreachable.
 
       coordinator.close();
-      for (Future<?> ended : List.of(holder, waiter, put, take)) {
+      for (Future<?> ended : List.of(holder, waiter)) {
         assertThatThrownBy(ended::get).isNotInstanceOf(InterruptedException.class);
+      }
+    }
+  }
+
+  @Test
+  void closingEndsTheCallsOfQueuesThatTheCallerHasNotKept() {
+    try (FaultProxy proxy = FaultProxy.before(cluster.member(0).endpoint())) {
+      proxy.refuse();
+      try (Client unconnected = Client.connect(config.withEndpoints(List.of(proxy.endpoint())))) {
+        Coordinator coordinator = Coordinator.of(unconnected, HASTY);
+        Future<?> put = coordinator.queue("unkept", Codec.UTF8).async().put("item");
+        Future<?> take = coordinator.queue("unkept", Codec.UTF8).async().take();
+        System.gc();
+        coordinator.close();
+        cluster.await("both calls end", () -> put.isDone() && take.isDone());
       }
     }
   }

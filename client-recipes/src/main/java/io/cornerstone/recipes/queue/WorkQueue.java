@@ -11,6 +11,7 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.internal.Blocking;
 import io.cornerstone.recipes.internal.Delays;
 import io.cornerstone.recipes.session.SessionKeeper;
+import java.lang.ref.Reference;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -160,7 +161,14 @@ public final class WorkQueue<T> implements AutoCloseable {
             options.deduplicationKey().map(Layout::hash).orElse(null),
             canWait,
             stored));
-    return result;
+    return pending(result);
+  }
+
+  /** Keeps this object reachable during a call, for an owner that refers to it weakly. */
+  @SuppressWarnings("ReachabilityFenceUsage") // The callback holds the reference.
+  private <R> CompletableFuture<R> pending(CompletableFuture<R> call) {
+    var unused = call.whenComplete((result, failure) -> Reference.reachabilityFence(this));
+    return call;
   }
 
   /**
@@ -197,7 +205,7 @@ public final class WorkQueue<T> implements AutoCloseable {
    */
   public CompletableFuture<Delivery<T>> take() {
     requireOpen();
-    return takers.take();
+    return pending(takers.take());
   }
 
   /**
