@@ -7,6 +7,7 @@ import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.SessionControl;
 import io.cornerstone.recipes.internal.contention.Acquirer;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.Contenders;
@@ -172,7 +173,8 @@ public final class Mutex {
     for (int i = 0; i < contenders.size(); i++) {
       KeyValue kv = contenders.get(i);
       String suffix = kv.key().substring(prefix.size()).utf8();
-      if (!kv.lease().equals(session.leaseId()) || !session.isInherited(suffix)) {
+      if (!kv.lease().equals(session.leaseId())
+          || !SessionControl.of(session).isInherited(suffix)) {
         continue;
       }
       ContenderKey place = ContenderKey.existing(session, prefix, kv.key());

@@ -11,6 +11,7 @@ import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
+import io.cornerstone.recipes.internal.SessionControl;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.queue.PutBatch.Outcome;
 import io.cornerstone.recipes.queue.PutBatch.Writer;
@@ -227,7 +228,7 @@ final class Producer {
         revision,
         () -> {
           if (session.state().isFinal()) {
-            failed(session, pending, session.expired());
+            failed(session, pending, SessionControl.of(session).expired());
           } else {
             next();
           }
@@ -298,11 +299,11 @@ final class Producer {
         failure instanceof EtcdException refused
             && refused.error().equals(Optional.of(EtcdError.LEASE_NOT_FOUND));
     if (isLeaseGone) {
-      session.leaseIsGone();
+      SessionControl.of(session).leaseIsGone();
     } else if (!session.state().isFinal()) {
       fail(affected, failure);
     } else if (!(session.state() instanceof LeaseState.Lost)) {
-      fail(pending, session.expired());
+      fail(pending, SessionControl.of(session).expired());
     }
     next();
   }

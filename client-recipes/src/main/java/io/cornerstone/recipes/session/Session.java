@@ -18,6 +18,7 @@ import io.cornerstone.recipes.internal.Blocking;
 import io.cornerstone.recipes.internal.Delays;
 import io.cornerstone.recipes.internal.Listeners;
 import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.SessionControl;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.Optional;
@@ -52,6 +53,11 @@ public final class Session implements AutoCloseable {
   /** A resumed session starts its key suffixes at the revision of the store, times 2^20. */
   private static final int SUFFIXES_PER_REVISION_LOG = 20;
 
+  static {
+    SessionControl.register(session -> session.control);
+  }
+
+  private final SessionControl control = new Control();
   private final Client client;
   private final KeepAlive keepAlive;
   private final StateListeners states;
@@ -188,7 +194,8 @@ public final class Session implements AutoCloseable {
     Session session =
         new Session(client, client.leases().keepAlive(lease, states), states, firstSuffix);
     Registration confirmation = session.onState(state -> session.resumed(result));
-    Registration end = session.onEnded(last -> result.completeExceptionally(session.expired()));
+    Registration end =
+        session.onEnded(last -> result.completeExceptionally(session.control.expired()));
     var unused =
         result.whenComplete(
             (resumed, failure) -> {
@@ -308,15 +315,17 @@ public final class Session implements AutoCloseable {
    * number. Return it with {@link #returnSuffix} once its key is deleted.
    *
    * <p>Suffixes are reused because deleted keys slow down range reads until the next compaction.
+   *
+   * @deprecated Only meant for the recipes. Name keys of your own after {@link #leaseId}.
    */
+  @Deprecated
   public String takeSuffix() {
-    String free = freeSuffixes.pollFirst();
-    return free != null ? free : leaseId().hex() + "-" + suffixes.getAndIncrement();
+    return control.takeSuffix();
   }
 
   /**
-   * @deprecated Use {@link #takeSuffix}. Unlike that, this method never returns a suffix that was
-   *     used before.
+   * @deprecated Only meant for the recipes. Unlike {@link #takeSuffix}, this method never returns a
+   *     suffix that was used before.
    */
   @Deprecated
   public String uniqueSuffix() {
@@ -326,28 +335,42 @@ public final class Session implements AutoCloseable {
   /**
    * Makes a suffix available again. Call it once per {@link #takeSuffix}, and only if no pending
    * request can still change the key.
+   *
+   * @deprecated Only meant for the recipes. Name keys of your own after {@link #leaseId}.
    */
+  @Deprecated
   public void returnSuffix(String suffix) {
-    freeSuffixes.addFirst(suffix); // Reuses the last one first, so that few different keys exist.
+    control.returnSuffix(suffix);
   }
 
-  /** Whether a key with this suffix belongs to the previous process of a resumed session. */
+  /**
+   * Whether a key with this suffix belongs to the previous process of a resumed session.
+   *
+   * @deprecated Only meant for the recipes. Use {@link io.cornerstone.recipes.lock.Mutex#resume}.
+   */
+  @Deprecated
   public boolean isInherited(String suffix) {
-    int dash = suffix.lastIndexOf('-');
-    return firstSuffix > 0
-        && (dash <= 0 || Long.parseLong(suffix.substring(dash + 1)) < firstSuffix);
+    return control.isInherited(suffix);
   }
 
-  /** Ends the session. For recipes whose request was refused because the lease does not exist. */
+  /**
+   * Ends the session. For recipes whose request was refused because the lease does not exist.
+   *
+   * @deprecated Only meant for the recipes. The session notices the loss with its next renewal.
+   */
+  @Deprecated
   public void leaseIsGone() {
-    ended(new LeaseState.Lost(LeaseState.LostCause.GONE_AT_SERVER));
-    keepAlive.close();
+    control.leaseIsGone();
   }
 
-  /** Creates the exception for operations that need this session after it has ended. */
+  /**
+   * Creates the exception for operations that need this session after it has ended.
+   *
+   * @deprecated Only meant for the recipes. Use {@link #state} and {@link #lossDetail}.
+   */
+  @Deprecated
   public SessionExpiredException expired() {
-    String detail = lossDetail().map(reason -> ": " + reason).orElse("");
-    return new SessionExpiredException("session " + leaseId() + " is over: " + state() + detail);
+    return control.expired();
   }
 
   /**
@@ -418,5 +441,37 @@ public final class Session implements AutoCloseable {
   @Override
   public void close() {
     Blocking.awaitEnd(client, closeAsync());
+  }
+
+  private final class Control extends SessionControl {
+    @Override
+    public String takeSuffix() {
+      String free = freeSuffixes.pollFirst();
+      return free != null ? free : leaseId().hex() + "-" + suffixes.getAndIncrement();
+    }
+
+    @Override
+    public void returnSuffix(String suffix) {
+      freeSuffixes.addFirst(suffix); // Reuses the last one first, so that few different keys exist.
+    }
+
+    @Override
+    public boolean isInherited(String suffix) {
+      int dash = suffix.lastIndexOf('-');
+      return firstSuffix > 0
+          && (dash <= 0 || Long.parseLong(suffix.substring(dash + 1)) < firstSuffix);
+    }
+
+    @Override
+    public void leaseIsGone() {
+      ended(new LeaseState.Lost(LeaseState.LostCause.GONE_AT_SERVER));
+      keepAlive.close();
+    }
+
+    @Override
+    public SessionExpiredException expired() {
+      String detail = lossDetail().map(reason -> ": " + reason).orElse("");
+      return new SessionExpiredException("session " + leaseId() + " is over: " + state() + detail);
+    }
   }
 }

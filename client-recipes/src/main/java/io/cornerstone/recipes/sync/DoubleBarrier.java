@@ -16,6 +16,7 @@ import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.recipes.internal.Names;
 import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.SessionControl;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.ContenderNames;
 import io.cornerstone.recipes.session.Session;
@@ -110,7 +111,8 @@ public final class DoubleBarrier {
                 result.isDone()
                     ? CompletableFuture.failedFuture(new CancellationException())
                     : next.place.enter(List.of(count), failure -> result.isDone()));
-    var sessionEnd = session.onEnded(last -> result.completeExceptionally(session.expired()));
+    var sessionEnd =
+        session.onEnded(last -> result.completeExceptionally(SessionControl.of(session).expired()));
     var unused =
         result.whenComplete(
             (done, failure) -> {

@@ -13,6 +13,7 @@ import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.Delays;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
+import io.cornerstone.recipes.internal.SessionControl;
 import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.internal.contention.JointAcquirer.Part;
 import io.cornerstone.recipes.session.Session;
@@ -144,7 +145,8 @@ final class Contender<T> {
 
   private void begin() {
     for (Session session : sessions) {
-      sessionEnds.add(session.onEnded(last -> steps.execute(() -> fail(session.expired()))));
+      sessionEnds.add(
+          session.onEnded(last -> steps.execute(() -> fail(SessionControl.of(session).expired()))));
     }
     if (whenBlocked == null) {
       enter();
@@ -294,7 +296,7 @@ final class Contender<T> {
     Optional<Session> ended = endedSession();
     if (ended.isPresent()) {
       removeKeys();
-      deliverFailure(ended.get().expired());
+      deliverFailure(SessionControl.of(ended.get()).expired());
       return;
     }
     moveTo(State.DONE);
@@ -325,7 +327,8 @@ final class Contender<T> {
   }
 
   private void deliverFailure(Throwable failure) {
-    Throwable reported = endedSession().<Throwable>map(Session::expired).orElse(failure);
+    Throwable reported =
+        endedSession().<Throwable>map(over -> SessionControl.of(over).expired()).orElse(failure);
     steps.deliver(() -> result.completeExceptionally(reported));
   }
 

@@ -19,6 +19,7 @@ import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.internal.Delays;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
+import io.cornerstone.recipes.internal.SessionControl;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.List;
@@ -75,7 +76,7 @@ public final class ContenderKey {
 
   /** A place whose key, {@code prefix} and a suffix of the session, does not exist yet. */
   public ContenderKey(Session session, Bytes prefix, Bytes value) {
-    this(session, prefix, session.takeSuffix(), value);
+    this(session, prefix, SessionControl.of(session).takeSuffix(), value);
   }
 
   private ContenderKey(Session session, Bytes prefix, String suffix, Bytes value) {
@@ -117,7 +118,7 @@ public final class ContenderKey {
   boolean isOfSameProcess(KeyValue other) {
     String name = other.key().utf8();
     return other.lease().equals(session.leaseId())
-        && !session.isInherited(name.substring(name.lastIndexOf('/') + 1));
+        && !SessionControl.of(session).isInherited(name.substring(name.lastIndexOf('/') + 1));
   }
 
   /**
@@ -175,7 +176,7 @@ public final class ContenderKey {
     List<Session> sessions = keys.stream().map(ContenderKey::session).distinct().toList();
     Optional<Session> over = sessions.stream().filter(one -> one.state().isFinal()).findFirst();
     if (over.isPresent()) {
-      return CompletableFuture.failedFuture(over.get().expired());
+      return CompletableFuture.failedFuture(SessionControl.of(over.get()).expired());
     }
     return Retry.untilAnswered(
             keys.get(0).client,
@@ -200,7 +201,7 @@ public final class ContenderKey {
   /** The refusal of a transaction does not say which of its leases is gone. */
   private static CompletableFuture<Void> endSessionsWithoutLease(List<Session> sessions) {
     if (sessions.size() == 1) {
-      sessions.get(0).leaseIsGone();
+      SessionControl.of(sessions.get(0)).leaseIsGone();
       return CompletableFuture.completedFuture(null);
     }
     return CompletableFuture.allOf(
@@ -215,7 +216,7 @@ public final class ContenderKey {
         .handle(
             (renewed, failure) -> {
               if (isLeaseGone(failure)) {
-                session.leaseIsGone();
+                SessionControl.of(session).leaseIsGone();
               }
               return null;
             });
@@ -302,7 +303,7 @@ public final class ContenderKey {
     state = State.REMOVED;
     if (ownsSuffix && !isPutInDoubt && !isDeleteInDoubt) {
       ownsSuffix = false;
-      session.returnSuffix(suffix);
+      SessionControl.of(session).returnSuffix(suffix);
     }
     steps.deliver(() -> removed.complete(hasExisted));
   }

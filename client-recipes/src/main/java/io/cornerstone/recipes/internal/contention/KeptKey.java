@@ -19,6 +19,7 @@ import io.cornerstone.recipes.internal.Blocking;
 import io.cornerstone.recipes.internal.KeyWatch;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
+import io.cornerstone.recipes.internal.SessionControl;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionExpiredException;
 import io.cornerstone.recipes.session.SessionKeeper;
@@ -226,7 +227,7 @@ public final class KeptKey implements AutoCloseable {
 
     Incarnation(Session session) {
       this.session = session;
-      this.suffix = isPrefix ? session.takeSuffix() : "";
+      this.suffix = isPrefix ? SessionControl.of(session).takeSuffix() : "";
       this.key = name.concat(Bytes.of(suffix));
     }
 
@@ -332,7 +333,7 @@ public final class KeptKey implements AutoCloseable {
 
     private void failed(Throwable failure, int covered) {
       if (isLeaseGone(failure)) {
-        session.leaseIsGone();
+        SessionControl.of(session).leaseIsGone();
       }
       if (stopped.isDone()) {
         remove();
@@ -380,7 +381,7 @@ public final class KeptKey implements AutoCloseable {
 
     private void deleted() {
       if (isPrefix && !isInDoubt) {
-        session.returnSuffix(suffix);
+        SessionControl.of(session).returnSuffix(suffix);
       }
       finish(removed, null);
     }

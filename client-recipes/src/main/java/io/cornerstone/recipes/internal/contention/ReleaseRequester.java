@@ -14,6 +14,7 @@ import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
+import io.cornerstone.recipes.internal.SessionControl;
 import io.cornerstone.recipes.internal.Slot;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
@@ -89,7 +90,8 @@ final class ReleaseRequester {
   }
 
   private void ask() {
-    sessionEnd.put(session.onEnded(last -> steps.execute(() -> fail(session.expired()))));
+    sessionEnd.put(
+        session.onEnded(last -> steps.execute(() -> fail(SessionControl.of(session).expired()))));
     CompletableFuture<Void> gone =
         RangeFollower.await(
             client,

@@ -1,0 +1,42 @@
+package io.cornerstone.recipes.internal;
+
+import static java.util.Objects.requireNonNull;
+
+import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.session.SessionExpiredException;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** What recipes need of a {@link Session} beyond its public API. Thread-safe. */
+public abstract class SessionControl {
+  /** Set while the class {@link Session} is initialized, so before any session exists. */
+  private static volatile @Nullable Function<Session, SessionControl> accessor;
+
+  /** For {@link Session} alone, which so shares a private field with other packages. */
+  public static void register(Function<Session, SessionControl> controls) {
+    accessor = controls;
+  }
+
+  /** The control of a session. */
+  public static SessionControl of(Session session) {
+    return requireNonNull(accessor).apply(session);
+  }
+
+  /**
+   * Returns a unique key suffix: the lease id in hexadecimal and a number. Suffixes are reused
+   * because deleted keys slow down range reads until the next compaction.
+   */
+  public abstract String takeSuffix();
+
+  /** Makes a suffix available again, once no pending request can still change its key. */
+  public abstract void returnSuffix(String suffix);
+
+  /** Whether a key with this suffix belongs to the previous process of a resumed session. */
+  public abstract boolean isInherited(String suffix);
+
+  /** Ends the session, because the cluster has refused a request for lack of its lease. */
+  public abstract void leaseIsGone();
+
+  /** Creates the exception for operations that need the session after it has ended. */
+  public abstract SessionExpiredException expired();
+}
