@@ -1,6 +1,7 @@
 package io.cornerstone.recipes.internal.contention;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElseGet;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
@@ -10,6 +11,8 @@ import io.cornerstone.recipes.internal.Delays;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.Slot;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 public final class HeldWork {
   private static final Duration MARGIN_MAX = Duration.ofSeconds(1);
   private static final int MARGIN_SHARE = 4;
+
+  /** The blocking work of each thread, innermost first. */
+  private static final ThreadLocal<Deque<HeldWork>> NESTED = new ThreadLocal<>();
 
   private final Hold hold;
   private final Duration margin;
@@ -83,10 +89,37 @@ public final class HeldWork {
       throws Exception {
     Thread caller = Thread.currentThread();
     HeldWork watchdog = new HeldWork(hold, groups, caller::interrupt, Runnable::run);
+    Deque<HeldWork> nested = requireNonNullElseGet(NESTED.get(), ArrayDeque::new);
+    NESTED.set(nested);
+    nested.push(watchdog);
+    try {
+      return watch(watchdog, work);
+    } finally {
+      nested.pop();
+      if (nested.isEmpty()) {
+        NESTED.remove();
+      }
+    }
+  }
+
+  /**
+   * Clears the interrupt that has stopped some work of the calling thread, which has now ended.
+   * Interrupts merge, so the flag is set if work around it was stopped too.
+   */
+  public static void clearInterrupt() {
+    Thread.interrupted();
+    Deque<HeldWork> nested = NESTED.get();
+    if (nested != null
+        && nested.stream().anyMatch(work -> work.isStopped() && !work.left.isDone())) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static <T> T watch(HeldWork watchdog, Callable<? extends T> work) throws Exception {
     watchdog.start();
     if (watchdog.isStopped()) {
       watchdog.end();
-      Thread.interrupted();
+      clearInterrupt();
       throw watchdog.lost(null);
     }
     T result;
@@ -96,13 +129,13 @@ public final class HeldWork {
       if (watchdog.end()) {
         throw e;
       }
-      Thread.interrupted(); // The watchdog's, which has done its work.
+      clearInterrupt(); // The watchdog's, which has done its work.
       throw watchdog.lost(e);
     }
     if (watchdog.end()) {
       return result;
     }
-    Thread.interrupted();
+    clearInterrupt();
     throw watchdog.lost(null);
   }
 
