@@ -12,6 +12,7 @@ import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.Retry;
 import java.time.Duration;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The task of a leader that starts a job once per period. It uses no wall clock.
@@ -19,7 +20,7 @@ import java.util.Optional;
  * <p>The leader measures periods on its monotonic clock. Before each run it attaches the key {@code
  * <name>/due} to a lease that lasts for the period, so a successor learns the rest of the period
  * from the cluster. A new leader of the cluster restarts all leases. Therefore, during a long
- * period, the lease is replaced by one for the remaining time.
+ * period, the lease is replaced by one for the remaining time, and revoked.
  */
 public final class PeriodicRuns implements LeaderLoop.Task {
   /** Leases count in whole seconds, rounded down. */
@@ -31,6 +32,11 @@ public final class PeriodicRuns implements LeaderLoop.Task {
   private final Bytes key;
   private final Duration period;
   private final LeaderLoop.Task job;
+
+  /** The last mark of this instance. Only the thread of the loop uses it. */
+  private @Nullable Mark last;
+
+  private record Mark(LeaseId lease, Deadline due) {}
 
   public PeriodicRuns(Client client, String name, Duration period, LeaderLoop.Task job) {
     this.client = client;
@@ -44,11 +50,11 @@ public final class PeriodicRuns implements LeaderLoop.Task {
     Deadline due = Deadline.after(restOfPeriod());
     while (true) {
       while (due.leftNanos() > MARK_INTERVAL.toNanos()) {
-        mark(leadership, Duration.ofNanos(due.leftNanos()));
+        mark(leadership, Duration.ofNanos(due.leftNanos()), MARGIN);
         loop.sleep(MARK_INTERVAL);
       }
       loop.sleep(Duration.ofNanos(due.leftNanos()));
-      mark(leadership, period);
+      markRun(leadership);
       due = Deadline.after(period);
       job.run(loop, leadership);
     }
@@ -68,8 +74,22 @@ public final class PeriodicRuns implements LeaderLoop.Task {
     return rest.compareTo(period) < 0 ? rest : period;
   }
 
-  private void mark(Hold leadership, Duration rest) throws InterruptedException {
-    LeaseId lease = Futures.get(client.leases().grant(rest.plus(MARGIN))).id();
+  /**
+   * The lease counts from its grant, but the period from the end of this call. So a mark that took
+   * longer than its margin is repeated, with a wider margin, which a slow cluster can meet.
+   */
+  private void markRun(Hold leadership) throws InterruptedException {
+    for (Duration margin = MARGIN; ; margin = margin.multipliedBy(2)) {
+      Deadline inTime = Deadline.after(margin);
+      mark(leadership, period, margin);
+      if (inTime.leftNanos() > 0) {
+        return;
+      }
+    }
+  }
+
+  private void mark(Hold leadership, Duration rest, Duration margin) throws InterruptedException {
+    LeaseId lease = Futures.get(client.leases().grant(rest.plus(margin))).id();
     Txn put =
         client
             .txn()
@@ -78,6 +98,11 @@ public final class PeriodicRuns implements LeaderLoop.Task {
     if (!Futures.get(Retry.untilAnswered(client, put::commit, failure -> !leadership.isHeld()))
         .succeeded()) {
       throw new HoldLostException("the leadership was lost before a run: " + leadership.key());
+    }
+    Mark replaced = last;
+    last = new Mark(lease, Deadline.after(rest));
+    if (replaced != null && replaced.due().leftNanos() > 0) {
+      var unused = client.leases().revoke(replaced.lease()); // If this fails, the lease expires.
     }
   }
 }
