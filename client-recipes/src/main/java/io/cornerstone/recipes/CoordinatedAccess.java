@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * wait continues across outages and lost sessions, and leaves nothing behind when it ends.
  *
  * <p>Work runs on the calling thread. It is interrupted before the hold becomes unsafe, and the
- * call then throws {@link HoldLostException}. The hold is released however the work ends.
+ * call then throws {@link HoldLostException}. If closing interrupts it, the call throws {@link
+ * InterruptedException} even if the work returns. The hold is released however the work ends.
  */
 public class CoordinatedAccess {
   private final Client client;
@@ -63,9 +64,14 @@ public class CoordinatedAccess {
   private <T extends @Nullable Object, E extends Exception> T perform(
       Entrance.Entry entry, CoordinatedHold.Computation<T, E> work) throws E, InterruptedException {
     Registration release = entry.release();
+    T result;
     try (release) {
-      return new CoordinatedHold(client, entry.hold()).perform(work);
+      result = new CoordinatedHold(client, entry.hold()).perform(work);
+    } finally {
+      entry.activity().clearInterrupt();
     }
+    entry.activity().requireUninterrupted();
+    return result;
   }
 
   private static <E extends Exception> CoordinatedHold.Computation<Boolean, E> returningTrue(

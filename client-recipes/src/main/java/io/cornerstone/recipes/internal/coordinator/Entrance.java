@@ -8,7 +8,7 @@ import java.util.concurrent.TimeoutException;
 /** Acquires a lock or permits for the calling thread. */
 public interface Entrance {
   /** One acquisition. The thread that has made it closes the release once. */
-  record Entry(Hold hold, Registration release) {}
+  record Entry(Hold hold, Activity activity, Registration release) {}
 
   /** Waits for an acquisition; the timeout names a holder. */
   Entry enter(Deadline deadline) throws InterruptedException, TimeoutException;

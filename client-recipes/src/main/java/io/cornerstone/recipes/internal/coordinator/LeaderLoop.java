@@ -76,6 +76,9 @@ public final class LeaderLoop {
   /** Sleeps; throws {@link CancellationException} when the loop is stopped. */
   void sleep(Duration time) throws InterruptedException {
     scope.await(stoppable(Delays.timer(time, scope.client().callbackExecutor())));
+    if (isOver()) {
+      throw new CancellationException();
+    }
   }
 
   private <T> CompletableFuture<T> stoppable(CompletableFuture<T> next) {
@@ -125,6 +128,18 @@ public final class LeaderLoop {
     }
   }
 
+  /** Logs what {@link #run} would take for a refusal of the loop's own calls. */
+  private void runTask(Hold leadership) throws Exception {
+    try {
+      task.run(this, leadership);
+    } catch (IllegalStateException e) {
+      if (isOver() && !(e instanceof CancellationException)) {
+        LOG.error("the leader task of {} failed while it was stopped", name, e);
+      }
+      throw e;
+    }
+  }
+
   private void lead(Session session) throws Exception {
     Election election = new Election(scope.client(), name);
     Leadership leadership =
@@ -137,7 +152,7 @@ public final class LeaderLoop {
       Registration unused = leadership.onReleaseRequested(request -> current.interrupt());
       leadership.call(
           () -> {
-            task.run(this, leadership);
+            runTask(leadership);
             return true;
           });
       LOG.info("the leader task of {} has returned; this instance resigns", name);

@@ -26,6 +26,7 @@ public record Permits(Scope scope, LockKind kind) implements Entrance {
   }
 
   private Entry own(Hold hold) {
-    return new Entry(hold, new Tenure(scope, Scope.Phase.RELEASE, hold)::close);
+    Tenure tenure = new Tenure(scope, Scope.Phase.RELEASE, hold);
+    return new Entry(hold, tenure.activity(), tenure::close);
   }
 }

@@ -31,7 +31,8 @@ import org.slf4j.LoggerFactory;
  * The sessions of a coordinator, and all that it has started and must close.
  *
  * <p>Callers add an entry first and check for closing afterwards; closing sets its flag first and
- * reads the entries afterwards. So one of the two sides always sees the other.
+ * reads the entries afterwards. So one of the two sides always sees the other. The same holds for
+ * the end of the grace, until which a thread that is working can still wait and acquire.
  */
 public final class Scope {
   private static final Logger LOG = LoggerFactory.getLogger(Scope.class);
@@ -45,11 +46,16 @@ public final class Scope {
   private final Duration closeTimeout;
   private final Deadline firstContact;
   private final AtomicBoolean isClosing = new AtomicBoolean();
-  private final Set<Registration> waits = ConcurrentHashMap.newKeySet();
+  private final Set<Wait> waits = ConcurrentHashMap.newKeySet();
   private final Set<Activity> activities = ConcurrentHashMap.newKeySet();
+  private final ThreadLocal<Activity.Host> hosts = ThreadLocal.withInitial(Activity.Host::new);
   private final Set<Part> parts = ConcurrentHashMap.newKeySet();
   private final Map<Reference<?>, Part> partsByUser = new ConcurrentHashMap<>();
   private final ReferenceQueue<Object> collectedUsers = new ReferenceQueue<>();
+
+  private volatile boolean isGraceOver;
+
+  private record Wait(CompletableFuture<?> future, boolean isOfWork) {}
 
   /** The steps of closing, in their order. */
   public enum Phase {
@@ -118,6 +124,22 @@ public final class Scope {
     }
   }
 
+  /** Whether the calling thread runs a task, a job or a handler, or holds a lock or permits. */
+  public boolean isWorking() {
+    return hosts.get().isWorking();
+  }
+
+  /** As {@link #requireOpen}, but admits a thread that is working until the grace ends. */
+  void requireAdmitted() {
+    if (refuses(isWorking())) {
+      throw closed();
+    }
+  }
+
+  private boolean refuses(boolean isOfWork) {
+    return isOfWork ? isGraceOver : isClosing();
+  }
+
   private static IllegalStateException closed() {
     return new IllegalStateException("the coordinator is closed");
   }
@@ -125,9 +147,13 @@ public final class Scope {
   /** Adds something to close. The closer must be idempotent, and must not block. */
   @CanIgnoreReturnValue
   public Part add(Phase phase, Supplier<? extends CompletableFuture<?>> closer) {
+    return add(phase, closer, isWorking());
+  }
+
+  Part add(Phase phase, Supplier<? extends CompletableFuture<?>> closer, boolean isOfWork) {
     Part part = new Part(phase, closer);
     parts.add(part);
-    if (isClosing()) {
+    if (refuses(isOfWork && phase == Phase.RELEASE)) {
       part.forget();
       var unused = closer.get();
       throw closed();
@@ -174,7 +200,7 @@ public final class Scope {
 
   /** Reports that the calling thread begins work of the user. */
   public Activity begin() {
-    Activity activity = new Activity();
+    Activity activity = hosts.get().begin();
     activities.add(activity);
     var unused = activity.ended().thenRun(() -> activities.remove(activity));
     return activity;
@@ -187,10 +213,10 @@ public final class Scope {
   @CanIgnoreReturnValue
   public <T> T await(CompletableFuture<T> future, Deadline deadline)
       throws InterruptedException, TimeoutException {
-    Registration cancellation = () -> future.cancel(true);
-    waits.add(cancellation);
+    Wait wait = new Wait(future, isWorking());
+    waits.add(wait);
     try {
-      if (isClosing()) {
+      if (refuses(wait.isOfWork())) {
         future.cancel(true);
       }
       if (!Futures.awaitDone(future, deadline) && future.cancel(true)) {
@@ -202,12 +228,12 @@ public final class Scope {
       }
       Thread.currentThread().interrupt();
     } finally {
-      waits.remove(cancellation);
+      waits.remove(wait);
     }
     try {
       return future.join();
     } catch (CancellationException | CompletionException e) {
-      requireOpen();
+      requireAdmitted();
       if (e.getCause() instanceof TimeoutException late) {
         throw late;
       }
@@ -251,7 +277,7 @@ public final class Scope {
   /** Waits for a session that has not ended. */
   public Session session(Deadline deadline) throws InterruptedException, TimeoutException {
     while (true) {
-      requireOpen();
+      requireAdmitted();
       Optional<Session> current = sessions.current();
       if (current.isPresent()) {
         return current.get();
@@ -306,15 +332,19 @@ public final class Scope {
     Deadline interrupted = Deadline.after(closeTimeout.dividedBy(4).multipliedBy(3));
     Deadline end = Deadline.after(closeTimeout);
     CompletableFuture<?> stopped = closeAll(Phase.STOP);
-    waits.forEach(Registration::close);
-    Futures.awaitDoneUninterruptibly(workEnded(), grace);
+    cancelRefusedWaits();
+    while (isWorkRunning() && grace.leftNanos() > 0) { // Work can begin further work.
+      Futures.awaitDoneUninterruptibly(workEnded(), grace);
+    }
+    isGraceOver = true;
     activities.forEach(Activity::interrupt);
+    cancelRefusedWaits();
     Futures.awaitDoneUninterruptibly(workEnded(), interrupted);
     awaitCluster(stopped, interrupted); // Acknowledgements of the last items.
     awaitCluster(closeAll(Phase.RESIGN), end);
     awaitCluster(closeAll(Phase.RELEASE), end);
     awaitCluster(closeAll(Phase.UNREGISTER), end);
-    if (activities.stream().anyMatch(Activity::runsElsewhere)) {
+    if (isWorkRunning()) {
       LOG.warn("work ignores its interrupt; what it holds stays held until the session expires");
       sessions.detach();
     } else {
@@ -324,6 +354,16 @@ public final class Scope {
         Futures.awaitDoneUninterruptibly(revoked, end);
       }
     }
+  }
+
+  private void cancelRefusedWaits() {
+    waits.stream()
+        .filter(wait -> refuses(wait.isOfWork()))
+        .forEach(wait -> wait.future().cancel(true));
+  }
+
+  private boolean isWorkRunning() {
+    return activities.stream().anyMatch(Activity::runsElsewhere);
   }
 
   private CompletableFuture<?> workEnded() {

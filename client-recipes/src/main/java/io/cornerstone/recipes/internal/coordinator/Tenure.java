@@ -16,6 +16,7 @@ public final class Tenure implements AutoCloseable {
   public Tenure(Scope scope, Scope.Phase phase, Hold hold) {
     this.scope = scope;
     this.hold = hold;
+    boolean isNested = scope.isWorking();
     Activity work = scope.begin();
     this.activity = work;
     try {
@@ -23,8 +24,8 @@ public final class Tenure implements AutoCloseable {
       this.part =
           scope.add(
               phase,
-              () ->
-                  work.runsElsewhere() ? CompletableFuture.completedFuture(null) : hold.release());
+              () -> work.runsElsewhere() ? CompletableFuture.completedFuture(null) : hold.release(),
+              isNested);
     } catch (IllegalStateException closed) {
       work.end();
       throw closed;
@@ -33,6 +34,10 @@ public final class Tenure implements AutoCloseable {
 
   public Hold hold() {
     return hold;
+  }
+
+  Activity activity() {
+    return activity;
   }
 
   void interrupt() {

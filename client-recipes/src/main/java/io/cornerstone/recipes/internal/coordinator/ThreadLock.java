@@ -1,6 +1,5 @@
 package io.cornerstone.recipes.internal.coordinator;
 
-
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
@@ -53,9 +52,9 @@ public final class ThreadLock implements Lock, Entrance {
       }
       return count(owner);
     }
-    // One call keeps the place in the fair queue. After closing has begun, each thread that gets
-    // the local lock fails and passes it on.
-    scope.requireOpen();
+    // One call keeps the place in the fair queue. Each thread that closing refuses fails when it
+    // gets the local lock, and passes it on.
+    scope.requireAdmitted();
     if (!isShared && !owners.local.tryLock(deadline.leftNanos(), TimeUnit.NANOSECONDS)) {
       throw new TimeoutException();
     }
@@ -72,7 +71,7 @@ public final class ThreadLock implements Lock, Entrance {
     if (owner != null) {
       return isShared || owner.isExclusive ? Optional.of(count(owner)) : Optional.empty();
     }
-    scope.requireOpen();
+    scope.requireAdmitted();
     if (!isShared && !owners.local.tryLock()) {
       return Optional.empty();
     }
@@ -98,7 +97,7 @@ public final class ThreadLock implements Lock, Entrance {
 
   private Entry count(Owner owner) {
     owner.count(isShared, 1);
-    return new Entry(owner.tenure.hold(), () -> current().leave(isShared));
+    return new Entry(owner.tenure.hold(), owner.tenure.activity(), () -> current().leave(isShared));
   }
 
   private Owner current() {
@@ -169,11 +168,15 @@ public final class ThreadLock implements Lock, Entrance {
   public void unlock() {
     Owner owner = current();
     Hold hold = owner.tenure.hold();
-    if (owner.leave(isShared)
-        && !scope.isClosing()
-        && hold.release().getNow(ReleaseOutcome.RELEASED) == ReleaseOutcome.ALREADY_LOST) {
+    boolean wasHeld = hold.isHeld(); // The release may stay unanswered, or in doubt.
+    if (owner.leave(isShared) && (!wasHeld || isFoundLost(hold))) {
       throw new HoldLostException(kind.title() + " was lost before it was released");
     }
+  }
+
+  private boolean isFoundLost(Hold released) {
+    return !scope.isClosing()
+        && released.release().getNow(ReleaseOutcome.RELEASED) == ReleaseOutcome.ALREADY_LOST;
   }
 
   @Override
