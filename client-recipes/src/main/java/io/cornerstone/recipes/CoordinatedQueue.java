@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Registration;
+import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.internal.coordinator.Activity;
 import io.cornerstone.recipes.internal.coordinator.Futures;
 import io.cornerstone.recipes.internal.coordinator.Scope;
@@ -12,9 +13,13 @@ import io.cornerstone.recipes.queue.DeadLetters;
 import io.cornerstone.recipes.queue.ItemOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.queue.Worker;
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 
 /**
  * A {@link WorkQueue} of a {@link Coordinator}. Each item is delivered until a handler succeeds.
@@ -25,6 +30,9 @@ public final class CoordinatedQueue<T> {
   private final Scope scope;
   private final WorkQueue<T> queue;
 
+  /** Only {@link #put} uses it, so its key can be deleted once this object is unreachable. */
+  private final WorkQueue<T> producer;
+
   /** Handles the payload of an item. */
   @FunctionalInterface
   public interface Handler<T> {
@@ -32,9 +40,28 @@ public final class CoordinatedQueue<T> {
     void handle(T payload) throws Exception;
   }
 
-  CoordinatedQueue(Scope scope, WorkQueue<T> queue) {
+  private CoordinatedQueue(Scope scope, WorkQueue<T> queue, WorkQueue<T> producer) {
     this.scope = scope;
     this.queue = queue;
+    this.producer = producer;
+  }
+
+  /** Both queues close with the holds, so work that is finishing can still put. */
+  static <T> CoordinatedQueue<T> open(Scope scope, Supplier<WorkQueue<T>> queues) {
+    WorkQueue<T> queue = queues.get();
+    WorkQueue<T> producer = queues.get();
+    CoordinatedQueue<T> user = new CoordinatedQueue<>(scope, queue, producer);
+    scope.closeWhenUnused(user, scope.add(Scope.Phase.RELEASE, producer::closeAsync));
+    WeakReference<WorkQueue<T>> ifUsed = new WeakReference<>(queue);
+    Scope.Part part =
+        scope.add(
+            Scope.Phase.RELEASE,
+            () -> {
+              WorkQueue<T> used = ifUsed.get();
+              return used == null ? CompletableFuture.completedFuture(null) : used.closeAsync();
+            });
+    scope.closeWhenUnused(queue, part);
+    return user;
   }
 
   /** As {@link #put(Object, ItemOptions)}, with the default options. */
@@ -52,7 +79,11 @@ public final class CoordinatedQueue<T> {
    */
   @CanIgnoreReturnValue
   public String put(T payload, ItemOptions options) throws InterruptedException {
-    return Futures.get(queue.submit(payload, options));
+    try {
+      return Futures.get(producer.submit(payload, options));
+    } finally {
+      Reference.reachabilityFence(this); // Otherwise the producer is closed as unused.
+    }
   }
 
   /**
@@ -104,11 +135,15 @@ public final class CoordinatedQueue<T> {
             threads,
             item -> {
               Activity activity = scope.begin();
+              List<Op> results;
               try {
-                return handler.handle(item);
+                results = handler.handle(item);
               } finally {
                 activity.end();
+                activity.clearInterrupt();
               }
+              activity.requireUninterrupted();
+              return results;
             });
     return scope.add(Scope.Phase.STOP, () -> worker.closeAsync().thenRun(threads::shutdown));
   }
@@ -121,7 +156,8 @@ public final class CoordinatedQueue<T> {
 
   /**
    * The asynchronous recipe, which also counts items and replays dead letters. The coordinator
-   * closes it.
+   * closes it. Keep it in a field if it puts items: each one that does leaves a key until the
+   * session ends.
    */
   public WorkQueue<T> async() {
     return queue;

@@ -28,7 +28,6 @@ import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.session.EphemeralKey;
 import io.cornerstone.recipes.session.SessionKeeper;
 import io.cornerstone.recipes.sync.Counter;
-import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -214,17 +213,7 @@ public final class Coordinator implements AutoCloseable {
 
   /** The queue with this name. Sends no request. */
   public <T> CoordinatedQueue<T> queue(String name, Codec<T> codec, QueueOptions options) {
-    WorkQueue<T> queue = new WorkQueue<>(sessions(), name, codec, options);
-    WeakReference<WorkQueue<T>> ifUsed = new WeakReference<>(queue);
-    Scope.Part part =
-        scope.add(
-            Scope.Phase.RELEASE, // Work that is finishing can still put.
-            () -> {
-              WorkQueue<T> used = ifUsed.get();
-              return used == null ? CompletableFuture.completedFuture(null) : used.closeAsync();
-            });
-    scope.closeWhenUnused(queue, part);
-    return new CoordinatedQueue<>(scope, queue);
+    return CoordinatedQueue.open(scope, () -> new WorkQueue<>(sessions(), name, codec, options));
   }
 
   /** The counter in this key. Sends no request. */
@@ -284,14 +273,25 @@ public final class Coordinator implements AutoCloseable {
    *
    * <p>Leader tasks are interrupted at once. Jobs, handlers and threads that hold a lock are
    * interrupted after half of the timeout. Work that ignores the interrupt keeps its hold until the
-   * session expires.
+   * session expires. A call from a task, a job, a handler or the work of a lock returns at once,
+   * and closing continues on another thread; {@link #awaitClose} waits for it.
    */
   @Override
   public void close() {
     if (!scope.beginClosing()) {
-      Futures.awaitDoneUninterruptibly(closed, Deadline.after(closeTimeout));
-      return;
+      if (!scope.isWorking()) { // Otherwise the first call waits for this thread.
+        Futures.awaitDoneUninterruptibly(closed, Deadline.after(closeTimeout));
+      }
+    } else if (scope.isInsideWork()) {
+      Thread closer = new Thread(this::closeNow, "cornerstone-close");
+      closer.setDaemon(false);
+      closer.start();
+    } else {
+      closeNow();
     }
+  }
+
+  private void closeNow() {
     try {
       scope.close();
       if (ownsClient) {

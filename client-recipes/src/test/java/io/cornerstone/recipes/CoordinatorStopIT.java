@@ -90,6 +90,50 @@ class CoordinatorStopIT {
   }
 
   @Test
+  void anItemWhoseHandlerReturnsAtTheInterruptStaysInTheQueue() throws Exception {
+    Coordinator anna = coordinator(SHORT);
+    CoordinatedQueue<String> jobs = coordinator(WAIT).queue("jobs", Codec.UTF8);
+    anna.queue("jobs", Codec.UTF8).onItem(1, item -> pollWhileClosing(anna));
+    jobs.put("photo");
+    anna.awaitClose();
+    assertThat(jobs.async().counts().join()).isNotEqualTo(new QueueCounts(0, 0, 0, 0));
+  }
+
+  @Test
+  void workThatClosesKeepsItsHoldUntilItEnds() throws Exception {
+    Coordinator anna = coordinator(WAIT);
+    anna.lock("report")
+        .run(
+            WAIT,
+            hold -> {
+              anna.close();
+              anna.close();
+              assertThat(keys("report/")).isEqualTo(1);
+            });
+    anna.awaitClose();
+    assertThat(keys("report/")).isZero();
+  }
+
+  @Test
+  void aLeaderThatClosesTooDoesNotStallTheClosing() throws Exception {
+    Coordinator anna = coordinator(WAIT);
+    CountDownLatch leads = new CountDownLatch(1);
+    anna.lead(
+        "leader",
+        hold -> {
+          try {
+            leads.countDown();
+            new CountDownLatch(1).await();
+          } finally {
+            anna.close();
+          }
+        });
+    leads.await();
+    anna.close();
+    assertThat(keys("leader/")).isZero();
+  }
+
+  @Test
   void workThatIsFinishingCanLockAndPutButOtherThreadsCannot() throws Exception {
     Coordinator anna = coordinator(WAIT);
     anna.lock("report")
@@ -105,6 +149,19 @@ class CoordinatorStopIT {
     anna.awaitClose();
     assertThat(coordinator(WAIT).queue("jobs", Codec.UTF8).async().counts().join())
         .isEqualTo(new QueueCounts(1, 0, 0, 0));
+  }
+
+  @Test
+  void anUnusedQueueLeavesNoKeyOfItsProducer() throws Exception {
+    Coordinator anna = coordinator(WAIT);
+    anna.queue("jobs", Codec.UTF8).put("photo");
+    assertThat(leasedKeys("jobs/")).isEqualTo(1);
+    until(
+        () -> {
+          System.gc();
+          var unused = anna.queue("other", Codec.UTF8);
+          return leasedKeys("jobs/") == 0;
+        });
   }
 
   @Test
@@ -162,6 +219,12 @@ class CoordinatorStopIT {
 
   private int keys(String prefix) {
     return client.kv().get(KeyRange.prefix(Bytes.of(prefix))).join().kvs().size();
+  }
+
+  private long leasedKeys(String prefix) {
+    return client.kv().get(KeyRange.prefix(Bytes.of(prefix))).join().kvs().stream()
+        .filter(kv -> !kv.lease().isNone())
+        .count();
   }
 
   /** Leaves the interrupt flag as it is. */

@@ -115,6 +115,11 @@ public final class HeldWork {
     }
   }
 
+  /** Whether the calling thread is inside {@link #call}. */
+  public static boolean isOnThisThread() {
+    return NESTED.get() != null;
+  }
+
   private static <T> T watch(HeldWork watchdog, Callable<? extends T> work) throws Exception {
     watchdog.start();
     if (watchdog.isStopped()) {

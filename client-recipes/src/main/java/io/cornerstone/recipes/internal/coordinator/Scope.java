@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
+import io.cornerstone.recipes.internal.contention.HeldWork;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionExpiredException;
 import io.cornerstone.recipes.session.SessionKeeper;
@@ -127,6 +128,11 @@ public final class Scope {
   /** Whether the calling thread runs a task, a job or a handler, or holds a lock or permits. */
   public boolean isWorking() {
     return hosts.get().isWorking();
+  }
+
+  /** As {@link #isWorking}, but false for a thread that only holds the view of a lock. */
+  public boolean isInsideWork() {
+    return isWorking() && HeldWork.isOnThisThread();
   }
 
   /** As {@link #requireOpen}, but admits a thread that is working until the grace ends. */
