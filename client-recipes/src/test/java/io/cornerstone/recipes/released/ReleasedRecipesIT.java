@@ -2,6 +2,7 @@ package io.cornerstone.recipes.released;
 
 import static io.cornerstone.recipes.released.RecipesPeer.get;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
@@ -78,6 +79,7 @@ class ReleasedRecipesIT {
     "LEADER, 1, LEADER"
   })
   void holdersExcludeTheOtherVersion(Kind holding, int holders, Kind waiting) {
+    assumeThatTheReleaseExcludesItself();
     for (Peer first : List.of(released, current)) {
       Peer second = first == released ? current : released;
       String name = holding + "-" + waiting + "-" + (first == released);
@@ -102,6 +104,7 @@ class ReleasedRecipesIT {
 
   @Test
   void severalPermitsCountForTheRelease() {
+    assumeThatTheReleaseExcludesItself();
     try (Session session = get(Session.open(client))) {
       Semaphore semaphore = new Semaphore(session, "several", 3);
       Hold two = get(semaphore.acquire(2));
@@ -197,6 +200,14 @@ class ReleasedRecipesIT {
 
     assertThat(current.instances("service")).containsExactlyInAnyOrder("old:1", "new:1");
     assertThat(released.instances("service")).containsExactlyInAnyOrder("old:1", "new:1");
+  }
+
+  /** The release needs the leases of keys that it reads without values. etcd 3.7 omits them. */
+  private void assumeThatTheReleaseExcludesItself() {
+    Held first = get(released.acquire(Kind.MUTEX, "itself"));
+    boolean isExclusive = released.tryAcquire(Kind.MUTEX, "itself").isEmpty();
+    first.release().run();
+    assumeTrue(isExclusive, "on this server, the locks of the release exclude nobody");
   }
 
   /** Takes and acknowledges an item. Returns its payload and its number of deliveries. */
