@@ -135,7 +135,7 @@ final class Backlog {
     long since = from.equals(start) ? 0 : oldestDelivery(from) - 1;
     List<KeyValue> items = ready.kvs().stream().filter(layout::isItem).toList();
     boolean isLong = ready.more() || (cursor.until() != null && free().count() >= count);
-    if (!isLong || items.isEmpty()) {
+    if (!isLong || free().findAny().isEmpty()) { // An end would hide the keys to be skipped.
       long width = isRangeUsedUp() ? wider() : cursor.width();
       return new Cursor(from, null, width, since, (int) skipped, foreignLater);
     }

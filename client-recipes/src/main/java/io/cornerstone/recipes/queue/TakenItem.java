@@ -52,6 +52,10 @@ final class TakenItem<T> implements Delivery<T> {
   /** The last attempt to end the delivery; null before the first one. */
   private final AtomicReference<@Nullable Settlement> settlement = new AtomicReference<>();
 
+  /** Of an acknowledgement that has failed but may have been applied, for its repetition. */
+  private final AtomicReference<@Nullable IndeterminateException> ackDoubt =
+      new AtomicReference<>();
+
   private enum Kind {
     ACK,
     GIVE_BACK,
@@ -202,15 +206,19 @@ final class TakenItem<T> implements Delivery<T> {
 
   @Override
   public CompletableFuture<Void> ack(List<Op> results) {
+    List<Op> all = Stream.concat(List.copyOf(results).stream(), ackOps().stream()).toList();
     Settlement next = new Settlement(Kind.ACK);
     Settlement before = begin(next);
     if (before == null) {
-      List<Op> all = Stream.concat(results.stream(), ackOps().stream()).toList();
       settle(all, next);
     } else if (before.kind() != Kind.ACK) {
       return CompletableFuture.failedFuture(over());
     }
     return (before == null ? next : before).done().thenAccept(done -> {});
+  }
+
+  boolean isLastDelivery() {
+    return spec.isExhausted(deliveries);
   }
 
   private HoldLostException over() {
@@ -344,16 +352,25 @@ final class TakenItem<T> implements Delivery<T> {
                           .item()
                           .answered(part.apply(answer, i), doubt.get(), ending.settlement());
                     } else {
-                      ending.item().failed(failure, doubt.get(), ending.settlement());
+                      ending.item().failed(failure, doubt.get(), ending);
                     }
                   }
                 });
   }
 
-  private void failed(Throwable failure, @Nullable IndeterminateException doubt, Settlement next) {
+  private void failed(Throwable failure, @Nullable IndeterminateException doubt, Ending ending) {
+    Settlement next = ending.settlement();
     if (next.kind() != Kind.ACK && session.state().isFinal()) {
       settled(next, ReleaseOutcome.ALREADY_LOST);
+    } else if (next.kind() != Kind.ACK && ending.ops().size() > 1) {
+      // A full cluster refuses puts. The item then returns at once, or is buried by its next taker.
+      settle(List.of(Op.delete(key())), next);
     } else {
+      if (next.kind() != Kind.ACK) {
+        ackDoubt.set(null);
+      } else if (doubt != null) {
+        ackDoubt.set(doubt);
+      }
       next.done().completeExceptionally(doubt == null ? failure : doubt);
     }
   }
@@ -366,7 +383,10 @@ final class TakenItem<T> implements Delivery<T> {
   }
 
   /** The guard also fails if an earlier attempt was successful and its response was lost. */
-  private void answered(TxnResult answer, @Nullable IndeterminateException doubt, Settlement next) {
+  private void answered(
+      TxnResult answer, @Nullable IndeterminateException latest, Settlement next) {
+    IndeterminateException doubt =
+        latest == null && next.kind() == Kind.ACK ? ackDoubt.get() : latest;
     if (answer.succeeded()) {
       settled(next, ReleaseOutcome.RELEASED);
     } else if (next.kind() != Kind.ACK) {

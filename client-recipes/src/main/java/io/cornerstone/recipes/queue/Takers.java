@@ -4,11 +4,11 @@ import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.session.SessionExpiredException;
 import io.cornerstone.recipes.session.SessionKeeper;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -31,22 +31,18 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class Takers<T> implements TakerLine.Listener {
-  /** A closed client opens no session and reports nothing, so a read asks it this often. */
-  private static final Duration PROBE_PAUSE = Duration.ofSeconds(1);
-
   private final SessionKeeper sessions;
   private final QueueSpec<T> spec;
   private final SerialExecutor owner;
   private final Claims<T> claims;
   private final Set<Caller<?>> callers = new LinkedHashSet<>();
+  private final List<Registration> sessionWait = new ArrayList<>();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
   private State state = State.IDLE;
   private boolean isClosing;
   private int cleanups; // Deletions of keys and cancellations that are under way.
   private @Nullable TakerLine line;
-  private @Nullable Registration sessionWait;
-  private @Nullable Registration probeTimer;
 
   private enum State {
     IDLE,
@@ -150,8 +146,8 @@ final class Takers<T> implements TakerLine.Listener {
       take(session);
     } else if (!callers.isEmpty()) {
       state = State.NO_SESSION;
-      sessionWait = sessions.onSession(next -> owner.execute(this::sessionBegan));
-      probe(sessionWait);
+      sessionWait.add(sessions.onSession(next -> owner.execute(this::sessionBegan)));
+      sessionWait.add(sessions.onEnded(() -> owner.execute(this::keeperEnded)));
     } else {
       state = State.IDLE;
       if (isClosing) {
@@ -166,35 +162,16 @@ final class Takers<T> implements TakerLine.Listener {
     }
   }
 
-  private void probe(Registration wait) {
-    probeTimer =
-        owner.schedule(
-            PROBE_PAUSE,
-            () ->
-                owner.whenDone(
-                    sessions.client().kv().get(spec.layout().gate()),
-                    answer -> probed(wait, null),
-                    failure -> probed(wait, failure)));
-  }
-
-  private void probed(Registration wait, @Nullable Throwable failure) {
-    if (wait != sessionWait) {
-      return;
-    }
-    if (failure instanceof EtcdException e && e.code() == StatusCode.CANCELLED) {
-      failCallers(failure);
+  private void keeperEnded() {
+    if (state == State.NO_SESSION) {
+      failCallers(new SessionExpiredException("the session keeper or its client is closed"));
       advance();
-    } else {
-      probe(wait);
     }
   }
 
   private void endSessionWait() {
-    if (sessionWait != null && probeTimer != null) {
-      sessionWait.close();
-      probeTimer.close();
-      sessionWait = null;
-    }
+    sessionWait.forEach(Registration::close);
+    sessionWait.clear();
   }
 
   private void take(Session session) {
@@ -203,14 +180,17 @@ final class Takers<T> implements TakerLine.Listener {
       line.beginTaking();
     }
     // The read says nothing about the time of callers that come while it is under way.
-    List<Caller<?>> present = callers.stream().limit(Claims.BATCH_MAX).toList();
-    int count = Math.min(Claims.BATCH_MAX, present.stream().mapToInt(c -> c.count).sum());
+    List<Caller<?>> present = callers.stream().filter(caller -> !caller.canWait).toList();
+    int count =
+        Math.min(
+            Claims.BATCH_MAX,
+            callers.stream().limit(Claims.BATCH_MAX).mapToInt(c -> c.count).sum());
     claims.take(session, count, result -> ended(session, present, result));
   }
 
   private void ended(Session session, List<Caller<?>> present, ClaimResult<T> result) {
     if (result instanceof ClaimResult.Empty<T> empty) {
-      present.stream().filter(caller -> !caller.canWait).forEach(caller -> give(caller, List.of()));
+      present.forEach(caller -> give(caller, List.of()));
       await(session, empty);
       return;
     }
