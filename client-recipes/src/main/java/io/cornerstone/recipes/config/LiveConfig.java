@@ -187,7 +187,7 @@ public final class LiveConfig<T> implements AutoCloseable {
     try {
       decoded = decode(kv.value());
     } catch (Throwable e) {
-      LOG.warn("the new configuration is invalid; the previous one stays in use", e);
+      LOG.warn("the new configuration is invalid; the previous one stays in use: key={}", key, e);
       if (value == null) {
         useDefault();
       }

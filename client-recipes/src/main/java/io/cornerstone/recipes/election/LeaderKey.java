@@ -29,6 +29,8 @@ final class LeaderKey extends OwnedKey implements Leadership {
   private void logEnd(CompletableFuture<LossCause> lost) {
     if (lost.isDone() && !(session().state() instanceof LeaseState.Closed)) {
       LOG.warn("leadership lost: key={} cause={}", key(), lost.join());
+    } else if (session().state() instanceof LeaseState.Lost) { // Before the release arrived.
+      LOG.warn("leadership lost: key={} cause=the session was lost", key());
     } else {
       LOG.info("leadership released: key={}", key());
     }

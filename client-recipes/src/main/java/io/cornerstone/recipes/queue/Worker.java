@@ -228,7 +228,10 @@ public final class Worker<T> implements AutoCloseable {
         LOG.info("an item was lost while it was handled: item={}", item.itemId());
       } else {
         LOG.warn(
-            "an item was not handled and will be delivered again: item={}, deliveries={}",
+            "an item was not handled and {}: item={}, deliveries={}",
+            item instanceof TakenItem<T> taken && taken.isLastDelivery()
+                ? "becomes a dead letter"
+                : "will be delivered again",
             item.itemId(),
             item.deliveries(),
             failure);

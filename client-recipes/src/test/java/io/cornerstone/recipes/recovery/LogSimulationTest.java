@@ -3,10 +3,17 @@ package io.cornerstone.recipes.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.lease.LeaseState;
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.recipes.config.LiveConfig;
 import io.cornerstone.recipes.election.Election;
 import io.cornerstone.recipes.election.Leadership;
+import io.cornerstone.recipes.queue.QueueOptions;
+import io.cornerstone.recipes.queue.WorkQueue;
+import io.cornerstone.recipes.queue.Worker;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.session.SessionKeeper;
 import io.cornerstone.testkit.simulation.SimulatedBackup;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.SimulatedProcess;
@@ -28,6 +35,49 @@ class LogSimulationTest {
   @Test
   void namesTheRestoreThatEndsASessionWhoseLeaseIsInTheBackup() {
     Simulation.run(1, LogSimulationTest::restore);
+  }
+
+  @Test
+  void warnsOfALeadershipWhoseReleaseNeverArrived() {
+    Simulation.run(
+        1,
+        world -> {
+          SimulatedProcess process = world.process("anna");
+          Client client = process.connect(world.cluster(1));
+          Session session = world.await(Session.open(client, Duration.ofSeconds(60)));
+          Leadership leadership = world.await(new Election(client, "job").campaign(session, "a"));
+          try (CapturedLog log = new CapturedLog(Election.class.getName())) {
+            world.isolate(process);
+            var unused = leadership.release();
+            world.advance(Duration.ofSeconds(90));
+
+            assertLines(log.lines("- leadership "), "leadership lost");
+          }
+        });
+  }
+
+  @Test
+  void namesADeadLetterAndTheKeyOfABadConfiguration() {
+    Simulation.run(
+        1,
+        world -> {
+          Client client = world.cluster(1).newClient();
+          SessionKeeper sessions = SessionKeeper.start(client, Duration.ofSeconds(60));
+          QueueOptions twice = QueueOptions.DEFAULT.withDeliveriesMax(2);
+          WorkQueue<String> queue = new WorkQueue<>(sessions, "q", Codec.UTF8, twice);
+          try (CapturedLog log = new CapturedLog()) {
+            var unusedConfig = LiveConfig.open(client, "threads", Codec.DECIMAL);
+            var unusedWorker =
+                Worker.start(
+                    queue, 1, item -> List.of(Op.put("n", "" + Long.parseLong(item.payload()))));
+            world.await(client.kv().put("threads", "many"));
+            world.await(queue.put("many"));
+            world.advance(Duration.ofSeconds(10));
+
+            assertLines(log.lines("not handled"), "delivered again", "becomes a dead letter");
+            assertLines(log.lines("configuration is invalid"), "key=threads");
+          }
+        });
   }
 
   private static void restore(World world) {

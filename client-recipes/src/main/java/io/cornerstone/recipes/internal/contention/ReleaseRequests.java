@@ -7,6 +7,7 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.internal.Retry;
@@ -99,7 +100,9 @@ public final class ReleaseRequests {
 
           @Override
           public void onEnded(EtcdException cause) {
-            LOG.warn("release requests are no longer followed: {}", holder, cause);
+            if (cause.code() != StatusCode.CANCELLED) { // Else the client is closed.
+              LOG.warn("release requests are no longer followed: {}", holder, cause);
+            }
           }
         });
   }
