@@ -5,6 +5,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.SerialExecutor;
+import io.cornerstone.recipes.internal.SessionControl;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionExpiredException;
 import io.cornerstone.recipes.session.SessionKeeper;
@@ -241,7 +242,8 @@ final class Takers<T> implements TakerLine.Listener {
   @Override
   public void onBroken(@Nullable Throwable failure) {
     if (line != null && (failure != null || line.session().state().isFinal())) {
-      failed(line.session(), failure == null ? line.session().expired() : failure);
+      failed(
+          line.session(), failure == null ? SessionControl.of(line.session()).expired() : failure);
     }
     leaveLine();
     if (state != State.TAKING) {
@@ -253,10 +255,10 @@ final class Takers<T> implements TakerLine.Listener {
   private void failed(Session session, Throwable failure) {
     if (failure instanceof EtcdException refused
         && refused.error().filter(error -> error == EtcdError.LEASE_NOT_FOUND).isPresent()) {
-      session.leaseIsGone();
+      SessionControl.of(session).leaseIsGone();
     }
     if (!(session.state() instanceof LeaseState.Lost)) {
-      failCallers(session.state().isFinal() ? session.expired() : failure);
+      failCallers(session.state().isFinal() ? SessionControl.of(session).expired() : failure);
     }
   }
 
