@@ -47,10 +47,22 @@
       <artifactId>cornerstone-cli</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Optional for the client, but part of the signatures of its observers. -->
+    <!-- Optional for the client, but part of the signatures of its observers and codecs. -->
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>${jackson2.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>${jackson3.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
