@@ -181,8 +181,8 @@ final class Mutations {
           Mutation.ofAccess(
               "an outdated login is accepted",
               "auth/AccessState.java",
-              "    if (caller.authRevision() < revision) {\n",
-              "    if (caller.authRevision() < 0) {\n"));
+              " caller.authRevision() < revision,\n",
+              " caller.authRevision() < 0,\n"));
 
   static final List<Mutation> ALL =
       Stream.of(OF_MEMBERS, OF_FILES, OF_MEMBERSHIP, OF_ACCESS, RaftMutations.ALL)
