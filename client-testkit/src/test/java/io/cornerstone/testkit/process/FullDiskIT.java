@@ -2,6 +2,7 @@ package io.cornerstone.testkit.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.util.concurrent.Futures;
 import io.cornerstone.testkit.cluster.ServerProcess;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
@@ -46,7 +47,13 @@ class FullDiskIT {
         server.restart();
         // The first channel may still be in its backoff after a refused connection.
         try (Wire again = new Wire(server.clientUrl())) {
-          assertThat(again.readAll(true)).containsAllEntriesOf(acknowledged);
+          // One key at a time, because all together exceed the member's limit for a response.
+          for (String key : acknowledged.keySet()) {
+            assertThat(Futures.getUnchecked(again.readLater(key, 30_000)).getKvsList())
+                .as(key)
+                .map(kv -> kv.getValue().toStringUtf8())
+                .containsExactly(VALUE);
+          }
           again.put("after", "goes on");
         }
       }
