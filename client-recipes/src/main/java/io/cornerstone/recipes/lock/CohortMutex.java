@@ -66,7 +66,8 @@ public final class CohortMutex {
       throw new IllegalArgumentException("turn must be positive: " + turn);
     }
     QueueRule rule = QueueRule.exclusive(Names.requireName(name), Bytes.EMPTY);
-    this.cohort = new Cohort(session.client(), name, new Acquirer<>(session, rule, OwnedKey::new), turn);
+    this.cohort =
+        new Cohort(session.client(), name, new Acquirer<>(session, rule, OwnedKey::new), turn);
   }
 
   /** Waits for the lock until the session ends. See {@link Mutex#acquire()}. */
