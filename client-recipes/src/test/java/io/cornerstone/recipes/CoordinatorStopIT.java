@@ -64,10 +64,12 @@ class CoordinatorStopIT {
                       try {
                         loseBoth.run(inner);
                       } finally {
-                        // Listeners run in order, so the watchdog has fired before this one.
-                        CompletableFuture<Void> told = new CompletableFuture<>();
-                        var unused = outer.onLost(cause -> told.complete(null));
-                        told.join();
+                        // Each hold has its own watch, so either can be the first to know.
+                        for (Hold hold : List.of(outer, inner)) {
+                          CompletableFuture<Void> told = new CompletableFuture<>();
+                          var unused = hold.onLost(cause -> told.complete(null));
+                          told.join();
+                        }
                       }
                     });
           } catch (HoldLostException e) {
