@@ -184,9 +184,17 @@ class CoordinatorStopIT {
     CompletableFuture<Void> gate = tap.holdNextAnswer("grant", granted);
     var unused = granted.thenRun(() -> gate.completeOnTimeout(null, 1100, TimeUnit.MILLISECONDS));
     CompletableFuture<Long> grants = new CompletableFuture<>();
-    coordinator(WAIT).runEvery("job", Duration.ofHours(1), hold -> grants.complete(calls("grant")));
+    CompletableFuture<Long> revocations = new CompletableFuture<>();
+    coordinator(WAIT)
+        .runEvery(
+            "job",
+            Duration.ofHours(1),
+            hold -> { // Counted here, because the mark is replaced again after the run.
+              grants.complete(calls("grant"));
+              revocations.complete(calls("revoke"));
+            });
     assertThat(grants.get()).isGreaterThan(1);
-    assertThat(calls("revoke")).isEqualTo(grants.get() - 1);
+    assertThat(revocations.get()).isEqualTo(grants.get() - 1);
     assertThat(keys("job/due")).isEqualTo(1);
   }
 
