@@ -384,7 +384,8 @@
       <modules>
         <module>bom</module>
         <module>cli</module>
-        <module>client-testkit/junit5</module>
+        <module>integration-tests</module>
+        <module>integration-tests/junit5</module>
         <module>benchmarks</module>
         <module>tools/api-check</module>
       </modules>

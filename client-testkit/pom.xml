@@ -13,11 +13,6 @@
   <name>Cornerstone testkit</name>
   <description>JUnit support that starts a real cluster in-process.</description>
 
-  <properties>
-    <jimfs.version>1.3.1</jimfs.version>
-    <reactive-streams.version>1.0.4</reactive-streams.version>
-  </properties>
-
   <dependencies>
     <!-- Named here, and grpc-core first, for the reasons in the POM of client-core. -->
     <dependency>
@@ -63,16 +58,6 @@
   <build>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- Surefire adds this engine because the TCK brings TestNG. No test is written for it. -->
-          <excludeJUnit5Engines>
-            <engine>testng</engine>
-          </excludeJUnit5Engines>
-        </configuration>
-      </plugin>
-      <plugin>
         <!-- The simulated environment of members, a source folder that the tests of the server compile too. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
@@ -92,88 +77,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>tests</id>
-      <activation>
-        <property>
-          <name>!quickstart</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>io.cornerstone</groupId>
-          <artifactId>cornerstone-client-core</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <!-- A test runs another test class on each backend. -->
-        <dependency>
-          <groupId>org.junit.platform</groupId>
-          <artifactId>junit-platform-launcher</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.testcontainers</groupId>
-          <artifactId>testcontainers</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <!-- A file system with the names and attributes of Windows. -->
-        <dependency>
-          <groupId>com.google.jimfs</groupId>
-          <artifactId>jimfs</artifactId>
-          <version>${jimfs.version}</version>
-          <scope>test</scope>
-          <exclusions>
-            <!-- The tests run with the Guava that gRPC brings, as applications do. -->
-            <exclusion>
-              <groupId>com.google.guava</groupId>
-              <artifactId>guava</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <!-- The rules for publishers. JUnit runs them; of TestNG they need only the assertions. -->
-        <dependency>
-          <groupId>org.reactivestreams</groupId>
-          <artifactId>reactive-streams-tck-flow</artifactId>
-          <version>${reactive-streams.version}</version>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>org.reactivestreams</groupId>
-              <artifactId>reactive-streams-examples</artifactId>
-            </exclusion>
-            <exclusion>
-              <groupId>com.beust</groupId>
-              <artifactId>jcommander</artifactId>
-            </exclusion>
-            <exclusion>
-              <groupId>com.google.inject</groupId>
-              <artifactId>guice</artifactId>
-            </exclusion>
-            <exclusion>
-              <groupId>junit</groupId>
-              <artifactId>junit</artifactId>
-            </exclusion>
-            <exclusion>
-              <groupId>org.apache.ant</groupId>
-              <artifactId>ant</artifactId>
-            </exclusion>
-            <exclusion>
-              <groupId>org.yaml</groupId>
-              <artifactId>snakeyaml</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <!-- Tests run its commands, and start its executable jar. -->
-        <dependency>
-          <groupId>io.cornerstone</groupId>
-          <artifactId>cornerstone-cli</artifactId>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>
