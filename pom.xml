@@ -366,11 +366,11 @@
   </build>
 
   <profiles>
-    <!-- mvn -Ppeers ...: builds what the comparison with other clients of etcd needs. -->
+    <!-- mvn -Pbaselines ...: builds what the comparison with other clients of etcd needs. -->
     <profile>
-      <id>peers</id>
+      <id>baselines</id>
       <modules>
-        <module>benchmarks-peers</module>
+        <module>benchmarks/baselines</module>
       </modules>
     </profile>
     <!-- All that the quick start does without, so that Maven need not download it for that either. -->
@@ -504,7 +504,7 @@
             <artifactId>maven-checkstyle-plugin</artifactId>
             <version>${maven-checkstyle-plugin.version}</version>
             <configuration>
-              <configLocation>${maven.multiModuleProjectDirectory}/config/checkstyle.xml</configLocation>
+              <configLocation>${maven.multiModuleProjectDirectory}/tools/checkstyle.xml</configLocation>
               <includeTestSourceDirectory>true</includeTestSourceDirectory>
               <sourceDirectories>
                 <sourceDirectory>${project.build.sourceDirectory}</sourceDirectory>

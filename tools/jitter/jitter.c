@@ -1,7 +1,7 @@
 /*
  * Holds up threads at random where they hand work to each other, as a busy machine does now and
  * then. A test that relies on the usual order of two threads then fails often instead of rarely.
- * bin/with-jitter builds this library and loads it into a command. Needs Linux with glibc.
+ * tools/jitter/with-jitter builds this library and loads it into a command. Needs Linux with glibc.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>

@@ -16,7 +16,7 @@ import java.util.List;
  * several rounds, each of which starts with another one; the table shows the medians.
  *
  * <pre>
- * mvn -q -ntp -Dquick -DskipTests -Ppeers verify
+ * mvn -q -ntp -Dquick -DskipTests -Pbaselines verify
  * java -cp benchmarks/target/cornerstone-benchmarks.jar \
  *     io.cornerstone.benchmarks.PeerComparison [rounds] [seconds per line]
  * </pre>
@@ -54,11 +54,11 @@ public final class PeerComparison {
             CornerstonePeer.class.getName()),
         new Peer(
             "jetcd",
-            root.resolve("benchmarks-peers/jetcd/target/peer-jetcd.jar"),
+            root.resolve("benchmarks/baselines/jetcd/target/peer-jetcd.jar"),
             "io.cornerstone.benchmarks.jetcd.JetcdPeer"),
         new Peer(
             "etcd-java",
-            root.resolve("benchmarks-peers/etcd-java/target/peer-etcd-java.jar"),
+            root.resolve("benchmarks/baselines/etcd-java/target/peer-etcd-java.jar"),
             "io.cornerstone.benchmarks.etcdjava.EtcdJavaPeer"));
   }
 

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * medians. Both servers run with the same JVM flags.
  *
  * <pre>
- * mvn -q -ntp -Dquick -DskipTests -Ppeers verify
+ * mvn -q -ntp -Dquick -DskipTests -Pbaselines verify
  * java -cp benchmarks/target/cornerstone-benchmarks.jar \
  *     io.cornerstone.benchmarks.RecipeComparison [rounds] [seconds per line]
  * </pre>
@@ -48,7 +48,7 @@ public final class RecipeComparison {
 
   private RecipeComparison(Path root) {
     this.root = root;
-    this.curatorJar = root.resolve("benchmarks-peers/curator/target/peer-curator.jar");
+    this.curatorJar = root.resolve("benchmarks/baselines/curator/target/peer-curator.jar");
   }
 
   /** Runs three rounds with 5 s per line, unless the arguments set other values. */

@@ -21,10 +21,10 @@ import java.util.Locale;
  *     io.cornerstone.benchmarks.TestServerStarts [rounds]
  * </pre>
  *
- * <p>With Curator's test servers, if they were built ({@code -Ppeers}):
+ * <p>With Curator's test servers, if they were built ({@code -Pbaselines}):
  *
  * <pre>
- * java -cp benchmarks/target/cornerstone-benchmarks.jar:benchmarks-peers/curator/target/peer-curator.jar \
+ * java -cp benchmarks/target/cornerstone-benchmarks.jar:benchmarks/baselines/curator/target/peer-curator.jar \
  *     io.cornerstone.benchmarks.curator.CuratorTestServers [rounds]
  * </pre>
  */

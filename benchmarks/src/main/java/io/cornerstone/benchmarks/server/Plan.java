@@ -23,7 +23,7 @@ record Plan(Set<Part> parts, int rounds, Duration duration, Pattern loads, Path 
         --rounds N              measurements of each line (3)
         --seconds N             duration of one measurement (2)
         --loads REGEX           only the loads whose names contain a match
-        --etcd PATH             the etcd to compare with (target/etcd/etcd, from bin/build-etcd)\
+        --etcd PATH             the etcd to compare with (target/etcd/etcd, from tools/etcd/build)\
       """;
 
   /** The parts, in the order in which they run. */

@@ -11,13 +11,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The etcd that our server is compared with: the 3.6 built by {@code bin/build-etcd}, or else the
+ * The etcd that our server is compared with: the 3.6 built by {@code tools/etcd/build}, or else the
  * one on the {@code PATH}.
  *
  * @param isOlder whether its release is older than 3.6, so that some responses differ
  */
 record Judge(Path binary, boolean isOlder) {
-  static final String MISSING = "skipped, no etcd found; bin/build-etcd builds one";
+  static final String MISSING = "skipped, no etcd found; tools/etcd/build builds one";
 
   private static final Pattern VERSION = Pattern.compile("etcd Version: 3\\.(\\d+)\\.");
   private static final int MINOR_FOLLOWED = 6;

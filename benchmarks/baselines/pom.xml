@@ -7,12 +7,13 @@
     <groupId>io.cornerstone</groupId>
     <artifactId>cornerstone-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>cornerstone-benchmarks-peers</artifactId>
+  <artifactId>cornerstone-benchmarks-baselines</artifactId>
   <packaging>pom</packaging>
   <name>Cornerstone benchmarks of other clients</name>
-  <description>Other clients of etcd, and Curator with ZooKeeper, each in its own jar; built only with -Ppeers, never published.</description>
+  <description>Other clients of etcd, and Curator with ZooKeeper, each in its own jar; built only with -Pbaselines, never published.</description>
 
   <modules>
     <module>jetcd</module>

@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>io.cornerstone</groupId>
-    <artifactId>cornerstone-benchmarks-peers</artifactId>
+    <artifactId>cornerstone-benchmarks-baselines</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
 
