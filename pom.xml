@@ -18,11 +18,17 @@
   </licenses>
 
   <modules>
+    <module>bom</module>
     <module>client-core</module>
-    <module>client-recipes</module>
     <module>server-embedded</module>
     <module>client-testkit</module>
+    <module>client-recipes</module>
+    <module>cli</module>
     <module>examples</module>
+    <module>integration-tests</module>
+    <module>integration-tests/junit5</module>
+    <module>benchmarks</module>
+    <module>tools/api-check</module>
   </modules>
 
   <properties>
@@ -381,14 +387,6 @@
           <name>!quickstart</name>
         </property>
       </activation>
-      <modules>
-        <module>bom</module>
-        <module>cli</module>
-        <module>integration-tests</module>
-        <module>integration-tests/junit5</module>
-        <module>benchmarks</module>
-        <module>tools/api-check</module>
-      </modules>
       <dependencies>
         <dependency>
           <groupId>org.junit.jupiter</groupId>
@@ -524,7 +522,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- mvn verify -Dquickstart: builds what the quick start needs and runs it; tests are left out. -->
+    <!-- mvn verify -Dquickstart -pl examples -am: builds and runs the quick start; tests are left out. -->
     <profile>
       <id>quickstart</id>
       <activation>
@@ -546,10 +544,6 @@
           <value>libraries</value>
         </property>
       </activation>
-      <modules>
-        <module>bom</module>
-        <module>cli</module>
-      </modules>
       <build>
         <plugins>
           <plugin>

@@ -13,6 +13,11 @@
   <name>Cornerstone benchmarks</name>
   <description>A load generator for any etcd endpoint; not published.</description>
 
+  <properties>
+    <maven.install.skip>true</maven.install.skip>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.cornerstone</groupId>

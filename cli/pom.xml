@@ -20,6 +20,10 @@
     </dependency>
     <dependency>
       <groupId>io.cornerstone</groupId>
+      <artifactId>cornerstone-client-recipes</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.cornerstone</groupId>
       <artifactId>cornerstone-server-embedded</artifactId>
     </dependency>
     <!-- The command lines of ctl and utl. -->
