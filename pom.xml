@@ -23,6 +23,7 @@
     <module>server-embedded</module>
     <module>client-testkit</module>
     <module>client-recipes</module>
+    <module>spring-boot-starter</module>
     <module>cli</module>
     <module>examples</module>
     <module>integration-tests</module>

@@ -45,6 +45,11 @@
         <artifactId>cornerstone-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.cornerstone</groupId>
+        <artifactId>cornerstone-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 </project>

@@ -1,0 +1,63 @@
+package io.cornerstone.spring.internal;
+
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * The settings of the client and the coordinator.
+ *
+ * @param enabled Whether the starter is active.
+ * @param endpoints Members of the cluster, as host:port or as URLs.
+ * @param keyPrefix Prefix of all keys of this application, such as "shop/".
+ * @param username User to log in as. By default the client does not log in.
+ * @param password Password of the user.
+ * @param callTimeout Deadline of a call, retries included.
+ * @param connectTimeout Time to wait for a connection before another endpoint is tried.
+ * @param memberSyncInterval How often the endpoints are replaced by the cluster's member list. Zero
+ *     for never.
+ * @param sessionTtl Time after which the cluster frees what a dead instance has held.
+ * @param closeTimeout Bound of closing the coordinator. Running work may use half of it.
+ * @param instanceName Name of this instance as a holder or leader. By default it consists of the
+ *     application's name, the process id and the host.
+ * @param awaitCluster Time that the start waits for the cluster before it fails. By default the
+ *     application starts without the cluster.
+ * @param ssl Encryption.
+ */
+@ConfigurationProperties("cornerstone")
+public record CornerstoneProperties(
+    @DefaultValue("true") boolean enabled,
+    @DefaultValue("127.0.0.1:2379") List<String> endpoints,
+    @DefaultValue("") String keyPrefix,
+    @Nullable String username,
+    @Nullable String password,
+    @DefaultValue("5s") Duration callTimeout,
+    @DefaultValue("2s") Duration connectTimeout,
+    @DefaultValue("0s") Duration memberSyncInterval,
+    @DefaultValue("10s") Duration sessionTtl,
+    @DefaultValue("5s") Duration closeTimeout,
+    @Nullable String instanceName,
+    @Nullable Duration awaitCluster,
+    @DefaultValue Ssl ssl) {
+
+  /**
+   * Encryption.
+   *
+   * @param bundle Name of the SSL bundle with the trusted certificates and the client's key.
+   */
+  public record Ssl(@Nullable String bundle) {}
+
+  /** Reads the settings without an application context. */
+  public static CornerstoneProperties bind(Binder binder) {
+    return binder.bindOrCreate("cornerstone", CornerstoneProperties.class);
+  }
+
+  /** Leaves out the settings, some of which are secret. */
+  @Override
+  public String toString() {
+    return "CornerstoneProperties";
+  }
+}

@@ -1,0 +1,29 @@
+package io.cornerstone.spring.internal;
+
+import org.jspecify.annotations.Nullable;
+
+/** A mistake that ends the start. Boot prints its description and action, without a stack trace. */
+public final class SetupException extends IllegalStateException {
+  private static final long serialVersionUID = 1L;
+
+  private final String action;
+
+  public SetupException(String description, String action) {
+    this(description, action, null);
+  }
+
+  public SetupException(String description, String action, @Nullable Throwable cause) {
+    super(description, cause);
+    this.action = action;
+  }
+
+  /** For a property whose value was refused. The value is left out, since it may be secret. */
+  public static SetupException invalid(String property, @Nullable String reason) {
+    return new SetupException(
+        "The property " + property + " is invalid: " + reason, "Correct " + property + ".");
+  }
+
+  public String action() {
+    return action;
+  }
+}
