@@ -289,6 +289,7 @@ class ArchitectureTest {
   @Test
   void packagesHaveNoCycles() {
     slices().matching(SERVER + ".(*)..").should().beFreeOfCycles().check(CLASSES);
+    slices().matching(SERVER + ".rpc.(*)..").should().beFreeOfCycles().check(CLASSES);
   }
 
   @Test

@@ -5,7 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import io.cornerstone.server.env.ServerLog;
-import io.cornerstone.server.rpc.ClientSocket;
+import io.cornerstone.server.rpc.budget.ClientSocket;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Metadata;

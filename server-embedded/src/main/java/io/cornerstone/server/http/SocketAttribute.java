@@ -1,6 +1,6 @@
 package io.cornerstone.server.http;
 
-import io.cornerstone.server.rpc.ClientSocket;
+import io.cornerstone.server.rpc.budget.ClientSocket;
 import io.grpc.Attributes;
 import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiationEvent;
 import io.grpc.netty.shaded.io.grpc.netty.ProtocolNegotiationEvent;

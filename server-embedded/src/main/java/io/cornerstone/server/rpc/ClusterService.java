@@ -16,6 +16,8 @@ import io.cornerstone.protocol.ResponseHeader;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.membership.PeerUrlCheck;
+import io.cornerstone.server.rpc.call.UnaryCall;
+import io.cornerstone.server.rpc.caller.Callers;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -4,6 +4,8 @@ import io.cornerstone.protocol.LeaseKeepAliveRequest;
 import io.cornerstone.protocol.LeaseKeepAliveResponse;
 import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.member.MemberApi;
+import io.cornerstone.server.rpc.call.Statuses;
+import io.cornerstone.server.rpc.caller.Callers;
 import io.grpc.SynchronizationContext;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;

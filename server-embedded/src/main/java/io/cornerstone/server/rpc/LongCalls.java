@@ -3,6 +3,8 @@ package io.cornerstone.server.rpc;
 import io.cornerstone.protocol.ElectionGrpc;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.LockGrpc;
+import io.cornerstone.server.rpc.call.EndableCall;
+import io.cornerstone.server.rpc.call.Statuses;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;

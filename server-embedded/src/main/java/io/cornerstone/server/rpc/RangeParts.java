@@ -10,6 +10,8 @@ import io.cornerstone.protocol.RangeStreamResponse;
 import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.mvcc.RangeResult;
 import io.cornerstone.server.mvcc.ReadAllowance;
+import io.cornerstone.server.rpc.call.Statuses;
+import io.cornerstone.server.rpc.caller.Callers;
 import io.grpc.Context;
 import io.grpc.SynchronizationContext;
 import io.grpc.stub.ServerCallStreamObserver;

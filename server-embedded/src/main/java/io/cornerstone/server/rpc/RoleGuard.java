@@ -7,6 +7,8 @@ import io.cornerstone.protocol.Member;
 import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.member.MemberApi;
+import io.cornerstone.server.rpc.call.EndableCall;
+import io.cornerstone.server.rpc.call.Statuses;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;

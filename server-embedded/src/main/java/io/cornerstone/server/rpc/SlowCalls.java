@@ -7,6 +7,7 @@ import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.env.Warnings;
 import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.raft.RaftStatus;
+import io.cornerstone.server.rpc.budget.Reply;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor.MethodType;

@@ -5,6 +5,7 @@ import io.cornerstone.protocol.SnapshotResponse;
 import io.cornerstone.server.backup.SnapshotContent;
 import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.mvcc.Engine;
+import io.cornerstone.server.rpc.call.Statuses;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -55,6 +55,7 @@ import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.apply.Outcome;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.member.MemberLimits;
+import io.cornerstone.server.rpc.caller.Caller;
 import io.grpc.CallOptions;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor.MethodType;

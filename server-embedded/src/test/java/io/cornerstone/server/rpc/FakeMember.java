@@ -47,13 +47,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A member with a real state machine and watch hub, but with a queue instead of Raft. */
-final class FakeMember implements MemberApi, AutoCloseable {
+public final class FakeMember implements MemberApi, AutoCloseable {
   static final long MEMBER_ID = 0x1111;
   static final long CLUSTER_ID = 0xcccc;
   static final long TERM = 7;
 
-  final ThreadSerialExecutor apply = new ThreadSerialExecutor();
-  final ThreadSerialExecutor passwords = new ThreadSerialExecutor();
+  public final ThreadSerialExecutor apply = new ThreadSerialExecutor();
+  public final ThreadSerialExecutor passwords = new ThreadSerialExecutor();
   private final ThreadSerialExecutor catchUp = new ThreadSerialExecutor();
   private final HeapEngine engine = new HeapEngine();
   private final Applier applier = Applier.open(engine);
@@ -68,7 +68,7 @@ final class FakeMember implements MemberApi, AutoCloseable {
   volatile Runnable onBarrier = () -> {};
 
   /** Short descriptions of the calls to this member. */
-  final List<String> calls = new CopyOnWriteArrayList<>();
+  public final List<String> calls = new CopyOnWriteArrayList<>();
 
   /** Number of views that are not closed. */
   final AtomicInteger openViews = new AtomicInteger();
@@ -83,12 +83,12 @@ final class FakeMember implements MemberApi, AutoCloseable {
   volatile @Nullable CompletableFuture<Long> renewal;
 
   /** Whether the next proposal times out but is applied nevertheless. */
-  final AtomicBoolean isNextLate = new AtomicBoolean();
+  public final AtomicBoolean isNextLate = new AtomicBoolean();
 
   /** Whether proposals are refused because too many are pending. */
   volatile boolean isFull;
 
-  FakeMember() {
+  public FakeMember() {
     applier.bootstrap(
         List.of(
             Member.newBuilder()

@@ -12,6 +12,7 @@ import io.cornerstone.protocol.MemberUpdateResponse;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.membership.MembershipApi;
+import io.cornerstone.server.rpc.check.AdmissionCheck;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

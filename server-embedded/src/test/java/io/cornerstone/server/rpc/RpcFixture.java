@@ -25,13 +25,13 @@ import java.time.Duration;
 import java.util.List;
 
 /** A fake member behind a real port, with a connected client channel. */
-final class RpcFixture implements AutoCloseable {
-  final FakeMember member = new FakeMember();
+public final class RpcFixture implements AutoCloseable {
+  public final FakeMember member = new FakeMember();
   final LongCalls longCalls = new LongCalls();
   private final Server server;
-  final ManagedChannel channel;
+  public final ManagedChannel channel;
 
-  RpcFixture() {
+  public RpcFixture() {
     NettyServerBuilder builder =
         RpcServices.configure(
             NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0)),
@@ -56,15 +56,15 @@ final class RpcFixture implements AutoCloseable {
     return server.getPort();
   }
 
-  KVGrpc.KVBlockingStub kv() {
+  public KVGrpc.KVBlockingStub kv() {
     return KVGrpc.newBlockingStub(channel);
   }
 
-  void put(String key, String value) {
+  public void put(String key, String value) {
     kv().put(PutRequest.newBuilder().setKey(bytes(key)).setValue(bytes(value)).build());
   }
 
-  static ByteString bytes(String text) {
+  public static ByteString bytes(String text) {
     return ByteString.copyFromUtf8(text);
   }
 

@@ -9,6 +9,7 @@ import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.server.env.Clock;
 import io.cornerstone.server.env.DirectExecutor;
 import io.cornerstone.server.env.Warnings;
+import io.cornerstone.server.rpc.check.AdmissionCheck;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.ServerInterceptors;

@@ -9,7 +9,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** Records the responses of a stream. Tests take them one by one, waiting up to a deadline. */
-final class StreamRecorder<T> implements StreamObserver<T> {
+public final class StreamRecorder<T> implements StreamObserver<T> {
   private static final long DEADLINE_SECONDS = 20;
 
   private final BlockingQueue<T> responses = new LinkedBlockingQueue<>();
@@ -36,7 +36,7 @@ final class StreamRecorder<T> implements StreamObserver<T> {
     return response;
   }
 
-  Status end() throws InterruptedException {
+  public Status end() throws InterruptedException {
     Status status = end.poll(DEADLINE_SECONDS, TimeUnit.SECONDS);
     assertThat(status).as("an end before the deadline").isNotNull();
     return status;

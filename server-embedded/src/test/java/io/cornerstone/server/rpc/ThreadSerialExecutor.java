@@ -8,7 +8,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /** A serial executor with its own thread. */
-final class ThreadSerialExecutor implements SerialExecutor {
+public final class ThreadSerialExecutor implements SerialExecutor {
   private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
 
   @Override

@@ -1,0 +1,107 @@
+package io.cornerstone.server.rpc.check;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.cornerstone.protocol.AlarmMember;
+import io.cornerstone.protocol.AlarmRequest;
+import io.cornerstone.protocol.AlarmType;
+import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.server.apply.CommandKind;
+import io.cornerstone.server.apply.Outcome;
+import io.cornerstone.server.auth.Identity;
+import io.cornerstone.server.env.MemoryBudget;
+import io.cornerstone.server.env.ServerLog;
+import io.cornerstone.server.member.MemberApi;
+import io.cornerstone.server.rpc.caller.Callers;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Checks the storage quota, the memory of the index and the size of requests before they are
+ * proposed.
+ */
+public final class AdmissionCheck {
+  /**
+   * Maximum size of the command envelope around a request, without user names: id, kind and
+   * lengths.
+   */
+  private static final int ENVELOPE_BYTES = 24;
+
+  private static final ServerLog log = ServerLog.of(AdmissionCheck.class);
+
+  private final MemberApi member;
+
+  public AdmissionCheck(MemberApi member) {
+    this.member = member;
+  }
+
+  /**
+   * Proposes a request with the identity of the current caller. Stops waiting when the call ends.
+   *
+   * @param cost estimated bytes that the request adds to the store; requests with cost 0 are
+   *     accepted even if the store is full
+   */
+  public CompletableFuture<Outcome> propose(CommandKind kind, Message request, long cost) {
+    return propose(kind, request.toByteString(), cost);
+  }
+
+  /** Like the other {@code propose}, for a request that is already encoded. */
+  public CompletableFuture<Outcome> propose(CommandKind kind, ByteString request, long cost) {
+    if (!Quota.allows(member, cost) || (cost > 0 && isIndexFull())) {
+      member.access().checkLogin(Callers.current()); // The alarm stops all writers.
+      return raiseNoSpace();
+    }
+    if ((long) request.size() + ENVELOPE_BYTES > member.limits().requestBytesMax()) {
+      throw new RefusedException(EtcdError.REQUEST_TOO_LARGE);
+    }
+    return Callers.act(
+        caller -> {
+          member.access().checkLogin(caller);
+          return member.propose(kind, request, caller);
+        });
+  }
+
+  private boolean isIndexFull() {
+    return member.indexBytes() >= member.limits().memory().indexBytes();
+  }
+
+  /** Raises a NOSPACE alarm in the cluster, then refuses the request. */
+  private CompletableFuture<Outcome> raiseNoSpace() {
+    AlarmMember alarm =
+        AlarmMember.newBuilder()
+            .setMemberID(member.raftStatus().memberId())
+            .setAlarm(AlarmType.NOSPACE)
+            .build();
+    if (member.alarms().contains(alarm)) {
+      throw new RefusedException(EtcdError.NO_SPACE);
+    }
+    if (isIndexFull()) {
+      MemoryBudget memory = member.limits().memory();
+      log.warn(
+          "raising NOSPACE: keys, revisions and leases have reached {}; delete and compact, or raise the budget",
+          memory.describe(memory.indexBytes(), "them"));
+    }
+    AlarmRequest request =
+        AlarmRequest.newBuilder()
+            .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+            .setMemberID(alarm.getMemberID())
+            .setAlarm(alarm.getAlarm())
+            .build();
+    return member
+        .propose(CommandKind.ALARM, request, Identity.SERVER)
+        .handle(
+            (outcome, failure) -> {
+              // Refuse the request even if raising the alarm failed; the next request tries again.
+              throw new RefusedException(EtcdError.NO_SPACE);
+            });
+  }
+
+  /** Returns the response of an outcome, or throws if the request was refused. */
+  public static <T extends Message> T response(Outcome outcome, Class<T> type) {
+    if (outcome.error() != null) {
+      throw new RefusedException(outcome.error());
+    }
+    return type.cast(Objects.requireNonNull(outcome.response(), "neither response nor error"));
+  }
+}

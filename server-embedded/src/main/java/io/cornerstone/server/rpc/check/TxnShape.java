@@ -1,0 +1,26 @@
+package io.cornerstone.server.rpc.check;
+
+import io.cornerstone.protocol.RequestOp;
+import io.cornerstone.protocol.RequestOp.RequestCase;
+import io.cornerstone.protocol.TxnRequest;
+import java.util.function.Predicate;
+
+/** Detects read-only transactions, which bypass Raft. */
+public final class TxnShape {
+  private TxnShape() {}
+
+  /** Returns whether both branches contain only ranges. Nested transactions do not qualify. */
+  public static boolean isReadOnly(TxnRequest txn) {
+    return allOps(txn, op -> op.getRequestCase() == RequestCase.REQUEST_RANGE);
+  }
+
+  /** Returns whether all ranges of a read-only transaction are serializable. */
+  public static boolean isSerializable(TxnRequest txn) {
+    return allOps(txn, op -> op.getRequestRange().getSerializable());
+  }
+
+  private static boolean allOps(TxnRequest txn, Predicate<RequestOp> condition) {
+    return txn.getSuccessList().stream().allMatch(condition)
+        && txn.getFailureList().stream().allMatch(condition);
+  }
+}

@@ -1,0 +1,106 @@
+package io.cornerstone.server.rpc.budget;
+
+import static io.cornerstone.server.rpc.budget.ResponseBudgetTest.advanceSeconds;
+import static io.cornerstone.server.rpc.budget.ResponseBudgetTest.connect;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.cornerstone.protocol.KVGrpc;
+import io.cornerstone.protocol.RangeRequest;
+import io.cornerstone.protocol.RangeResponse;
+import io.grpc.Attributes;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.Status;
+import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
+import io.grpc.stub.ServerCalls;
+import io.grpc.stub.StreamObserver;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A read that has waited for room and runs a second time. */
+class LargeResponsesTest {
+  private static final int ALL = 100_000;
+
+  private final ResponseBudget budget = new ResponseBudget(ALL);
+  private final EmbeddedChannel client = connect();
+  private final Queue<StreamObserver<RangeResponse>> reads = new ArrayDeque<>();
+  private int responses;
+
+  @BeforeEach
+  void waitForRoom() {
+    ResponseBudget.Claim other = budget.open(connect(), true);
+    assertThat(other.reserveOrClose(ALL)).isTrue();
+    ServerCall.Listener<RangeRequest> listener =
+        new LargeResponses(budget)
+            .interceptCall(
+                new Call(),
+                new Metadata(),
+                ServerCalls.asyncUnaryCall((request, observer) -> reads.add(observer)));
+    listener.onMessage(RangeRequest.getDefaultInstance());
+    listener.onHalfClose();
+    answer(ALL);
+    other.end();
+    client.runPendingTasks();
+  }
+
+  @Test
+  void timeOfTheServerDoesNotCountAgainstTheClient() {
+    advanceSeconds(client, 100);
+    answer(ALL);
+    advanceSeconds(client, ResponseBudget.GRACE_SECONDS);
+
+    assertThat(client.isOpen()).isTrue();
+    assertThat(responses).isEqualTo(1);
+  }
+
+  @Test
+  void unreadResponseBecomesOverdueEvenIfItHasShrunk() {
+    answer(1);
+    advanceSeconds(client, ResponseBudget.GRACE_SECONDS + 1);
+
+    assertThat(client.isOpen()).isFalse();
+  }
+
+  private void answer(int valueBytes) {
+    RangeResponse.Builder response = RangeResponse.newBuilder();
+    response.addKvsBuilder().setValue(ByteString.copyFrom(new byte[valueBytes]));
+    StreamObserver<RangeResponse> read = reads.remove();
+    read.onNext(response.build());
+    read.onCompleted();
+  }
+
+  private final class Call extends ServerCall<RangeRequest, RangeResponse> {
+    @Override
+    public void request(int messages) {}
+
+    @Override
+    public void sendHeaders(Metadata headers) {}
+
+    @Override
+    public void sendMessage(RangeResponse message) {
+      responses++;
+    }
+
+    @Override
+    public void close(Status status, Metadata trailers) {}
+
+    @Override
+    public boolean isCancelled() {
+      return false;
+    }
+
+    @Override
+    public Attributes getAttributes() {
+      return Attributes.newBuilder().set(ClientSocket.KEY, new ClientSocket(client, 1)).build();
+    }
+
+    @Override
+    public MethodDescriptor<RangeRequest, RangeResponse> getMethodDescriptor() {
+      return KVGrpc.getRangeMethod();
+    }
+  }
+}
