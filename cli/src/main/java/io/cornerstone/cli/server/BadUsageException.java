@@ -10,7 +10,7 @@ final class BadUsageException extends RuntimeException {
 
   /** For a value that can be parsed but is not allowed: exit code 1. */
   BadUsageException(String message) {
-    this(message, Main.EXIT_FAILED);
+    this(message, ExitCode.FAILED);
   }
 
   private BadUsageException(String message, int exitCode) {
@@ -20,7 +20,7 @@ final class BadUsageException extends RuntimeException {
 
   /** For a command line that cannot be parsed: exit code 2, as with Go's flag package. */
   static BadUsageException unreadable(String message) {
-    return new BadUsageException(message, Main.EXIT_USAGE);
+    return new BadUsageException(message, ExitCode.USAGE);
   }
 
   int exitCode() {

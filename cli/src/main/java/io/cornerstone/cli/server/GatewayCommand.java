@@ -68,7 +68,7 @@ final class GatewayCommand {
       final FlagValues values = CommandLine.read(FLAGS, line.flags(), Map.of());
       if (values.get(HELP) || arguments.isEmpty()) {
         out.print(USAGE + HelpText.flags(FLAGS));
-        return Main.EXIT_OK;
+        return ExitCode.OK;
       }
       if (!line.operands().equals(List.of("start"))) {
         throw BadUsageException.unreadable("expected \"gateway start\"; see gateway --help");
@@ -80,7 +80,7 @@ final class GatewayCommand {
       return e.exitCode();
     } catch (IOException | IllegalArgumentException e) {
       err.println("cornerstone-server: " + OneLine.of(String.valueOf(e.getMessage())));
-      return Main.EXIT_FAILED;
+      return ExitCode.FAILED;
     }
   }
 
@@ -126,7 +126,7 @@ final class GatewayCommand {
         () -> {
           gateway.close();
           ProcessLog.finish();
-          Runtime.getRuntime().halt(Main.EXIT_OK);
+          Runtime.getRuntime().halt(ExitCode.OK);
         };
     Runtime.getRuntime().addShutdownHook(Executors.defaultThreadFactory().newThread(stop));
     final Map<String, Object> fields = new LinkedHashMap<>();

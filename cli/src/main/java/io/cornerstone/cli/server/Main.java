@@ -22,9 +22,6 @@ import java.util.Map;
  * if the command line cannot be parsed. Errors are one line on standard error.
  */
 public final class Main {
-  static final int EXIT_OK = 0;
-  static final int EXIT_FAILED = 1;
-  static final int EXIT_USAGE = 2;
 
   private Main() {}
 
@@ -41,7 +38,7 @@ public final class Main {
       exitCode = run(words, RawArguments.environment(), System.out, System.err);
     } catch (Failure e) {
       System.err.println("cornerstone-server: " + e.text());
-      exitCode = EXIT_USAGE;
+      exitCode = ExitCode.USAGE;
     }
     System.out.flush();
     System.exit(exitCode);
@@ -88,11 +85,11 @@ public final class Main {
       values = CommandLine.read(ServerFlags.table(), arguments, environment);
       if (values.get(OtherFlags.HELP)) {
         out.print(HelpText.of(ServerFlags.table()));
-        return EXIT_OK;
+        return ExitCode.OK;
       }
       if (values.get(OtherFlags.VERSION)) {
         out.print(VersionText.get());
-        return EXIT_OK;
+        return ExitCode.OK;
       }
       config = ServerSettings.toConfig(values);
       LogSetup.apply(LogSetup.settings(values), out, err);

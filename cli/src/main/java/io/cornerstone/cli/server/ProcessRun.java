@@ -38,7 +38,7 @@ final class ProcessRun {
   private final ScheduledExecutorService housekeeping =
       Executors.newSingleThreadScheduledExecutor(ProcessRun::daemon);
   private volatile @Nullable EmbeddedServer server;
-  private volatile int exitCode = Main.EXIT_OK;
+  private volatile int exitCode = ExitCode.OK;
 
   ProcessRun(PrintStream err) {
     this.err = err;
@@ -147,7 +147,7 @@ final class ProcessRun {
   }
 
   private int fail(String line) {
-    exitCode = Main.EXIT_FAILED;
+    exitCode = ExitCode.FAILED;
     ProcessLog.finish(); // Flushes the log, so that the reason is the last line.
     err.println("cornerstone-server: " + line);
     return exitCode;
@@ -173,7 +173,7 @@ final class ProcessRun {
       }
     } catch (RuntimeException e) {
       log.error("close failed", e);
-      exitCode = Main.EXIT_FAILED;
+      exitCode = ExitCode.FAILED;
     } finally {
       ProcessLog.finish();
       System.out.flush();

@@ -34,7 +34,7 @@ final class ProxyCommand {
       FlagValues values = CommandLine.read(ProxyFlags.TABLE, line.flags(), Map.of());
       if (values.get(ProxyFlags.HELP) || arguments.isEmpty()) {
         out.print(USAGE + HelpText.flags(ProxyFlags.TABLE));
-        return Main.EXIT_OK;
+        return ExitCode.OK;
       }
       if (!line.operands().equals(List.of("start"))) {
         throw BadUsageException.unreadable("expected \"grpc-proxy start\"; see grpc-proxy --help");
@@ -48,7 +48,7 @@ final class ProxyCommand {
       return e.exitCode();
     } catch (IOException | IllegalArgumentException e) {
       err.println("cornerstone-server: " + OneLine.of(String.valueOf(e.getMessage())));
-      return Main.EXIT_FAILED;
+      return ExitCode.FAILED;
     }
   }
 
@@ -59,14 +59,14 @@ final class ProxyCommand {
   private static int serve(GrpcProxy proxy) {
     ProcessLog.writeInBackground();
     CompletableFuture<Integer> exitCode =
-        proxy.stopped().handle((any, failure) -> failure == null ? Main.EXIT_OK : Main.EXIT_FAILED);
+        proxy.stopped().handle((any, failure) -> failure == null ? ExitCode.OK : ExitCode.FAILED);
     Runnable stop =
         () -> {
           try {
             proxy.close();
           } finally {
             ProcessLog.finish();
-            Runtime.getRuntime().halt(exitCode.getNow(Main.EXIT_OK));
+            Runtime.getRuntime().halt(exitCode.getNow(ExitCode.OK));
           }
         };
     Runtime.getRuntime().addShutdownHook(Executors.defaultThreadFactory().newThread(stop));

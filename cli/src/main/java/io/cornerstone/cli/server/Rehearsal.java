@@ -66,12 +66,12 @@ final class Rehearsal {
         askByHttp(url);
         useTool(url);
       }
-      return Main.EXIT_OK;
+      return ExitCode.OK;
     } catch (IOException | ExecutionException | TimeoutException e) {
-      return Main.EXIT_FAILED;
+      return ExitCode.FAILED;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return Main.EXIT_FAILED;
+      return ExitCode.FAILED;
     }
   }
 

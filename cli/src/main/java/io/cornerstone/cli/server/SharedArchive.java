@@ -106,19 +106,19 @@ final class SharedArchive {
     final Optional<SharedArchive> wanted = wanted();
     if (wanted.isEmpty()) {
       err.println("cornerstone-server: prepare can only be run by the launcher, bin/cornerstone");
-      return Main.EXIT_USAGE;
+      return ExitCode.USAGE;
     }
     try {
       final Optional<Path> made = wanted.get().make(List.of(), PREPARE_BYTES_MIN);
       if (made.isPresent()) {
         out.println(made.get());
-        return Main.EXIT_OK;
+        return ExitCode.OK;
       }
       err.println("cornerstone-server: another process is creating " + wanted.get().place);
     } catch (IOException e) {
       err.println("cornerstone-server: cannot create the archive: " + OneLine.of(e));
     }
-    return Main.EXIT_FAILED;
+    return ExitCode.FAILED;
   }
 
   /** Creates the archive at the lowest CPU priority; blocks until it is complete. */

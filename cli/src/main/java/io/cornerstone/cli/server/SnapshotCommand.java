@@ -100,10 +100,10 @@ final class SnapshotCommand {
       return new SnapshotCommand(out).run(arguments);
     } catch (BadUsageException e) {
       err.println("cornerstone-server: " + e.getMessage());
-      return Main.EXIT_USAGE;
+      return ExitCode.USAGE;
     } catch (ServerStartException | IOException e) {
       err.println("cornerstone-server: " + OneLine.of(e));
-      return Main.EXIT_FAILED;
+      return ExitCode.FAILED;
     }
   }
 
@@ -120,7 +120,7 @@ final class SnapshotCommand {
           throw new BadUsageException(
               "snapshot " + action + ": the commands are snapshot restore and snapshot status");
     }
-    return Main.EXIT_OK;
+    return ExitCode.OK;
   }
 
   private static List<String> tail(List<String> arguments) {

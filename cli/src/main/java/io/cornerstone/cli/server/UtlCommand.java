@@ -76,13 +76,13 @@ final class UtlCommand {
     }
     try {
       new UtlCommand(out).run(action, tail);
-      return Main.EXIT_OK;
+      return ExitCode.OK;
     } catch (BadUsageException e) {
       err.println("Error: " + e.getMessage());
-      return Main.EXIT_USAGE;
+      return ExitCode.USAGE;
     } catch (IOException | UncheckedIOException e) {
       err.println("Error: " + OneLine.of(e));
-      return Main.EXIT_FAILED;
+      return ExitCode.FAILED;
     }
   }
 

@@ -192,7 +192,7 @@ class ConfigFileTest {
   void reportsErrorsInASingleLine(String text, String message) {
     assertThatThrownBy(() -> parse(text))
         .isInstanceOfSatisfying(
-            BadUsageException.class, e -> assertThat(e.exitCode()).isEqualTo(Main.EXIT_FAILED))
+            BadUsageException.class, e -> assertThat(e.exitCode()).isEqualTo(ExitCode.FAILED))
         .hasMessageContaining(message)
         .hasMessageNotContaining("\n");
   }
@@ -217,7 +217,7 @@ class ConfigFileTest {
   void rejectsUnknownFlagsEvenWithAFile() {
     assertThatThrownBy(() -> readFile("name: a", Map.of(), "--nope"))
         .isInstanceOfSatisfying(
-            BadUsageException.class, e -> assertThat(e.exitCode()).isEqualTo(Main.EXIT_USAGE));
+            BadUsageException.class, e -> assertThat(e.exitCode()).isEqualTo(ExitCode.USAGE));
   }
 
   @Test

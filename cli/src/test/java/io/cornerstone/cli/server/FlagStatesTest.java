@@ -86,7 +86,7 @@ class FlagStatesTest {
   void aFlagThatIsNotSupportedStopsTheStart(Flag<?> flag) {
     assertThatThrownBy(() -> read("--" + flag.name() + "=" + otherValue(flag)))
         .isInstanceOfSatisfying(
-            BadUsageException.class, e -> assertThat(e.exitCode()).isEqualTo(Main.EXIT_FAILED))
+            BadUsageException.class, e -> assertThat(e.exitCode()).isEqualTo(ExitCode.FAILED))
         .hasMessage("flag --" + flag.name() + " is not supported: " + flag.state().note());
   }
 
@@ -146,7 +146,7 @@ class FlagStatesTest {
   void aFlagThatEtcdHasRemovedIsUnknown(String argument) {
     assertThatThrownBy(() -> read(argument))
         .isInstanceOfSatisfying(
-            BadUsageException.class, e -> assertThat(e.exitCode()).isEqualTo(Main.EXIT_USAGE))
+            BadUsageException.class, e -> assertThat(e.exitCode()).isEqualTo(ExitCode.USAGE))
         .hasMessageStartingWith("flag provided but not defined: " + argument);
   }
 

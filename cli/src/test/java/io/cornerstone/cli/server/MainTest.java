@@ -23,7 +23,7 @@ class MainTest {
 
   @Test
   void printsTheEtcdVersionFirst() {
-    assertThat(run("--version")).isEqualTo(Main.EXIT_OK);
+    assertThat(run("--version")).isEqualTo(ExitCode.OK);
     assertThat(out.toString(UTF_8).lines().toList())
         .startsWith("etcd Version: 3.6.0")
         .element(1)
@@ -34,7 +34,7 @@ class MainTest {
 
   @Test
   void theHelpHasEveryFlagWithItsDefault() {
-    assertThat(run("--help")).isEqualTo(Main.EXIT_OK);
+    assertThat(run("--help")).isEqualTo(ExitCode.OK);
     String help = out.toString(UTF_8);
     for (Flag<?> flag : ServerFlags.table().all()) {
       if (flag.state() != FlagState.FORGOTTEN) {
@@ -49,7 +49,7 @@ class MainTest {
 
   @Test
   void reportsAnInvalidValueInASingleLine() {
-    assertThat(run("--log-level=loud")).isEqualTo(Main.EXIT_FAILED);
+    assertThat(run("--log-level=loud")).isEqualTo(ExitCode.FAILED);
     assertThat(err.toString(UTF_8).lines())
         .containsExactly(
             "cornerstone-server: invalid value \"loud\" for flag --log-level:"
@@ -59,14 +59,14 @@ class MainTest {
 
   @Test
   void reportsContradictingFlagsInASingleLine() {
-    assertThat(run("--election-timeout=10")).isEqualTo(Main.EXIT_FAILED);
+    assertThat(run("--election-timeout=10")).isEqualTo(ExitCode.FAILED);
     assertThat(err.toString(UTF_8).lines()).hasSize(1);
   }
 
   @Test
   void aCommandLineThatCannotBeReadHasItsOwnExitCode() {
-    assertThat(run("--nope")).isEqualTo(Main.EXIT_USAGE);
-    assertThat(run("--snapshot-count=many")).isEqualTo(Main.EXIT_USAGE);
+    assertThat(run("--nope")).isEqualTo(ExitCode.USAGE);
+    assertThat(run("--snapshot-count=many")).isEqualTo(ExitCode.USAGE);
     assertThat(err.toString(UTF_8).lines()).hasSize(2);
   }
 }

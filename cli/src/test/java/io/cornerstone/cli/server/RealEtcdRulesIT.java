@@ -29,7 +29,7 @@ class RealEtcdRulesIT {
       FlagValues values =
           CommandLine.read(ServerFlags.table(), input.arguments(), input.environment());
       if (values.get(OtherFlags.HELP) || values.get(OtherFlags.VERSION)) {
-        return Main.EXIT_OK;
+        return ExitCode.OK;
       }
       ServerSettings.toConfig(values);
       return RealEtcdStart.RUNS;
@@ -95,7 +95,7 @@ class RealEtcdRulesIT {
         "--nope --help",
       })
   void bothFailToParse(String arguments) throws IOException {
-    compare(withArguments(arguments), Main.EXIT_USAGE);
+    compare(withArguments(arguments), ExitCode.USAGE);
   }
 
   @ParameterizedTest
@@ -126,13 +126,13 @@ class RealEtcdRulesIT {
         "--auth-token=jwt,sign-method=RS256,ttl=x",
       })
   void bothRejectTheValue(String arguments) throws IOException {
-    compare(withArguments(arguments), Main.EXIT_FAILED);
+    compare(withArguments(arguments), ExitCode.FAILED);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"--help", "-h", "--version", "--help --nope", "--version=T"})
   void bothPrintAndExit(String arguments) throws IOException {
-    compare(withArguments(arguments), Main.EXIT_OK);
+    compare(withArguments(arguments), ExitCode.OK);
   }
 
   @ParameterizedTest
@@ -154,7 +154,7 @@ class RealEtcdRulesIT {
     Input input =
         new Input(
             RealEtcdStart.base(directory), Map.of(words[0], words.length > 2 ? words[1] : ""));
-    compare(input, test.endsWith("runs") ? RealEtcdStart.RUNS : Main.EXIT_FAILED);
+    compare(input, test.endsWith("runs") ? RealEtcdStart.RUNS : ExitCode.FAILED);
   }
 
   @ParameterizedTest
@@ -195,7 +195,7 @@ class RealEtcdRulesIT {
         "[a]",
       })
   void neitherStartsFromFile(String lines) throws IOException {
-    compare(withFile(lines), Main.EXIT_FAILED);
+    compare(withFile(lines), ExitCode.FAILED);
   }
 
   @ParameterizedTest

@@ -36,7 +36,7 @@ class SnapshotCommandTest {
 
   @Test
   void aMissingFileIsOneLine() {
-    assertThat(run("status", temp.resolve("nix").toString())).isEqualTo(Main.EXIT_FAILED);
+    assertThat(run("status", temp.resolve("nix").toString())).isEqualTo(ExitCode.FAILED);
     assertOneLine("nix does not exist");
   }
 
@@ -46,11 +46,11 @@ class SnapshotCommandTest {
     Files.write(file, new byte[20_001]);
     Path target = temp.resolve("data");
     assertThat(run("restore", file.toString(), "--data-dir", target.toString()))
-        .isEqualTo(Main.EXIT_FAILED);
+        .isEqualTo(ExitCode.FAILED);
     assertOneLine("has no digest at its end");
     err.reset();
     assertThat(run("restore", "--skip-hash-check", file.toString(), "--data-dir=" + target))
-        .isEqualTo(Main.EXIT_FAILED);
+        .isEqualTo(ExitCode.FAILED);
     assertOneLine("foreign, byte 0: this is not a database of etcd");
     try (var names = Files.list(temp)) {
       assertThat(names).containsExactly(file);
@@ -65,32 +65,32 @@ class SnapshotCommandTest {
       server.ready().join();
       client.maintenance().snapshot(file).join();
     }
-    assertThat(run("status", file.toString(), "-w", "json")).isEqualTo(Main.EXIT_OK);
+    assertThat(run("status", file.toString(), "-w", "json")).isEqualTo(ExitCode.OK);
     assertThat(out.toString(UTF_8)).contains("\"version\":\"3.6.0\"");
   }
 
   @Test
   void bumpRevisionAndMarkCompactedRequireEachOther() {
-    assertThat(run("restore", "f", "--bump-revision=5")).isEqualTo(Main.EXIT_USAGE);
+    assertThat(run("restore", "f", "--bump-revision=5")).isEqualTo(ExitCode.USAGE);
     assertOneLine("must be given together");
     err.reset();
-    assertThat(run("restore", "f", "--mark-compacted")).isEqualTo(Main.EXIT_USAGE);
+    assertThat(run("restore", "f", "--mark-compacted")).isEqualTo(ExitCode.USAGE);
     assertOneLine("must be given together");
   }
 
   @Test
   void reportsWrongUsageInASingleLine() {
-    assertThat(run()).isEqualTo(Main.EXIT_USAGE);
-    assertThat(run("save", "f")).isEqualTo(Main.EXIT_USAGE);
-    assertThat(run("status")).isEqualTo(Main.EXIT_USAGE);
-    assertThat(run("status", "a", "b")).isEqualTo(Main.EXIT_USAGE);
-    assertThat(run("status", "a", "-w", "xml")).isEqualTo(Main.EXIT_USAGE);
+    assertThat(run()).isEqualTo(ExitCode.USAGE);
+    assertThat(run("save", "f")).isEqualTo(ExitCode.USAGE);
+    assertThat(run("status")).isEqualTo(ExitCode.USAGE);
+    assertThat(run("status", "a", "b")).isEqualTo(ExitCode.USAGE);
+    assertThat(run("status", "a", "-w", "xml")).isEqualTo(ExitCode.USAGE);
     assertThat(err.toString(UTF_8).lines()).hasSize(5);
   }
 
   @Test
   void theHelpHasEveryFlag() {
-    assertThat(run("--help")).isEqualTo(Main.EXIT_OK);
+    assertThat(run("--help")).isEqualTo(ExitCode.OK);
     assertThat(out.toString(UTF_8))
         .contains("--initial-cluster '", "--skip-hash-check 'false'", "--write-out 'simple'");
   }

@@ -97,7 +97,7 @@ class TlsSettingsTest {
   void contradictionsAreExplainedAsByEtcd(String arguments, String message) {
     assertThatThrownBy(() -> config(arguments))
         .isInstanceOfSatisfying(
-            BadUsageException.class, e -> assertThat(e.exitCode()).isEqualTo(Main.EXIT_FAILED))
+            BadUsageException.class, e -> assertThat(e.exitCode()).isEqualTo(ExitCode.FAILED))
         .extracting(e -> String.valueOf(e.getMessage()).strip())
         .isEqualTo(message);
   }
