@@ -1,6 +1,11 @@
 package io.cornerstone.cli.server;
 
+import io.cornerstone.cli.flags.ExitCode;
+import io.cornerstone.cli.flags.FlagValues;
+import io.cornerstone.cli.flags.OneLine;
 import io.cornerstone.cli.log.ProcessLog;
+import io.cornerstone.cli.settings.AccessSettings;
+import io.cornerstone.cli.settings.ClusterFlags;
 import io.cornerstone.cli.v2.V2Api;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.ServerConfig;

@@ -1,6 +1,8 @@
 package io.cornerstone.cli.server;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.cornerstone.cli.flags.ExitCode;
+import io.cornerstone.cli.flags.OneLine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;

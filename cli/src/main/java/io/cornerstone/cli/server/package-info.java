@@ -1,9 +1,9 @@
 /**
- * Command line and main class of the executable jar. {@link io.cornerstone.cli.server.ServerFlags}
- * is the table of flags, {@link io.cornerstone.cli.server.CommandLine} parses arguments and
- * environment against it, {@link io.cornerstone.cli.server.ServerSettings} converts the values to a
- * configuration, and {@link io.cornerstone.cli.server.ProcessRun} runs one member until the process
- * is told to stop.
+ * Command line and main class of the executable jar. {@link
+ * io.cornerstone.cli.settings.ServerFlags} is the table of flags, {@link
+ * io.cornerstone.cli.flags.CommandLine} parses arguments and environment against it, {@link
+ * io.cornerstone.cli.settings.ServerSettings} converts the values to a configuration, and {@link
+ * io.cornerstone.cli.server.ProcessRun} runs one member until the process is told to stop.
  */
 @NullMarked
 package io.cornerstone.cli.server;

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.cli.discovery.FakeDns;
+import io.cornerstone.cli.flags.CommandLine;
+import io.cornerstone.cli.flags.FlagValues;
+import io.cornerstone.cli.settings.ServerFlags;
+import io.cornerstone.cli.settings.ServerSettings;
 import io.cornerstone.internal.input.SrvRecord;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;

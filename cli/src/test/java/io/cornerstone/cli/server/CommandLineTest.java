@@ -3,6 +3,13 @@ package io.cornerstone.cli.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.cli.flags.BadUsageException;
+import io.cornerstone.cli.flags.CommandLine;
+import io.cornerstone.cli.flags.Flag;
+import io.cornerstone.cli.flags.FlagValues;
+import io.cornerstone.cli.settings.MemberFlags;
+import io.cornerstone.cli.settings.OtherFlags;
+import io.cornerstone.cli.settings.ServerFlags;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,10 @@ package io.cornerstone.cli.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.cli.flags.ExitCode;
+import io.cornerstone.cli.flags.Flag;
+import io.cornerstone.cli.flags.FlagState;
+import io.cornerstone.cli.settings.ServerFlags;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.cornerstone.cli.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.cli.proxy.command.ProxyFlags;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

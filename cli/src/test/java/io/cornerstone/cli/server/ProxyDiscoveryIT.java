@@ -3,6 +3,8 @@ package io.cornerstone.cli.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.cli.discovery.FakeDns;
+import io.cornerstone.cli.flags.CommandLine;
+import io.cornerstone.cli.proxy.command.ProxyFlags;
 import io.cornerstone.internal.input.SrvRecord;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.ListenerConfig;

@@ -2,7 +2,14 @@ package io.cornerstone.cli.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.cli.flags.BadUsageException;
+import io.cornerstone.cli.flags.CommandLine;
+import io.cornerstone.cli.flags.ExitCode;
+import io.cornerstone.cli.flags.FlagValues;
 import io.cornerstone.cli.server.RealEtcdStart.Input;
+import io.cornerstone.cli.settings.OtherFlags;
+import io.cornerstone.cli.settings.ServerFlags;
+import io.cornerstone.cli.settings.ServerSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,10 @@ package io.cornerstone.cli.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.cli.flags.ConfigFile;
+import io.cornerstone.cli.flags.FlagValues;
+import io.cornerstone.cli.settings.ServerFlags;
+import io.cornerstone.cli.settings.ServerSettings;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.FreePorts;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package io.cornerstone.cli.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.cli.flags.ExitCode;
 import io.cornerstone.client.Client;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.ServerConfig;

@@ -3,6 +3,10 @@ package io.cornerstone.cli.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.cli.discovery.FakeDns;
+import io.cornerstone.cli.flags.CommandLine;
+import io.cornerstone.cli.flags.FlagValues;
+import io.cornerstone.cli.settings.ServerFlags;
+import io.cornerstone.cli.settings.ServerSettings;
 import io.cornerstone.internal.input.SrvRecord;
 import io.cornerstone.protocol.ClusterGrpc;
 import io.cornerstone.protocol.Member;

@@ -3,6 +3,10 @@ package io.cornerstone.cli.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.cli.flags.CommandLine;
+import io.cornerstone.cli.flags.FlagValues;
+import io.cornerstone.cli.settings.ServerFlags;
+import io.cornerstone.cli.settings.ServerSettings;
 import io.cornerstone.cli.v2.EtcdWithV2;
 import io.cornerstone.cli.v2.V2Http;
 import io.cornerstone.server.EmbeddedServer;

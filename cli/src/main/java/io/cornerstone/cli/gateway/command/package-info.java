@@ -1,0 +1,5 @@
+/** The command {@code gateway}. Internal. */
+@NullMarked
+package io.cornerstone.cli.gateway.command;
+
+import org.jspecify.annotations.NullMarked;
