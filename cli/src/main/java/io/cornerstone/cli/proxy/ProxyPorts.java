@@ -1,12 +1,12 @@
 package io.cornerstone.cli.proxy;
 
+import io.cornerstone.cli.proxy.port.ProxyPages;
+import io.cornerstone.cli.proxy.port.ProxyTls;
 import io.cornerstone.server.LimitConfig;
 import io.cornerstone.server.ServerStartException;
 import io.cornerstone.server.TlsConfig;
 import io.cornerstone.server.boot.LateServices;
-import io.cornerstone.server.boot.ProxyTls;
 import io.cornerstone.server.env.Scheduler;
-import io.cornerstone.server.http.ProxyPages;
 import io.cornerstone.server.http.SharedPort;
 import io.cornerstone.server.peer.AcceptGate;
 import io.cornerstone.server.peer.EventLoops;

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the TLS parts of a server from its configuration, if it has {@code https} URLs. */
-final class TlsSetup {
+public final class TlsSetup {
   /** Makes the server use the JDK's TLS even if OpenSSL is available. */
   private static final String PREFERS_JDK = "cornerstone.tls.jdk";
 
@@ -49,7 +49,7 @@ final class TlsSetup {
   private final Scheduler scheduler;
   private final Map<String, TlsThreads> threads = new HashMap<>();
 
-  TlsSetup(ServerConfig config, Path dataDir, Clock clock, Scheduler scheduler) {
+  public TlsSetup(ServerConfig config, Path dataDir, Clock clock, Scheduler scheduler) {
     this.config = config;
     this.dataDir = dataDir;
     this.clock = clock;
@@ -85,7 +85,8 @@ final class TlsSetup {
         FoundingPlan.peerUrls(config, List.of()));
   }
 
-  Optional<TlsAcceptor> acceptor(String kind, TlsConfig tls, List<URI> urls, List<URI> advertised) {
+  public Optional<TlsAcceptor> acceptor(
+      String kind, TlsConfig tls, List<URI> urls, List<URI> advertised) {
     final Optional<URI> encrypted = urls.stream().filter(TlsSetup::isHttps).findFirst();
     if (tls.identity().isPresent() && tls.selfSignedValidity().isPresent()) {
       log.warn("ignoring {} auto TLS since certs given", kind);

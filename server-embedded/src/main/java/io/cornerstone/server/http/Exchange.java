@@ -30,8 +30,8 @@ import java.util.concurrent.ScheduledExecutorService;
  * #loop}, through which other threads submit tasks. After the connection is closed, responses are
  * discarded.
  */
-final class Exchange {
-  static final String TEXT = "text/plain; charset=utf-8";
+public final class Exchange {
+  public static final String TEXT = "text/plain; charset=utf-8";
   static final String JSON = "application/json";
 
   private final ChannelHandlerContext context;
@@ -108,7 +108,7 @@ final class Exchange {
   }
 
   /** Returns an executor that runs tasks on the connection's event loop. */
-  Executor loop() {
+  public Executor loop() {
     return context.executor();
   }
 
@@ -196,7 +196,7 @@ final class Exchange {
   }
 
   /** Sends a complete response. */
-  void respond(int status, String contentType, String body) {
+  public void respond(int status, String contentType, String body) {
     respond(status, contentType, body, Map.of());
   }
 

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Timeouts: closes the connection if a request is not complete in time, or if the client accepts
  * no response data for as long.
  */
-final class HttpConnection extends ChannelDuplexHandler {
+public final class HttpConnection extends ChannelDuplexHandler {
   static final int CHECK_SECONDS = 30;
   static final int CHECKS_MAX = 4;
 
@@ -63,7 +63,7 @@ final class HttpConnection extends ChannelDuplexHandler {
   private long unsentBytes; // Unsent response bytes at the last check.
   private @Nullable ScheduledFuture<?> checks;
 
-  HttpConnection(Routes routes, HttpRules rules, HttpLoad load) {
+  public HttpConnection(Routes routes, HttpRules rules, HttpLoad load) {
     this.routes = routes;
     this.rules = rules;
     this.load = load;

@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * Limits the number of connections and the memory for request bodies across all HTTP connections of
  * a port. Requests beyond a limit are refused. Thread-safe.
  */
-final class HttpLoad {
+public final class HttpLoad {
   static final int CONNECTIONS_MAX = 4096;
   static final long BODY_BYTES_MAX = 64L << 20;
 

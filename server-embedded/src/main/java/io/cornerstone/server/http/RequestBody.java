@@ -1,7 +1,7 @@
 package io.cornerstone.server.http;
 
 /** Receives the body of one request in pieces. Called on the event loop. */
-interface RequestBody {
+public interface RequestBody {
   /** Discards the body. */
   RequestBody IGNORED =
       new RequestBody() {

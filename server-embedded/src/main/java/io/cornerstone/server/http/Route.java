@@ -8,8 +8,8 @@ import java.util.List;
  * @param methods allowed HTTP methods
  * @param handler starts handling a request
  */
-record Route(List<String> methods, Handler handler) {
-  static Route get(Handler handler) {
+public record Route(List<String> methods, Handler handler) {
+  public static Route get(Handler handler) {
     return new Route(List.of("GET", "HEAD"), handler);
   }
 
@@ -19,7 +19,7 @@ record Route(List<String> methods, Handler handler) {
   }
 
   /** Starts handling a request after its headers were received. Called on the event loop. */
-  interface Handler {
+  public interface Handler {
     RequestBody begin(Exchange exchange);
   }
 }

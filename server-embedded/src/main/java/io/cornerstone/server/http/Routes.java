@@ -5,12 +5,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Maps paths to routes. An exact match wins, then the longest matching directory. */
-final class Routes {
+public final class Routes {
   private final Map<String, Route> exact = new HashMap<>();
   private final Map<String, Route> below = new HashMap<>();
 
   /** Adds a route for one path. All routes must be added before the first request. */
-  Routes add(String path, Route route) {
+  public Routes add(String path, Route route) {
     exact.put(path, route);
     return this;
   }

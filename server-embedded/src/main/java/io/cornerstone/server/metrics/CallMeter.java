@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the calls of clients and their messages, by method and status code. */
-final class CallMeter implements ServerInterceptor {
+public final class CallMeter implements ServerInterceptor {
   private static final String[] LABELS = {"grpc_type", "grpc_service", "grpc_method"};
 
   /** Histogram buckets of Go's gRPC library. */
@@ -38,7 +38,7 @@ final class CallMeter implements ServerInterceptor {
   private final Clock clock;
   private final ConcurrentMap<String, Method> methods = new ConcurrentHashMap<>();
 
-  CallMeter(Instruments make, Clock clock, boolean isExtensive) {
+  public CallMeter(Instruments make, Clock clock, boolean isExtensive) {
     this.clock = clock;
     started = make.counters("grpc_server_started_total", "Calls started on the server.", LABELS);
     handled =

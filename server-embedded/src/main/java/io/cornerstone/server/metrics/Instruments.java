@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  * <p>The Prometheus client is not used: frameworks set its version, and most versions reject some
  * of etcd's names, such as gauges that end in {@code _total}.
  */
-final class Instruments {
+public final class Instruments {
   private static final double NANOS_PER_SECOND = 1e9;
   private static final double NANOS_PER_MILLI = 1e6;
   private static final String COUNTER = "counter";
@@ -35,7 +35,7 @@ final class Instruments {
   }
 
   /** Registers a counter whose value is read on each scrape. */
-  void counter(String name, String help, DoubleSupplier value) {
+  public void counter(String name, String help, DoubleSupplier value) {
     register(new Metric(name, help, COUNTER, List.of(), () -> read(value)));
   }
 
@@ -48,7 +48,7 @@ final class Instruments {
   }
 
   /** Registers a gauge whose value is read on each scrape. */
-  void gauge(String name, String help, DoubleSupplier value) {
+  public void gauge(String name, String help, DoubleSupplier value) {
     register(new Metric(name, help, GAUGE, List.of(), () -> read(value)));
   }
 
@@ -76,7 +76,7 @@ final class Instruments {
   }
 
   /** Returns the current values of all metrics in the Prometheus text format. */
-  String text() {
+  public String text() {
     return TextFormat.of(metrics.values());
   }
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /** Memory, threads and garbage collections of the JVM, under the names that Java dashboards use. */
-final class JvmGauges {
+public final class JvmGauges {
   private static final double MILLIS_PER_SECOND = 1e3;
   private static final MemoryMXBean MEMORY = ManagementFactory.getMemoryMXBean();
   private static final List<GarbageCollectorMXBean> COLLECTORS =
@@ -17,7 +17,7 @@ final class JvmGauges {
 
   private JvmGauges() {}
 
-  static void register(Instruments make) {
+  public static void register(Instruments make) {
     memory(make, "jvm_memory_used_bytes", "Used memory of the JVM in bytes.", MemoryUsage::getUsed);
     memory(
         make,

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Resource usage of the process, as far as the operating system reports it. */
-final class ProcessGauges {
+public final class ProcessGauges {
   private static final double MILLIS_PER_SECOND = 1e3;
   private static final double NANOS_PER_SECOND = 1e9;
   private static final long PAGE_BYTES = 4096;
@@ -19,7 +19,7 @@ final class ProcessGauges {
 
   private ProcessGauges() {}
 
-  static void register(Instruments make) {
+  public static void register(Instruments make) {
     RuntimeMXBean runtime = ManagementFactory.getRuntimeMXBean();
     make.gauge(
         "process_start_time_seconds",

@@ -1,7 +1,13 @@
-package io.cornerstone.server.http;
+package io.cornerstone.cli.proxy.port;
 
 import com.google.gson.JsonObject;
-import io.cornerstone.server.metrics.ProxyMetrics;
+import io.cornerstone.server.http.Exchange;
+import io.cornerstone.server.http.HttpConnection;
+import io.cornerstone.server.http.HttpLoad;
+import io.cornerstone.server.http.HttpRules;
+import io.cornerstone.server.http.RequestBody;
+import io.cornerstone.server.http.Route;
+import io.cornerstone.server.http.Routes;
 import io.cornerstone.server.metrics.ServerMetrics;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import java.util.List;

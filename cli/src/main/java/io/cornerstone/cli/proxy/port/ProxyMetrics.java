@@ -1,6 +1,10 @@
-package io.cornerstone.server.metrics;
+package io.cornerstone.cli.proxy.port;
 
 import io.cornerstone.server.env.Clock;
+import io.cornerstone.server.metrics.CallMeter;
+import io.cornerstone.server.metrics.Instruments;
+import io.cornerstone.server.metrics.JvmGauges;
+import io.cornerstone.server.metrics.ProcessGauges;
 import io.grpc.ServerInterceptor;
 import java.util.function.DoubleSupplier;
 
