@@ -59,7 +59,7 @@
               <outputFile>${project.build.directory}/cornerstone-benchmarks.jar</outputFile>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                  <mainClass>io.cornerstone.benchmarks.LoadGenerator</mainClass>
+                  <mainClass>io.cornerstone.benchmarks.load.LoadGenerator</mainClass>
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
               </transformers>

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * the next call.
  */
 public final class ClosedLoop {
-  static final String KEY_PREFIX = "bench/";
+  public static final String KEY_PREFIX = "bench/";
   private static final long LATENCY_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
 
   /** An asynchronous operation that one caller repeats. */
@@ -34,13 +34,13 @@ public final class ClosedLoop {
   private final Workload workload;
   private final Supplier<? extends LoadedClient> connect;
 
-  ClosedLoop(Workload workload, Supplier<? extends LoadedClient> connect) {
+  public ClosedLoop(Workload workload, Supplier<? extends LoadedClient> connect) {
     this.workload = workload;
     this.connect = connect;
   }
 
   /** Measures one operation, after a warm-up that is not measured. */
-  LoadResult run(Workload.Operation operation) throws InterruptedException {
+  public LoadResult run(Workload.Operation operation) throws InterruptedException {
     List<LoadedClient> clients = new ArrayList<>();
     try {
       for (int i = 0; i < workload.connections(); i++) {

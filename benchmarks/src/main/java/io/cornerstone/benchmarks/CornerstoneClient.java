@@ -10,12 +10,12 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Our client, with its default callback executor. */
-final class CornerstoneClient implements LoadedClient {
+public final class CornerstoneClient implements LoadedClient {
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(30);
 
   private final Client client;
 
-  CornerstoneClient(List<String> endpoints) {
+  public CornerstoneClient(List<String> endpoints) {
     this.client =
         Client.connect(ClientConfig.DEFAULT.withEndpoints(endpoints).withCallTimeout(CALL_TIMEOUT));
   }

@@ -18,12 +18,12 @@ import java.util.Optional;
  * @param jar jar with the client and all its dependencies
  * @param mainClass main class, which runs {@link PeerLoad} or {@link RecipeLoad} with the client
  */
-record Peer(String name, Path jar, String mainClass) {
+public record Peer(String name, Path jar, String mainClass) {
   private static final List<String> JVM_FLAGS =
       List.of(
           "-Xms512m", "-Xmx512m", "-XX:+UseG1GC", "-Dorg.slf4j.simpleLogger.defaultLogLevel=error");
 
-  boolean isBuilt() {
+  public boolean isBuilt() {
     return Files.isRegularFile(jar);
   }
 
@@ -33,7 +33,7 @@ record Peer(String name, Path jar, String mainClass) {
    * @param arguments arguments of the main class
    * @throws IllegalStateException with the output of the process, if it fails
    */
-  List<PeerResult> run(List<String> arguments, PrintStream out)
+  public List<PeerResult> run(List<String> arguments, PrintStream out)
       throws IOException, InterruptedException {
     Process process = new ProcessBuilder(command(arguments)).redirectErrorStream(true).start();
     List<PeerResult> results = new ArrayList<>();

@@ -12,11 +12,11 @@ import java.util.StringJoiner;
  * @param title what was measured, for instance {@code put, 100 outstanding}
  * @param values measured values
  */
-record PeerResult(String title, Map<Metric, Double> values) {
+public record PeerResult(String title, Map<Metric, Double> values) {
   private static final String MARK = "result|";
 
   /** A measured value. Higher is better for throughput, lower for all others. */
-  enum Metric {
+  public enum Metric {
     PER_SECOND("per second", "%,.0f"),
     P50_MILLIS("p50, ms", "%.2f"),
     P99_MILLIS("p99, ms", "%.2f"),
@@ -44,7 +44,7 @@ record PeerResult(String title, Map<Metric, Double> values) {
     }
   }
 
-  static PeerResult of(Workload.Operation measured, int outstanding, LoadResult load) {
+  public static PeerResult of(Workload.Operation measured, int outstanding, LoadResult load) {
     if (load.failures() > 0) {
       throw new IllegalStateException(load.failures() + " calls failed: " + load);
     }
@@ -57,7 +57,7 @@ record PeerResult(String title, Map<Metric, Double> values) {
     return new PeerResult(operation + ", " + outstanding + " outstanding", values);
   }
 
-  String toLine() {
+  public String toLine() {
     StringJoiner line = new StringJoiner("|", MARK, "");
     line.add(title);
     values.forEach((metric, value) -> line.add(metric + "=" + value));
@@ -65,7 +65,7 @@ record PeerResult(String title, Map<Metric, Double> values) {
   }
 
   /** Parses a line of output; empty if it is not a result. */
-  static Optional<PeerResult> parse(String line) {
+  public static Optional<PeerResult> parse(String line) {
     if (!line.startsWith(MARK)) {
       return Optional.empty();
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Collects the results of several clients over several rounds and prints the medians as a Markdown
  * table. For two clients, the last column shows how many times better the first one is.
  */
-final class PeerTable {
+public final class PeerTable {
   private final List<String> names;
 
   /** The values of each client, one per round, for each line of the table. */
@@ -22,11 +22,11 @@ final class PeerTable {
 
   private record Line(String title, Metric metric) {}
 
-  PeerTable(List<String> names) {
+  public PeerTable(List<String> names) {
     this.names = List.copyOf(names);
   }
 
-  void add(String name, PeerResult result) {
+  public void add(String name, PeerResult result) {
     result
         .values()
         .forEach(
@@ -38,7 +38,7 @@ final class PeerTable {
                     .add(value));
   }
 
-  void print(PrintStream out) {
+  public void print(PrintStream out) {
     StringJoiner head = new StringJoiner(" | ", "| | | ", " |");
     names.forEach(head::add);
     if (hasRatio()) {

@@ -5,13 +5,13 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 
 /** The processor time of this process, with all its threads, garbage collection and compilation. */
-final class ProcessCpu {
+public final class ProcessCpu {
   private static final OperatingSystemMXBean SYSTEM =
       (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
 
   private ProcessCpu() {}
 
-  static Duration used() {
+  public static Duration used() {
     return Duration.ofNanos(SYSTEM.getProcessCpuTime());
   }
 }

@@ -14,7 +14,7 @@ import java.util.List;
  * @param warmUp time before the measurement
  * @param duration duration of the measurement
  */
-record Workload(
+public record Workload(
     List<Operation> operations,
     int connections,
     int outstanding,
@@ -22,7 +22,7 @@ record Workload(
     int valueBytes,
     Duration warmUp,
     Duration duration) {
-  static final Workload DEFAULT =
+  public static final Workload DEFAULT =
       new Workload(
           List.of(Operation.PUT, Operation.GET),
           4,
@@ -33,7 +33,7 @@ record Workload(
           Duration.ofSeconds(5));
 
   /** The operation of a call. */
-  enum Operation {
+  public enum Operation {
     PUT,
     /** A linearizable read of one key. */
     GET

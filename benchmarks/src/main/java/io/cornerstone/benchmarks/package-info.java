@@ -1,4 +1,7 @@
-/** A load generator for any etcd endpoint, and comparisons with a real etcd and other clients. */
+/**
+ * What the benchmarks share: workloads, the closed loop, clocks and tables. Each program has a
+ * package below.
+ */
 @NullMarked
 package io.cornerstone.benchmarks;
 

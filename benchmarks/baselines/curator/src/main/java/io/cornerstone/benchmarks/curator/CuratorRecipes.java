@@ -1,7 +1,7 @@
 package io.cornerstone.benchmarks.curator;
 
-import io.cornerstone.benchmarks.RecipeClient;
-import io.cornerstone.benchmarks.RecipeLoad;
+import io.cornerstone.benchmarks.recipes.RecipeClient;
+import io.cornerstone.benchmarks.recipes.RecipeLoad;
 import java.util.concurrent.CountDownLatch;
 import org.apache.curator.RetryPolicy;
 import org.apache.curator.framework.CuratorFramework;
@@ -36,7 +36,9 @@ public final class CuratorRecipes implements RecipeClient {
     client.blockUntilConnected();
   }
 
-  /** Runs the load; {@link io.cornerstone.benchmarks.RecipeComparison} passes the arguments. */
+  /**
+   * Runs the load; {@link io.cornerstone.benchmarks.recipes.RecipeComparison} passes the arguments.
+   */
   public static void main(String[] arguments) throws Exception {
     RecipeLoad.run(endpoint -> () -> new CuratorRecipes(endpoint), arguments);
     System.exit(0); // Some threads of Curator are no daemons.

@@ -1,6 +1,6 @@
 package io.cornerstone.benchmarks.curator;
 
-import io.cornerstone.benchmarks.TestServerStarts;
+import io.cornerstone.benchmarks.starts.TestServerStarts;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryForever;

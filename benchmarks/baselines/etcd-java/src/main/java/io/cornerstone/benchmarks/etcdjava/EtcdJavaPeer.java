@@ -10,7 +10,7 @@ import com.ibm.etcd.client.KvStoreClient;
 import com.ibm.etcd.client.kv.KvClient;
 import com.ibm.etcd.client.kv.WatchUpdate;
 import io.cornerstone.benchmarks.LoadedClient;
-import io.cornerstone.benchmarks.PeerLoad;
+import io.cornerstone.benchmarks.clients.PeerLoad;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,7 +31,9 @@ public final class EtcdJavaPeer implements LoadedClient {
     this.kv = client.getKvClient();
   }
 
-  /** Runs the load; {@link io.cornerstone.benchmarks.PeerComparison} passes the arguments. */
+  /**
+   * Runs the load; {@link io.cornerstone.benchmarks.clients.PeerComparison} passes the arguments.
+   */
   public static void main(String[] arguments) throws InterruptedException {
     PeerLoad.run(EtcdJavaPeer::new, arguments);
   }

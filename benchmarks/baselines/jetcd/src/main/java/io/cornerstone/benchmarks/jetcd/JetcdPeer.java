@@ -1,7 +1,7 @@
 package io.cornerstone.benchmarks.jetcd;
 
 import io.cornerstone.benchmarks.LoadedClient;
-import io.cornerstone.benchmarks.PeerLoad;
+import io.cornerstone.benchmarks.clients.PeerLoad;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.KV;
@@ -28,7 +28,9 @@ public final class JetcdPeer implements LoadedClient {
     this.watch = client.getWatchClient();
   }
 
-  /** Runs the load; {@link io.cornerstone.benchmarks.PeerComparison} passes the arguments. */
+  /**
+   * Runs the load; {@link io.cornerstone.benchmarks.clients.PeerComparison} passes the arguments.
+   */
   public static void main(String[] arguments) throws InterruptedException {
     PeerLoad.run(JetcdPeer::new, arguments);
   }

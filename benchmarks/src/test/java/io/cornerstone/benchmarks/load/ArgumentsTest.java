@@ -1,8 +1,10 @@
-package io.cornerstone.benchmarks;
+package io.cornerstone.benchmarks.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.benchmarks.Median;
+import io.cornerstone.benchmarks.Workload;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,6 @@
-package io.cornerstone.benchmarks;
+package io.cornerstone.benchmarks.load;
 
+import io.cornerstone.benchmarks.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,8 @@
-package io.cornerstone.benchmarks;
+package io.cornerstone.benchmarks.clients;
 
+import io.cornerstone.benchmarks.Peer;
+import io.cornerstone.benchmarks.PeerResult;
+import io.cornerstone.benchmarks.PeerTable;
 import io.cornerstone.testkit.cluster.ProcessCluster;
 import io.cornerstone.testkit.cluster.RealEtcd;
 import io.cornerstone.testkit.cluster.ServerBinary;
@@ -18,7 +21,7 @@ import java.util.List;
  * <pre>
  * mvn -q -ntp -Dquick -DskipTests -Pbaselines verify
  * java -cp benchmarks/target/cornerstone-benchmarks.jar \
- *     io.cornerstone.benchmarks.PeerComparison [rounds] [seconds per line]
+ *     io.cornerstone.benchmarks.clients.PeerComparison [rounds] [seconds per line]
  * </pre>
  */
 public final class PeerComparison {

@@ -1,5 +1,7 @@
-package io.cornerstone.benchmarks;
+package io.cornerstone.benchmarks.starts;
 
+import io.cornerstone.benchmarks.Median;
+import io.cornerstone.benchmarks.Stopwatch;
 import io.cornerstone.client.Client;
 import io.cornerstone.testkit.cluster.Backend;
 import io.cornerstone.testkit.cluster.RealEtcd;
@@ -18,7 +20,7 @@ import java.util.Locale;
  *
  * <pre>
  * java -cp benchmarks/target/cornerstone-benchmarks.jar \
- *     io.cornerstone.benchmarks.TestServerStarts [rounds]
+ *     io.cornerstone.benchmarks.starts.TestServerStarts [rounds]
  * </pre>
  *
  * <p>With Curator's test servers, if they were built ({@code -Pbaselines}):

@@ -1,4 +1,4 @@
-package io.cornerstone.benchmarks;
+package io.cornerstone.benchmarks.recipes;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;

@@ -1,8 +1,9 @@
-package io.cornerstone.benchmarks;
+package io.cornerstone.benchmarks.recipes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.benchmarks.PeerResult;
 import io.cornerstone.testkit.cluster.TestCluster;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

@@ -1,6 +1,11 @@
-package io.cornerstone.benchmarks;
+package io.cornerstone.benchmarks.clients;
 
+import io.cornerstone.benchmarks.Keys;
+import io.cornerstone.benchmarks.LoadedClient;
+import io.cornerstone.benchmarks.PeerResult;
 import io.cornerstone.benchmarks.PeerResult.Metric;
+import io.cornerstone.benchmarks.ProcessCpu;
+import io.cornerstone.benchmarks.Stopwatch;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;

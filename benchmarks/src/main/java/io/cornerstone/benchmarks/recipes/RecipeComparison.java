@@ -1,5 +1,7 @@
-package io.cornerstone.benchmarks;
+package io.cornerstone.benchmarks.recipes;
 
+import io.cornerstone.benchmarks.Peer;
+import io.cornerstone.benchmarks.PeerTable;
 import io.cornerstone.testkit.cluster.ServerBinary;
 import io.cornerstone.testkit.cluster.ServerProcess;
 import java.io.IOException;
@@ -22,7 +24,7 @@ import java.util.stream.Stream;
  * <pre>
  * mvn -q -ntp -Dquick -DskipTests -Pbaselines verify
  * java -cp benchmarks/target/cornerstone-benchmarks.jar \
- *     io.cornerstone.benchmarks.RecipeComparison [rounds] [seconds per line]
+ *     io.cornerstone.benchmarks.recipes.RecipeComparison [rounds] [seconds per line]
  * </pre>
  */
 public final class RecipeComparison {

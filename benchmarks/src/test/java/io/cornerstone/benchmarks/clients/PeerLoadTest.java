@@ -1,8 +1,10 @@
-package io.cornerstone.benchmarks;
+package io.cornerstone.benchmarks.clients;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.benchmarks.CornerstoneClient;
+import io.cornerstone.benchmarks.PeerResult;
 import io.cornerstone.benchmarks.PeerResult.Metric;
 import io.cornerstone.testkit.cluster.TestCluster;
 import java.io.ByteArrayOutputStream;

@@ -1,5 +1,11 @@
-package io.cornerstone.benchmarks;
+package io.cornerstone.benchmarks.clients;
 
+import io.cornerstone.benchmarks.ClosedLoop;
+import io.cornerstone.benchmarks.Keys;
+import io.cornerstone.benchmarks.LoadResult;
+import io.cornerstone.benchmarks.LoadedClient;
+import io.cornerstone.benchmarks.PeerResult;
+import io.cornerstone.benchmarks.Workload;
 import io.cornerstone.benchmarks.Workload.Operation;
 import java.io.PrintStream;
 import java.util.List;

@@ -1,5 +1,6 @@
-package io.cornerstone.benchmarks;
+package io.cornerstone.benchmarks.clients;
 
+import io.cornerstone.benchmarks.CornerstoneClient;
 import java.util.List;
 
 /** Runs the load of {@link PeerComparison} with our client. */

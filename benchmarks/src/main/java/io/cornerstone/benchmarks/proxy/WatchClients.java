@@ -1,4 +1,4 @@
-package io.cornerstone.benchmarks;
+package io.cornerstone.benchmarks.proxy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;

@@ -1,4 +1,4 @@
-package io.cornerstone.benchmarks;
+package io.cornerstone.benchmarks.clients;
 
 import java.time.Duration;
 import java.util.List;

@@ -1,5 +1,6 @@
-package io.cornerstone.benchmarks;
+package io.cornerstone.benchmarks.proxy;
 
+import io.cornerstone.benchmarks.Stopwatch;
 import io.cornerstone.client.Client;
 import io.cornerstone.testkit.cluster.RealEtcd;
 import io.cornerstone.testkit.cluster.ServerBinary;

@@ -1,5 +1,8 @@
-package io.cornerstone.benchmarks;
+package io.cornerstone.benchmarks.load;
 
+import io.cornerstone.benchmarks.ClosedLoop;
+import io.cornerstone.benchmarks.CornerstoneClient;
+import io.cornerstone.benchmarks.Workload;
 import java.io.PrintStream;
 import java.util.Locale;
 

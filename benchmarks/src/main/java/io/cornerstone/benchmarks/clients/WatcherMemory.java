@@ -1,5 +1,8 @@
-package io.cornerstone.benchmarks;
+package io.cornerstone.benchmarks.clients;
 
+import io.cornerstone.benchmarks.Keys;
+import io.cornerstone.benchmarks.LoadedClient;
+import io.cornerstone.benchmarks.PeerResult;
 import io.cornerstone.benchmarks.PeerResult.Metric;
 import java.lang.management.ManagementFactory;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.cornerstone.benchmarks;
+package io.cornerstone.benchmarks.recipes;
 
 /**
  * A client with recipes under {@link RecipeLoad}. Each has its own connection and session, like a

@@ -1,7 +1,9 @@
-package io.cornerstone.benchmarks;
+package io.cornerstone.benchmarks.recipes;
 
+import io.cornerstone.benchmarks.PeerResult;
 import io.cornerstone.benchmarks.PeerResult.Metric;
-import io.cornerstone.benchmarks.RecipeClient.Step;
+import io.cornerstone.benchmarks.Stopwatch;
+import io.cornerstone.benchmarks.recipes.RecipeClient.Step;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,0 +1,5 @@
+/** A load generator for any etcd endpoint. */
+@NullMarked
+package io.cornerstone.benchmarks.load;
+
+import org.jspecify.annotations.NullMarked;

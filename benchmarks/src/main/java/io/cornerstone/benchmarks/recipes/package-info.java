@@ -1,0 +1,5 @@
+/** Compares the recipes with Curator's. */
+@NullMarked
+package io.cornerstone.benchmarks.recipes;
+
+import org.jspecify.annotations.NullMarked;
