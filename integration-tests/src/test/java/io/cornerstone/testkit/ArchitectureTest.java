@@ -24,6 +24,7 @@ class ArchitectureTest {
           "fault",
           "seam",
           "container",
+          "host",
           "cluster",
           "namespace",
           "nemesis",

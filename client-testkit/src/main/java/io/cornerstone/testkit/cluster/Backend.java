@@ -3,6 +3,8 @@ package io.cornerstone.testkit.cluster;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.testkit.container.ContainerSupport;
+import io.cornerstone.testkit.host.HostSystem;
+import io.cornerstone.testkit.host.SocketOwners;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;

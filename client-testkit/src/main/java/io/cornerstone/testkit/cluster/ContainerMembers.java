@@ -1,6 +1,7 @@
 package io.cornerstone.testkit.cluster;
 
 import io.cornerstone.testkit.container.ContainerEngine;
+import io.cornerstone.testkit.host.Ports;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

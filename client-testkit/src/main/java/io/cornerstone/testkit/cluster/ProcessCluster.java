@@ -3,6 +3,7 @@ package io.cornerstone.testkit.cluster;
 import io.cornerstone.protocol.ClusterGrpc;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.MemberAddRequest;
+import io.cornerstone.testkit.host.MemberAddress;
 import io.grpc.ChannelCredentials;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;

@@ -1,5 +1,6 @@
 package io.cornerstone.testkit.cluster;
 
+import io.cornerstone.testkit.host.Fronts;
 import io.cornerstone.testkit.wire.Lanes;
 import java.util.List;
 import java.util.function.UnaryOperator;

@@ -1,5 +1,6 @@
 package io.cornerstone.testkit.cluster;
 
+import io.cornerstone.testkit.host.HostSystem;
 import java.nio.file.Path;
 import java.util.Optional;
 

@@ -2,6 +2,7 @@ package io.cornerstone.testkit.cluster;
 
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.testkit.host.Directories;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -1,5 +1,9 @@
 package io.cornerstone.testkit.cluster;
 
+import io.cornerstone.testkit.host.ChildProcesses;
+import io.cornerstone.testkit.host.HostSystem;
+import io.cornerstone.testkit.host.MemberAddress;
+import io.cornerstone.testkit.host.ServerFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -4,6 +4,7 @@ import io.cornerstone.client.TlsFiles;
 import io.cornerstone.server.x509.CertificateAuthority;
 import io.cornerstone.server.x509.CertificateTerms;
 import io.cornerstone.server.x509.Pem;
+import io.cornerstone.testkit.host.Directories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -7,6 +7,7 @@ import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Credentials;
 import io.cornerstone.client.TlsFiles;
 import io.cornerstone.server.ServerConfig;
+import io.cornerstone.testkit.host.JvmFlags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

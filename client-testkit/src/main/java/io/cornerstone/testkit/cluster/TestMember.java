@@ -2,6 +2,7 @@ package io.cornerstone.testkit.cluster;
 
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.testkit.event.EventLog;
+import io.cornerstone.testkit.host.Directories;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -3,6 +3,8 @@ package io.cornerstone.testkit.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.testkit.host.HostSystem;
+import io.cornerstone.testkit.host.MemberAddress;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.server.ServerConfig;
+import io.cornerstone.testkit.host.JvmFlags;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,6 @@
 package io.cornerstone.testkit.cluster;
 
+import io.cornerstone.testkit.host.Ports;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -15,6 +15,7 @@ import io.cornerstone.server.SnapshotRestore;
 import io.cornerstone.server.boot.ServerRun;
 import io.cornerstone.server.boot.ServerSeams;
 import io.cornerstone.server.env.Disk;
+import io.cornerstone.testkit.host.MemberAddress;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.FileSystem;

@@ -1,4 +1,4 @@
-package io.cornerstone.testkit.cluster;
+package io.cornerstone.testkit.host;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,21 +9,21 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** The directory of a server process, with its data and its output. */
-record ServerFiles(Path directory) {
-  static ServerFiles create(String name) {
+public record ServerFiles(Path directory) {
+  public static ServerFiles create(String name) {
     return new ServerFiles(Directories.create("server-" + name + "-"));
   }
 
-  Path dataDir() {
+  public Path dataDir() {
     return directory.resolve("data");
   }
 
-  Path outputFile() {
+  public Path outputFile() {
     return directory.resolve("output.log");
   }
 
   /** Returns the output from byte {@code from} of the file on. */
-  String outputFrom(long from) {
+  public String outputFrom(long from) {
     try {
       byte[] bytes = Files.readAllBytes(outputFile());
       int start = (int) Math.min(from, bytes.length);
@@ -36,7 +36,7 @@ record ServerFiles(Path directory) {
     }
   }
 
-  long outputSize() {
+  public long outputSize() {
     try {
       return Files.exists(outputFile()) ? Files.size(outputFile()) : 0;
     } catch (IOException e) {
@@ -45,12 +45,12 @@ record ServerFiles(Path directory) {
   }
 
   /** Returns the last lines of the output. */
-  List<String> tail(int count) {
+  public List<String> tail(int count) {
     List<String> lines = outputFrom(0).lines().toList();
     return lines.subList(Math.max(0, lines.size() - count), lines.size());
   }
 
-  void delete() {
+  public void delete() {
     Directories.delete(directory);
   }
 }

@@ -1,4 +1,4 @@
-package io.cornerstone.testkit.cluster;
+package io.cornerstone.testkit.host;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * Finds the member that owns the other end of a connection, in Linux's {@code /proc}: the
  * connection has an inode, and the process of the member has a descriptor with this inode.
  */
-final class SocketOwners {
+public final class SocketOwners {
   private static final Path PROC = Path.of("/proc");
   private static final List<Path> CONNECTIONS =
       List.of(PROC.resolve("net/tcp"), PROC.resolve("net/tcp6"));
@@ -28,7 +28,7 @@ final class SocketOwners {
   private SocketOwners() {}
 
   /** Returns whether the system has the tables of connections. */
-  static boolean areKnown() {
+  public static boolean areKnown() {
     return Files.isReadable(CONNECTIONS.get(0));
   }
 

@@ -1,4 +1,4 @@
-package io.cornerstone.testkit.cluster;
+package io.cornerstone.testkit.host;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Creates, copies and deletes the directories of test clusters. */
-final class Directories {
+public final class Directories {
   private Directories() {}
 
   /** Creates a temporary directory. */
-  static Path create(String prefix) {
+  public static Path create(String prefix) {
     try {
       return Files.createTempDirectory(prefix);
     } catch (IOException e) {
@@ -23,7 +23,7 @@ final class Directories {
   }
 
   /** Copies a directory and its content to a place where there is none. */
-  static void copy(Path from, Path to) {
+  public static void copy(Path from, Path to) {
     try (Stream<Path> paths = Files.walk(from)) {
       for (Path path : paths.toList()) {
         // With the permissions, which etcd checks.
@@ -35,7 +35,7 @@ final class Directories {
   }
 
   /** Deletes a directory and its content. Does nothing if it does not exist. */
-  static void delete(Path directory) {
+  public static void delete(Path directory) {
     if (!Files.exists(directory)) {
       return;
     }

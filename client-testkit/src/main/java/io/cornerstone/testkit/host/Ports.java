@@ -1,4 +1,4 @@
-package io.cornerstone.testkit.cluster;
+package io.cornerstone.testkit.host;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -11,7 +11,7 @@ import java.net.ServerSocket;
  * block of its own, so that JVMs that run tests side by side never return the same port. Another
  * program may still take a port between the look and the use: callers must be ready to try another.
  */
-final class Ports {
+public final class Ports {
   private static final int FIRST = 20_000;
   private static final int BLOCK = 250;
   private static final int BLOCKS = 48;
@@ -24,7 +24,7 @@ final class Ports {
   private Ports() {}
 
   /** A port without a listener that this JVM has not returned lately. */
-  static synchronized int free() {
+  public static synchronized int free() {
     for (int tries = 1; tries < BLOCK; tries++) {
       last = last % (BLOCK - 1) + 1;
       final int port = MARK.getLocalPort() + last;

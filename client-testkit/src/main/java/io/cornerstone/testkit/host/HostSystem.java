@@ -1,4 +1,4 @@
-package io.cornerstone.testkit.cluster;
+package io.cornerstone.testkit.host;
 
 import java.io.File;
 import java.nio.file.FileSystem;
@@ -10,19 +10,19 @@ import java.util.List;
 import java.util.Optional;
 
 /** How the operating system finds programs, and whether its processes take signals. */
-enum HostSystem {
+public enum HostSystem {
   UNIX,
   WINDOWS;
 
-  static final HostSystem CURRENT = File.separatorChar == '\\' ? WINDOWS : UNIX;
+  public static final HostSystem CURRENT = File.separatorChar == '\\' ? WINDOWS : UNIX;
 
   /** Without signals, a process can neither be suspended nor be asked to end. */
-  boolean hasSignals() {
+  public boolean hasSignals() {
     return this == UNIX;
   }
 
   /** Returns a command that sends a signal. Small images lack the program, but have a shell. */
-  List<String> signalCommand(String signal, long pid) {
+  public List<String> signalCommand(String signal, long pid) {
     if (!hasSignals()) {
       throw new UnsupportedOperationException("Windows cannot send SIG" + signal + " to a process");
     }
@@ -30,7 +30,7 @@ enum HostSystem {
   }
 
   /** Returns the first executable file with this name on the {@code PATH}. */
-  Optional<Path> onPath(String name) {
+  public Optional<Path> onPath(String name) {
     return Optional.ofNullable(System.getenv("PATH"))
         .flatMap(path -> find(name, path, FileSystems.getDefault()));
   }

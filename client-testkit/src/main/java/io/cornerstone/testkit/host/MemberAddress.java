@@ -1,4 +1,4 @@
-package io.cornerstone.testkit.cluster;
+package io.cornerstone.testkit.host;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -8,30 +8,31 @@ import java.util.List;
  * Name and ports of a member. Clients and other members connect to its fronts: the ports of
  * proxies, or the member's own ports if there are no proxies.
  */
-record MemberAddress(String name, int clientPort, int peerPort, int clientFront, int peerFront) {
-  static MemberAddress free(String name) {
+public record MemberAddress(
+    String name, int clientPort, int peerPort, int clientFront, int peerFront) {
+  public static MemberAddress free(String name) {
     int clientPort = Ports.free();
     int peerPort = Ports.free();
     return new MemberAddress(name, clientPort, peerPort, clientPort, peerPort);
   }
 
   /** Returns the URL at which the member listens for clients. */
-  String clientUrl() {
+  public String clientUrl() {
     return url(clientPort);
   }
 
   /** Returns the URL at which the member listens for the other members. */
-  String peerUrl() {
+  public String peerUrl() {
     return url(peerPort);
   }
 
   /** Returns the URL that the member advertises to clients. */
-  String clientFrontUrl() {
+  public String clientFrontUrl() {
     return url(clientFront);
   }
 
   /** Returns the URL that the member advertises to the other members. */
-  String peerFrontUrl() {
+  public String peerFrontUrl() {
     return url(peerFront);
   }
 
@@ -40,12 +41,12 @@ record MemberAddress(String name, int clientPort, int peerPort, int clientFront,
   }
 
   /** Returns the member's entry in {@code --initial-cluster}. */
-  String founding() {
+  public String founding() {
     return name + "=" + peerFrontUrl();
   }
 
   /** Returns the flags that start a process as this member. */
-  List<String> flags(Path dataDir, String initialCluster) {
+  public List<String> flags(Path dataDir, String initialCluster) {
     List<String> flags = new ArrayList<>();
     flags.add("--name=" + name);
     flags.add("--data-dir=" + dataDir);

@@ -1,4 +1,4 @@
-package io.cornerstone.testkit.cluster;
+package io.cornerstone.testkit.host;
 
 import io.cornerstone.server.LimitConfig;
 import io.cornerstone.server.RaftConfig;
@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The flags of etcd that also configure members in this JVM. All have a number as their value. */
-final class JvmFlags {
+public final class JvmFlags {
   private static final String HEARTBEAT = "--heartbeat-interval";
   private static final String ELECTION = "--election-timeout";
   private static final String SNAPSHOT_COUNT = "--snapshot-count";
@@ -36,12 +36,12 @@ final class JvmFlags {
     return flag.split("=", 2)[0];
   }
 
-  static Optional<String> firstUnknown(List<String> flags) {
+  public static Optional<String> firstUnknown(List<String> flags) {
     return flags.stream().filter(flag -> !KNOWN.contains(name(flag))).findFirst();
   }
 
   /** Returns the configuration with the values of these flags. */
-  static ServerConfig apply(List<String> flags, ServerConfig config) {
+  public static ServerConfig apply(List<String> flags, ServerConfig config) {
     JvmFlags given = new JvmFlags(flags);
     RaftConfig raft = config.raft();
     StorageConfig storage = config.storage();

@@ -1,4 +1,4 @@
-package io.cornerstone.testkit.cluster;
+package io.cornerstone.testkit.host;
 
 import java.io.IOException;
 import java.util.HashSet;
@@ -6,9 +6,9 @@ import java.util.Set;
 import java.util.concurrent.Executors;
 
 /** Running processes that must not outlive this JVM. */
-final class ChildProcesses {
+public final class ChildProcesses {
   /** The processes that this JVM has started; kills them when it exits. */
-  static final ChildProcesses OF_JVM = new ChildProcesses();
+  public static final ChildProcesses OF_JVM = new ChildProcesses();
 
   static {
     Runtime.getRuntime()
@@ -24,7 +24,7 @@ final class ChildProcesses {
    * @throws IOException if it cannot be started
    * @throws IllegalStateException if the JVM is exiting: tests still run then
    */
-  synchronized Process start(ProcessBuilder builder) throws IOException {
+  public synchronized Process start(ProcessBuilder builder) throws IOException {
     if (isExiting) {
       throw new IllegalStateException("no process is started while the JVM exits");
     }
@@ -33,7 +33,7 @@ final class ChildProcesses {
     return process;
   }
 
-  synchronized void remove(Process process) {
+  public synchronized void remove(Process process) {
     live.remove(process);
   }
 

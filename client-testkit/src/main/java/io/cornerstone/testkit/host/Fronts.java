@@ -1,4 +1,4 @@
-package io.cornerstone.testkit.cluster;
+package io.cornerstone.testkit.host;
 
 import io.cornerstone.testkit.wire.Lane;
 import io.cornerstone.testkit.wire.Lanes;
@@ -9,16 +9,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The proxies in front of the members' ports, through which faults reach their connections. */
-final class Fronts implements AutoCloseable {
+public final class Fronts implements AutoCloseable {
   private final Lanes lanes;
   private final List<TcpProxy> proxies = new ArrayList<>();
 
-  Fronts(Lanes lanes) {
+  public Fronts(Lanes lanes) {
     this.lanes = lanes;
   }
 
   /** Puts a proxy between clients and a member. */
-  synchronized MemberAddress beforeClientPort(MemberAddress member) {
+  public synchronized MemberAddress beforeClientPort(MemberAddress member) {
     Route route =
         new Route(
             lanes.lane(Lanes.CLIENTS, member.name()), lanes.lane(member.name(), Lanes.CLIENTS));
@@ -28,7 +28,7 @@ final class Fronts implements AutoCloseable {
   }
 
   /** Puts proxies between clients and a member, and between the other members and this one. */
-  synchronized MemberAddress beforeBothPorts(MemberAddress member) {
+  public synchronized MemberAddress beforeBothPorts(MemberAddress member) {
     int front =
         start(
             member.peerUrl(),
