@@ -3,6 +3,8 @@ package io.cornerstone.client;
 import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.internal.input.FileNames;
 import io.cornerstone.internal.input.GoDuration;
+import io.cornerstone.internal.input.TextFile;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -23,6 +25,7 @@ final class ConfigReader {
                   "trusted-ca-file",
                   "cert-file",
                   "key-file",
+                  "secret-file",
                   "key-prefix",
                   "watch-streams-max"),
               Stream.of(DurationBounds.values()).map(DurationBounds::key))
@@ -34,7 +37,7 @@ final class ConfigReader {
 
   /** Settings that accept any text, and that logs and later errors print. */
   private static final List<String> FREE_TEXTS =
-      List.of("user", "trusted-ca-file", "cert-file", "key-file", "key-prefix");
+      List.of("user", "trusted-ca-file", "cert-file", "key-file", "secret-file", "key-prefix");
 
   private static final Pattern PASSWORD = Pattern.compile("password\\h*[:=]");
 
@@ -140,6 +143,14 @@ final class ConfigReader {
     Path ca = path("trusted-ca-file");
     Path certificate = path("cert-file");
     Path key = path("key-file");
+    Path secret = path("secret-file");
+    if (secret != null) {
+      if (ca != null || certificate != null || key != null) {
+        throw new IllegalArgumentException(
+            source.label("secret-file") + " excludes trusted-ca-file, cert-file and key-file");
+      }
+      return sharedSecret(secret);
+    }
     TlsFiles files = ca == null ? TlsFiles.DEFAULT : TlsFiles.DEFAULT.withTrustedCa(ca);
     if (certificate != null && key != null) {
       return files.withCertificate(certificate, key);
@@ -150,6 +161,15 @@ final class ConfigReader {
       throw new IllegalArgumentException(present + " needs " + missing + " too");
     }
     return files;
+  }
+
+  private TlsFiles sharedSecret(Path file) {
+    try {
+      return TlsFiles.DEFAULT.withSharedSecret(TextFile.read(file));
+    } catch (IOException | IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          source.label("secret-file") + ": " + TextFile.reason(e), e);
+    }
   }
 
   private @Nullable Path path(String name) {

@@ -2,7 +2,9 @@ package io.cornerstone.client;
 
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.internal.input.SecretCertificates;
 import java.nio.file.Path;
+import java.security.KeyStore.PrivateKeyEntry;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,7 @@ public final class TlsFiles {
   private final @Nullable Path trustedCa;
   private final @Nullable Path certificate;
   private final @Nullable Path key;
+  private final @Nullable PrivateKeyEntry secretKey;
 
   /**
    * @deprecated Start from {@link #DEFAULT}.
@@ -33,6 +36,25 @@ public final class TlsFiles {
     this.trustedCa = trustedCa;
     this.certificate = certificate;
     this.key = key;
+    this.secretKey = null;
+  }
+
+  private TlsFiles(PrivateKeyEntry secretKey) {
+    this.trustedCa = null;
+    this.certificate = null;
+    this.key = null;
+    this.secretKey = secretKey;
+  }
+
+  /**
+   * Encrypts connections and authenticates both sides by the secret of a Cornerstone server,
+   * without files. It replaces the trusted CA and the certificate, and they replace it.
+   *
+   * @param secret at least 16 characters; white space around it is ignored
+   * @throws IllegalArgumentException if the secret is too short
+   */
+  public TlsFiles withSharedSecret(String secret) {
+    return new TlsFiles(SecretCertificates.derive(requireNonNull(secret, "secret")));
   }
 
   /** Trusts the CA certificates in this file instead of the JVM's default trust store. */
@@ -67,8 +89,15 @@ public final class TlsFiles {
     return Optional.ofNullable(key);
   }
 
+  /** The key and certificate that the shared secret stands for; empty without a secret. */
+  public Optional<PrivateKeyEntry> sharedSecretKey() {
+    return Optional.ofNullable(secretKey);
+  }
+
   private List<Object> settings() {
-    return List.of(trustedCa(), certificate(), key());
+    return secretKey == null
+        ? List.of(trustedCa(), certificate(), key())
+        : List.of(secretKey.getCertificate());
   }
 
   @Override
@@ -83,6 +112,6 @@ public final class TlsFiles {
 
   @Override
   public String toString() {
-    return "TlsFiles" + settings();
+    return secretKey == null ? "TlsFiles" + settings() : "TlsFiles[shared secret]";
   }
 }

@@ -1,5 +1,6 @@
 package io.cornerstone.server;
 
+import io.cornerstone.internal.input.SecretCertificates;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
@@ -163,6 +164,23 @@ public final class TlsConfig {
   /** Sets the certificate and key of the server to an entry of a key store. */
   public TlsConfig withCertificate(KeyStore.PrivateKeyEntry entry) {
     return withIdentity(new TlsIdentity.InMemory(entry));
+  }
+
+  /**
+   * Encrypts connections and admits only callers that know this secret, without files. It sets the
+   * certificate, the trusted CA and the server name, and turns the address check off. Give it to
+   * all members, and to clients in {@code TlsFiles.withSharedSecret}.
+   *
+   * @param secret at least 16 characters; white space around it is ignored
+   * @throws IllegalArgumentException if the secret is too short
+   */
+  public TlsConfig withSharedSecret(String secret) {
+    final KeyStore.PrivateKeyEntry entry =
+        SecretCertificates.derive(Check.notNull("secret", secret));
+    return withCertificate(entry)
+        .withTrustedCas(List.of((X509Certificate) entry.getCertificate()))
+        .withServerName(SecretCertificates.SERVER_NAME)
+        .withAddressCheck(false);
   }
 
   private TlsConfig withIdentity(TlsIdentity identity) {

@@ -8,6 +8,7 @@ import io.cornerstone.client.internal.address.EndpointSpec;
 import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.internal.input.HostNames;
 import io.cornerstone.internal.input.PemFile;
+import io.cornerstone.internal.input.SecretCertificates;
 import io.cornerstone.internal.input.Source;
 import io.cornerstone.server.TlsConfig;
 import io.cornerstone.server.env.Scheduler;
@@ -47,8 +48,10 @@ final class MemberChannels {
     boolean hasTls = !settings.memberTls.equals(TlsFiles.DEFAULT) || !settings.memberVerification;
     boolean dialsTls =
         hasTls || settings.endpoints.stream().anyMatch(url -> url.contains("https://"));
+    String serverName =
+        settings.memberTls.sharedSecretKey().isPresent() ? SecretCertificates.SERVER_NAME : null;
     EventLoops dialing =
-        dialsTls ? loops.withTls(dialer(settings, scheduler).credentials(null)) : loops;
+        dialsTls ? loops.withTls(dialer(settings, scheduler).credentials(serverName)) : loops;
     ByteString namespace = ByteString.copyFromUtf8(settings.namespace);
     Upstreams members =
         new Upstreams(url -> new Upstream(url, channel(settings, dialing, url), namespace));
@@ -86,6 +89,11 @@ final class MemberChannels {
             .orElse(null);
     Source<PrivateKeyEntry> key =
         files.certificate().map(file -> namelessKey(file, files.key().orElseThrow())).orElse(null);
+    PrivateKeyEntry secret = files.sharedSecretKey().orElse(null);
+    if (secret != null) {
+      key = Source.inMemory(secret);
+      trusted = Source.inMemory(List.of((X509Certificate) secret.getCertificate()));
+    }
     TlsSettings.Rules rules =
         new TlsSettings.Rules(
             trusted, false, settings.memberVerification, Set.of(), Set.of(), null, false);

@@ -64,7 +64,12 @@ public final class TlsManagers {
   /** Presents the certificate of these files; see {@link PemFile#keyEntry}. */
   public static X509ExtendedKeyManager key(Path certificate, Path key)
       throws IOException, GeneralSecurityException {
-    final PrivateKeyEntry entry = PemFile.keyEntry(certificate, key);
+    return key(PemFile.keyEntry(certificate, key));
+  }
+
+  /** Presents the certificate of an entry. */
+  public static X509ExtendedKeyManager key(PrivateKeyEntry entry)
+      throws IOException, GeneralSecurityException {
     final KeyStore store = emptyStore();
     final char[] password = new char[0];
     store.setKeyEntry("client", entry.getPrivateKey(), password, chain(entry));

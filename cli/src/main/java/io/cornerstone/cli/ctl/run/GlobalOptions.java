@@ -9,6 +9,7 @@ import io.cornerstone.internal.input.FileNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
@@ -101,6 +102,13 @@ public final class GlobalOptions {
   private String key = "";
 
   @Option(
+      names = "--secret-file",
+      scope = ScopeType.INHERIT,
+      paramLabel = "file",
+      description = "The cluster's shared secret; endpoints without a scheme then use TLS.")
+  private String secretFile = "";
+
+  @Option(
       names = "--insecure-transport",
       scope = ScopeType.INHERIT,
       description = "Connect without TLS if an endpoint has no scheme; default true.")
@@ -156,12 +164,22 @@ public final class GlobalOptions {
   /** Returns the configuration of the client; may prompt for a password. */
   public ClientConfig config(Console console) {
     try {
-      ClientConfig config = anonymousConfig(server(), endpoints());
+      ClientConfig config = withSecret(anonymousConfig(server(), endpoints()));
       Credentials credentials = credentials(user, password, console);
       return credentials == null ? config : config.withCredentials(credentials);
     } catch (IllegalArgumentException e) {
       throw Failure.arguments(String.valueOf(e.getMessage()));
     }
+  }
+
+  private ClientConfig withSecret(ClientConfig config) {
+    if (secretFile.isEmpty()) {
+      return config;
+    }
+    if (!config.tls().equals(TlsFiles.DEFAULT)) {
+      throw new IllegalArgumentException("--secret-file excludes --cacert, --cert and --key");
+    }
+    return config.withTls(ClientConfig.fromProperties(Map.of("secret-file", secretFile)).tls());
   }
 
   /** Returns the configuration for any cluster: with the timeouts, but without the credentials. */
@@ -180,7 +198,7 @@ public final class GlobalOptions {
   }
 
   private Server server() {
-    return new Server(cacert, cert, key, insecureTransport);
+    return new Server(cacert, cert, key, insecureTransport && secretFile.isEmpty());
   }
 
   /**

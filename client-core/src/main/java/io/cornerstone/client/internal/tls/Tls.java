@@ -13,6 +13,7 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore.PrivateKeyEntry;
 import java.util.List;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLException;
@@ -38,7 +39,12 @@ public final class Tls {
   public static ChannelCredentials credentials(TlsFiles files) {
     Path certificate = files.certificate().orElse(null);
     Path key = files.key().orElse(null);
+    PrivateKeyEntry secret = files.sharedSecretKey().orElse(null);
     try {
+      if (secret != null) {
+        return credentials(
+            TlsManagers.trust(List.of(TlsManagers.chain(secret))), TlsManagers.key(secret));
+      }
       return credentials(
           trust(files.trustedCa().orElse(null)),
           certificate == null || key == null

@@ -4,6 +4,7 @@ import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.internal.address.Address;
 import io.cornerstone.client.internal.tls.Tls;
 import io.cornerstone.internal.input.HostResolver;
+import io.cornerstone.internal.input.SecretCertificates;
 import io.cornerstone.protocol.library.DialingCredentials;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
@@ -62,7 +63,9 @@ final class Channels {
             .nameResolverFactory(
                 HostResolver.factory(address.host(), address.port(), threads.lookups()))
             .channelType(threads.socketType());
-    if (!address.serverName().equals(address.host())) {
+    if (address.isTls() && config.tls().sharedSecretKey().isPresent()) {
+      builder.overrideAuthority(SecretCertificates.SERVER_NAME + ":" + address.port());
+    } else if (!address.serverName().equals(address.host())) {
       builder.overrideAuthority(address.serverName() + ":" + address.port());
     }
     return builder;
