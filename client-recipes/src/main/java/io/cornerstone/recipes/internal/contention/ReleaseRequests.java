@@ -9,6 +9,7 @@ import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.ReleaseRequest;
+import io.cornerstone.recipes.internal.KeyParts;
 import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.Timeouts;
@@ -32,12 +33,12 @@ public final class ReleaseRequests {
 
   private ReleaseRequests() {}
 
-  static Bytes requestKey(Bytes holder) {
-    return keyBeside(holder, "!release/");
+  public static Bytes requestKey(Bytes holder) {
+    return keyBeside(holder, KeyParts.RELEASE);
   }
 
-  static Bytes markerKey(Bytes holder) {
-    return keyBeside(holder, "!force/");
+  public static Bytes markerKey(Bytes holder) {
+    return keyBeside(holder, KeyParts.FORCE);
   }
 
   /** Whether a read of the marker has found one for this holder, and not for an earlier one. */
@@ -55,7 +56,8 @@ public final class ReleaseRequests {
     return Bytes.of(request.grace().toMillis() + " " + request.reason());
   }
 
-  private static Optional<ReleaseRequest> decode(Bytes value) {
+  /** Empty for a value that is no request. */
+  public static Optional<ReleaseRequest> decode(Bytes value) {
     String[] parts = value.utf8().split(" ", 2);
     try {
       return Optional.of(new ReleaseRequest(parts[1], Duration.ofMillis(Long.parseLong(parts[0]))));
@@ -105,6 +107,15 @@ public final class ReleaseRequests {
             }
           }
         });
+  }
+
+  /** As {@link #send}, to a holder that was read before. Has no effect on its successors. */
+  public static CompletableFuture<Boolean> sendTo(
+      Session session, KeyValue holder, ReleaseRequest request) {
+    Timeouts.requirePositive(request.grace());
+    CompletableFuture<Boolean> released = new CompletableFuture<>();
+    new ReleaseRequester(session, holder, request, released).start();
+    return released;
   }
 
   /**

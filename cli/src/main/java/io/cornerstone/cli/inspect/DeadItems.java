@@ -1,0 +1,149 @@
+package io.cornerstone.cli.inspect;
+
+import static io.cornerstone.cli.inspect.Reads.await;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.kv.GetOptions;
+import io.cornerstone.client.kv.GetResult;
+import io.cornerstone.recipes.internal.KeyParts;
+import io.cornerstone.recipes.queue.DeadLetter;
+import io.cornerstone.recipes.queue.DeadLetters;
+import io.cornerstone.recipes.queue.WorkQueue;
+import io.cornerstone.recipes.session.SessionKeeper;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * The dead letters of one queue. Its calls block. Reading writes nothing; each change opens a
+ * session for its duration, as the queue's own classes need one.
+ */
+public final class DeadItems {
+  /** An id ends in two hexadecimal digits, so this many can share all but the last character. */
+  private static final int SIBLINGS_MAX = 16;
+
+  private static final Duration SESSION_TTL = Duration.ofSeconds(10);
+
+  private final Client client;
+  private final RecipeId queue;
+
+  DeadItems(Client client, String queue) {
+    this.client = client;
+    this.queue = new RecipeId(RecipeId.Shape.QUEUE, queue);
+  }
+
+  /**
+   * A page in the order of the queue.
+   *
+   * @param cursor empty for the first page
+   */
+  public Page<DeadItem> list(String cursor, int limit) {
+    KeyRange all = Queues.items(queue, KeyParts.DEAD);
+    Bytes from = cursor.isEmpty() ? all.key() : RecipeKeys.after(Cursor.decode(cursor).key());
+    if (!all.contains(from)) {
+      throw new IllegalArgumentException("the cursor belongs to another list: " + cursor);
+    }
+    GetOptions page = GetOptions.DEFAULT.withLimit(Inspector.requireLimit(limit));
+    GetResult found = await(client.kv().get(KeyRange.between(from, all.rangeEnd()), page));
+    GetOptions then = GetOptions.DEFAULT.withRevision(found.revision());
+    List<CompletableFuture<Optional<DeadItem>>> reads =
+        found.kvs().stream()
+            .flatMap(kv -> Queues.item(kv).stream())
+            .map(
+                item ->
+                    client
+                        .kv()
+                        .get(queue.name() + "/" + KeyParts.BODY + item.id(), then)
+                        .thenApply(body -> body.first().map(kv -> cut(item, kv.value()))))
+            .toList();
+    List<DeadItem> letters = new ArrayList<>();
+    reads.forEach(read -> await(read).ifPresent(letters::add));
+    Optional<String> next =
+        found.more()
+            ? Optional.of(found.kvs().get(found.kvs().size() - 1).key().hex())
+            : Optional.empty();
+    return new Page<>(List.copyOf(letters), next, List.of());
+  }
+
+  private static DeadItem cut(Recipe.Item item, Bytes payload) {
+    int size = Math.min(payload.size(), DeadItem.PAYLOAD_BYTES_MAX);
+    return new DeadItem(item, Bytes.of(Arrays.copyOf(payload.toByteArray(), size)), payload.size());
+  }
+
+  /** Returns a letter to the queue. False if there is no such letter. */
+  public boolean retry(String itemId) {
+    return change(itemId, DeadLetters::replay);
+  }
+
+  /** Deletes a letter with its payload. False if there is no such letter. */
+  public boolean drop(String itemId) {
+    return change(itemId, DeadLetters::delete);
+  }
+
+  /** Returns the present letters to the queue, each once, and tells their number. */
+  public long retryAll() {
+    return changeAll(DeadLetters::replay);
+  }
+
+  /** Deletes the present letters, and tells their number. */
+  public long dropAll() {
+    return changeAll(DeadLetters::delete);
+  }
+
+  private interface Change
+      extends BiFunction<DeadLetters<Bytes>, DeadLetter<Bytes>, CompletableFuture<Void>> {}
+
+  private boolean change(String itemId, Change change) {
+    if (!RecipeKeys.isItemId(itemId)) {
+      throw new IllegalArgumentException("not the id of an item: " + itemId);
+    }
+    String before = itemId.substring(0, itemId.length() - 1);
+    return withLetters(
+        letters -> {
+          Optional<DeadLetter<Bytes>> letter =
+              await(letters.after(before, SIBLINGS_MAX)).stream()
+                  .filter(one -> one.itemId().equals(itemId))
+                  .findFirst();
+          letter.ifPresent(one -> await(limited(change.apply(letters, one))));
+          return letter.isPresent();
+        });
+  }
+
+  private long changeAll(Change change) {
+    return withLetters(
+        letters -> {
+          long count = 0;
+          List<DeadLetter<Bytes>> page = await(letters.first(DeadLetters.LIST_MAX));
+          while (!page.isEmpty()) {
+            page.stream()
+                .map(one -> limited(change.apply(letters, one)))
+                .toList()
+                .forEach(Reads::await);
+            count += page.size();
+            page = await(letters.after(page.get(page.size() - 1).itemId(), DeadLetters.LIST_MAX));
+          }
+          return count;
+        });
+  }
+
+  /** The queue repeats a write until the cluster answers, and an operator cannot wait for that. */
+  private CompletableFuture<Void> limited(CompletableFuture<Void> write) {
+    return write.orTimeout(2 * client.config().callTimeout().toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private <T> T withLetters(Function<DeadLetters<Bytes>, T> work) {
+    try (SessionKeeper sessions = SessionKeeper.start(client, SESSION_TTL);
+        WorkQueue<Bytes> items = new WorkQueue<>(sessions, queue.name(), Codec.BYTES)) {
+      return work.apply(items.deadLetters());
+    }
+  }
+}

@@ -1,0 +1,219 @@
+package io.cornerstone.cli.inspect;
+
+import static io.cornerstone.cli.inspect.Reads.await;
+
+import io.cornerstone.cli.inspect.RecipeId.Shape;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.CompactedException;
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.lease.LeaseId;
+import io.cornerstone.recipes.ReleaseRequest;
+import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.RecipeKind;
+import io.cornerstone.recipes.internal.contention.ReleaseRequests;
+import io.cornerstone.recipes.session.Session;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Finds and reads the recipes in a cluster, as far as the client's user may.
+ *
+ * <p>It has no state, and is thread-safe. Its calls block, so they must not run on the client's
+ * callback executor. They throw the client's exceptions unwrapped, and {@link
+ * IllegalArgumentException} for a bad limit, cursor, name or id.
+ */
+public final class Inspector {
+  /** The greatest limit of a page. */
+  public static final int LIMIT_MAX = 200;
+
+  private static final int READS_AT_ONCE = 50;
+  private static final int RECIPES_PER_LISTED_SESSION = 10;
+  private static final int RECIPES_PER_SESSION = 1_000;
+  private static final int PAST_READS_MAX = 8;
+  private static final Duration REQUESTER_TTL = Duration.ofSeconds(10);
+
+  private final Client client;
+
+  public Inspector(Client client) {
+    this.client = client;
+  }
+
+  /**
+   * A page of the recipes that have keys with a prefix, in the order of those keys. In a large
+   * store, it steps over long runs of other data: see {@link Page#skipped}.
+   *
+   * @param cursor empty for the first page
+   * @param limit from 1 to {@link #LIMIT_MAX}
+   */
+  public Page<Recipe> list(String prefix, String cursor, int limit) {
+    return list(prefix, cursor, limit, true);
+  }
+
+  /** As {@link #list}, but looks at every key, in as many pages as that takes. */
+  public Page<Recipe> listThoroughly(String prefix, String cursor, int limit) {
+    return list(prefix, cursor, limit, false);
+  }
+
+  private Page<Recipe> list(String prefix, String cursor, int limit, boolean canSkip) {
+    Optional<Cursor> from =
+        cursor.isEmpty() ? Optional.empty() : Optional.of(Cursor.decode(cursor));
+    Page<RecipeId> ids = new Scan(client, prefix, from, requireLimit(limit), canSkip).run();
+    return new Page<>(readAll(ids.items()), ids.next(), ids.skipped());
+  }
+
+  static int requireLimit(int limit) {
+    if (limit < 1 || limit > LIMIT_MAX) {
+      throw new IllegalArgumentException("the limit must be from 1 to " + LIMIT_MAX + ": " + limit);
+    }
+    return limit;
+  }
+
+  /** Those of the recipes that exist and that the user may read. */
+  public List<Recipe> readAll(List<RecipeId> ids) {
+    List<Recipe> recipes = new ArrayList<>();
+    for (int from = 0; from < ids.size(); from += READS_AT_ONCE) {
+      ids.subList(from, Math.min(ids.size(), from + READS_AT_ONCE)).stream()
+          .map(id -> read(id).exceptionallyCompose(Inspector::emptyIfDenied))
+          .toList()
+          .forEach(read -> await(read).ifPresent(recipes::add));
+    }
+    return List.copyOf(recipes);
+  }
+
+  private static CompletableFuture<Optional<Recipe>> emptyIfDenied(Throwable failure) {
+    return Reads.isDenied(failure)
+        ? CompletableFuture.completedFuture(Optional.empty())
+        : CompletableFuture.failedFuture(failure);
+  }
+
+  private CompletableFuture<Optional<Recipe>> read(RecipeId id) {
+    return id.shape() == Shape.QUEUE
+        ? Queues.read(client, id)
+        : keys(id).thenApply(keys -> describe(id, keys).map(Recipe.class::cast));
+  }
+
+  private CompletableFuture<Reads.Keys> keys(RecipeId id) {
+    return Reads.line(client, id, 0)
+        .thenCompose(
+            keys -> {
+              if (describe(id, keys).filter(Inspector::isService).isEmpty()) {
+                return CompletableFuture.completedFuture(keys);
+              }
+              return Reads.ranges(
+                      client, List.of(KeyRange.prefix(id.name() + "/")), keys.revision())
+                  .thenApply(all -> keys.with(List.copyOf(all.all().values()), all.isComplete()));
+            });
+  }
+
+  private static boolean isService(Recipe recipe) {
+    return recipe.kinds().equals(List.of(RecipeKind.SERVICE));
+  }
+
+  private static Optional<Recipe.Line> describe(RecipeId id, Reads.Keys keys) {
+    return Lines.describe(id, keys, List.of());
+  }
+
+  /** The recipes with a name, in detail: none, one, or one of each shape. */
+  public List<Recipe> show(String name) {
+    return Arrays.stream(Shape.values())
+        .flatMap(shape -> show(new RecipeId(shape, name)).stream())
+        .toList();
+  }
+
+  /** A recipe in detail, which adds since when those hold it that did not have to wait. */
+  public Optional<Recipe> show(RecipeId id) {
+    Names.requireName(id.name());
+    return id.shape() == Shape.QUEUE
+        ? await(read(id))
+        : timeline(id).current().map(Recipe.class::cast);
+  }
+
+  /** Reads a recipe that is no queue, in order to follow it. It need not exist yet. */
+  public Timeline timeline(RecipeId id) {
+    if (id.shape() == Shape.QUEUE) {
+      throw new IllegalArgumentException("a queue has no hand-overs: " + id.name());
+    }
+    Reads.Keys keys = await(keys(id));
+    Map<Long, Instant> heldSince = new HashMap<>();
+    describe(id, keys).stream()
+        .flatMap(line -> line.holders().stream())
+        .filter(holder -> holder.requestedAt().isPresent())
+        .limit(PAST_READS_MAX)
+        .filter(holder -> heldAtOnce(id, holder))
+        .forEach(holder -> heldSince.put(holder.token(), holder.requestedAt().orElseThrow()));
+    return new Timeline(id, keys, heldSince);
+  }
+
+  private boolean heldAtOnce(RecipeId id, Participant holder) {
+    try {
+      return describe(id, await(Reads.line(client, id, holder.token()))).stream()
+          .flatMap(line -> line.holders().stream())
+          .anyMatch(then -> then.token() == holder.token());
+    } catch (CompactedException e) {
+      return false;
+    }
+  }
+
+  /**
+   * A page of the sessions with a place under a prefix, each with its first few recipes.
+   *
+   * @param cursor empty for the first page
+   */
+  public Page<SessionView> sessions(String prefix, String cursor, int limit) {
+    LeaseId after = cursor.isEmpty() ? LeaseId.NONE : leaseId(cursor);
+    return new Sessions(this, client, prefix)
+        .page(after, requireLimit(limit), RECIPES_PER_LISTED_SESSION);
+  }
+
+  /** A session with its places under a prefix; empty if it has ended or has none. */
+  public Optional<SessionView> session(String prefix, LeaseId lease) {
+    return new Sessions(this, client, prefix).one(lease, RECIPES_PER_SESSION);
+  }
+
+  /** Reads the hexadecimal id of a session. */
+  public static LeaseId leaseId(String hex) {
+    try {
+      return new LeaseId(Long.parseUnsignedLong(hex, 16));
+    } catch (NumberFormatException e) {
+      throw new IllegalArgumentException("not the hexadecimal id of a session: " + hex, e);
+    }
+  }
+
+  public DeadItems deadLetters(String queue) {
+    return new DeadItems(client, Names.requireName(queue));
+  }
+
+  /**
+   * Asks a holder or leader to release, and forces it after the grace period. It has no effect on a
+   * successor. This call only blocks while it opens a session.
+   *
+   * @return whether it released in time; completes when its key is gone, which for a holder that
+   *     does not react takes the grace period and one TTL. Cancelling it withdraws the request.
+   */
+  public CompletableFuture<Boolean> askToRelease(
+      Participant holder, String reason, Duration grace) {
+    if (grace.isNegative() || grace.isZero()) {
+      throw new IllegalArgumentException("the grace period must be positive: " + grace);
+    }
+    if (holder.session().isNone() || holder.mode().equals("item")) {
+      throw new IllegalArgumentException("not a hold that can be asked for: " + holder.key().key());
+    }
+    Session session = await(Session.open(client, REQUESTER_TTL));
+    CompletableFuture<Boolean> asked =
+        ReleaseRequests.sendTo(session, holder.key(), new ReleaseRequest(reason, grace));
+    CompletableFuture<Boolean> result =
+        asked
+            .handle((done, failure) -> session)
+            .thenCompose(Session::closeAsync)
+            .thenCompose(closed -> asked);
+    var unused = result.whenComplete((done, failure) -> asked.cancel(true));
+    return result;
+  }
+}

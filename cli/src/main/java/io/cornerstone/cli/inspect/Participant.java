@@ -1,0 +1,64 @@
+package io.cornerstone.cli.inspect;
+
+import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.lease.LeaseId;
+import io.cornerstone.recipes.ReleaseRequest;
+import io.cornerstone.recipes.internal.Identity;
+import io.cornerstone.recipes.internal.Note;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * The place of one session in a recipe.
+ *
+ * @param key its first key; the value is the description of a lock, the value of a candidate,
+ *     member or instance, or the id of a taken item
+ * @param mode {@code read} or {@code write} in a read-write lock; {@code item}, {@code producer} or
+ *     {@code consumer} in a queue; else empty
+ * @param permits how many permits of a semaphore it has or wants; else 1
+ * @param note what it says about itself
+ * @param heldSince known if it did not have to wait, or if the hand-over was observed
+ * @param releaseRequest what another process has asked of it
+ * @param isForced whether the grace period of that request has ended
+ */
+public record Participant(
+    KeyValue key,
+    Role role,
+    String mode,
+    int permits,
+    Optional<Note> note,
+    Optional<Instant> heldSince,
+    Optional<ReleaseRequest> releaseRequest,
+    boolean isForced) {
+
+  /** What it does there. */
+  public enum Role {
+    HOLDER,
+    WAITER,
+    /** Neither holds nor waits, or the kind of the recipe is not known. */
+    MEMBER
+  }
+
+  /** The lease of its session. */
+  public LeaseId session() {
+    return key.lease();
+  }
+
+  /** The fencing token that it has or will have. No other participant of a line has the same. */
+  public long token() {
+    return key.createRevision();
+  }
+
+  public Optional<Identity> identity() {
+    return note.map(Note::identity);
+  }
+
+  /** When it asked for its place, by the clock of its host. */
+  public Optional<Instant> requestedAt() {
+    return note.map(Note::requested);
+  }
+
+  Participant withHeldSince(Optional<Instant> time) {
+    return new Participant(key, role, mode, permits, note, time, releaseRequest, isForced);
+  }
+}

@@ -1,0 +1,181 @@
+package io.cornerstone.cli.inspect;
+
+import io.cornerstone.cli.inspect.Participant.Role;
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.kv.GetOptions;
+import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.recipes.internal.KeyParts;
+import io.cornerstone.recipes.internal.Note;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+
+/** Reads a queue, without the payloads of its items. */
+final class Queues {
+  /** The oldest item is sought among the first items of so many priorities. */
+  private static final int PRIORITIES_MAX = 8;
+
+  private static final int PRIORITY_DIGITS = 8;
+  private static final Pattern COUNT = Pattern.compile("[0-9]{1,18}");
+
+  private Queues() {}
+
+  /** Empty if it has neither items nor sessions. */
+  static CompletableFuture<Optional<Recipe>> read(Client client, RecipeId id) {
+    List<KeyRange> sessions =
+        RecipeKeys.QUEUE_SESSION_PARTS.stream()
+            .map(part -> KeyRange.prefix(id.name() + "/" + part))
+            .toList();
+    List<KeyRange> notes = new ArrayList<>(List.of(KeyRange.prefix(id.name() + Note.INFIX)));
+    for (KeyRange part : sessions) { // Those of a group with a name such as "kafka/consumers".
+      notes.add(KeyRange.prefix(withoutSlash(part.key().utf8()) + Note.INFIX));
+    }
+    return Reads.withOptional(client, sessions, notes, 0)
+        .thenCompose(
+            keys -> {
+              GetOptions count = GetOptions.DEFAULT.withRevision(keys.revision()).withCountOnly();
+              return client
+                  .txn()
+                  .then(
+                      Op.get(items(id, KeyParts.READY), count),
+                      Op.get(items(id, KeyParts.LATER), count),
+                      Op.get(items(id, KeyParts.DEAD), count))
+                  .commit()
+                  .thenCombine(
+                      oldest(client, items(id, KeyParts.READY), keys.revision(), PRIORITIES_MAX),
+                      (counts, oldest) -> describe(id, keys, counts, oldest));
+            });
+  }
+
+  private static String withoutSlash(String folder) {
+    return folder.substring(0, folder.length() - 1);
+  }
+
+  /** The range in which the items of a part are: their names start with a hexadecimal number. */
+  static KeyRange items(RecipeId id, String part) {
+    String folder = id.name() + "/" + part;
+    return KeyRange.between(folder + "00000000", folder + "ffffffff.");
+  }
+
+  /** Items are ordered by priority and then by age, so the oldest is the first of a priority. */
+  private static CompletableFuture<Optional<Recipe.Item>> oldest(
+      Client client, KeyRange range, long revision, int prioritiesLeft) {
+    return client
+        .kv()
+        .get(range, GetOptions.DEFAULT.withRevision(revision).withLimit(1))
+        .thenCompose(
+            found -> {
+              Optional<Recipe.Item> first = found.first().flatMap(Queues::item);
+              if (!found.more() || prioritiesLeft == 1) {
+                return CompletableFuture.completedFuture(first);
+              }
+              Bytes key = found.kvs().get(0).key();
+              Bytes from =
+                  first
+                      .map(item -> item.id().substring(0, PRIORITY_DIGITS))
+                      .map(priority -> Bytes.of(RecipeKeys.folder(key) + priority + "."))
+                      .orElse(RecipeKeys.after(key));
+              if (from.compareTo(range.rangeEnd()) >= 0) {
+                return CompletableFuture.completedFuture(first);
+              }
+              KeyRange rest = KeyRange.between(from, range.rangeEnd());
+              return oldest(client, rest, revision, prioritiesLeft - 1)
+                  .thenApply(other -> isOlder(other, first) ? other : first);
+            });
+  }
+
+  private static boolean isOlder(Optional<Recipe.Item> one, Optional<Recipe.Item> other) {
+    return other.isEmpty() || (one.isPresent() && age(one.get()).compareTo(age(other.get())) < 0);
+  }
+
+  private static String age(Recipe.Item item) {
+    return item.id().substring(PRIORITY_DIGITS);
+  }
+
+  /** The item that a key under {@code ready} or {@code dead} stands for; empty for foreign data. */
+  static Optional<Recipe.Item> item(KeyValue kv) {
+    String id = RecipeKeys.last(kv.key());
+    String deliveries = kv.value().utf8();
+    return RecipeKeys.isItemId(id) && COUNT.matcher(deliveries).matches()
+        ? Optional.of(new Recipe.Item(id, Long.parseLong(deliveries), KeyParts.putTime(id)))
+        : Optional.empty();
+  }
+
+  /** Whether a queue would give this value to a session's key in that folder. */
+  static boolean canOwn(KeyValue kv) {
+    return RecipeKeys.folder(kv.key()).endsWith("/" + KeyParts.TAKEN)
+        ? RecipeKeys.isItemId(kv.value().utf8())
+        : kv.value().isEmpty() && RecipeKeys.last(kv.key()).lastIndexOf('-') > 0;
+  }
+
+  private static Optional<Recipe> describe(
+      RecipeId id, Reads.Keys keys, TxnResult counts, Optional<Recipe.Item> oldest) {
+    List<Participant> participants = participants(id, keys.all());
+    long ready = counts.get(0).count();
+    long delayed = counts.get(1).count();
+    long dead = counts.get(2).count();
+    if (participants.isEmpty() && ready + delayed + dead == 0) {
+      return Optional.empty();
+    }
+    long inFlight = participants.stream().filter(one -> one.role() == Role.HOLDER).count();
+    return Optional.of(
+        new Recipe.Queue(
+            id,
+            Math.max(0, ready - inFlight),
+            inFlight,
+            delayed,
+            dead,
+            oldest,
+            participants,
+            keys.isComplete(),
+            keys.revision()));
+  }
+
+  private static List<Participant> participants(RecipeId id, Map<Bytes, KeyValue> keys) {
+    Map<Long, Note> notes = new HashMap<>(); // Only producers and consumers write one.
+    for (KeyValue kv : keys.values()) {
+      if (kv.key().startsWith(Bytes.of(id.name() + Note.INFIX))) {
+        Note.decode(kv.value()).ifPresent(note -> notes.put(kv.lease().value(), note));
+      }
+    }
+    List<Participant> all = new ArrayList<>();
+    for (String part : RecipeKeys.QUEUE_SESSION_PARTS) {
+      String folder = id.name() + "/" + part;
+      keys.values().stream()
+          .filter(kv -> RecipeKeys.isContender(folder, kv) && canOwn(kv))
+          .filter(kv -> Lines.note(withoutSlash(folder), kv, keys).isEmpty())
+          .map(kv -> participant(part, kv, Optional.ofNullable(notes.get(kv.lease().value()))))
+          .forEach(all::add);
+    }
+    all.sort(Comparator.comparingLong(Participant::token).thenComparing(one -> one.key().key()));
+    return List.copyOf(all);
+  }
+
+  private static Participant participant(String part, KeyValue kv, Optional<Note> note) {
+    Role role =
+        switch (part) {
+          case KeyParts.TAKEN -> Role.HOLDER;
+          case KeyParts.WAITING_TAKERS, KeyParts.WAITING_WRITERS -> Role.WAITER;
+          default -> Role.MEMBER;
+        };
+    String mode = part.endsWith(KeyParts.WRITERS) ? "producer" : "consumer";
+    return new Participant(
+        kv,
+        role,
+        role == Role.HOLDER ? "item" : mode,
+        1,
+        note,
+        Optional.empty(),
+        Optional.empty(),
+        false);
+  }
+}

@@ -1,0 +1,178 @@
+package io.cornerstone.cli.inspect;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.recipes.internal.Identity;
+import io.cornerstone.recipes.internal.RecipeKind;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The JSON of the records. What is not known is left out. Times are ISO 8601 in UTC, and sessions
+ * are hexadecimal. Bytes are text under their name, or else hexadecimal under {@code <name>Hex}.
+ */
+public final class RecipeJson {
+  private RecipeJson() {}
+
+  public static <T> JsonObject of(Page<T> page, Function<T, JsonObject> item) {
+    JsonObject json = new JsonObject();
+    json.add("items", array(page.items(), item));
+    page.next().ifPresent(next -> json.addProperty("next", next));
+    json.add("skipped", array(page.skipped(), RecipeJson::range));
+    return json;
+  }
+
+  private static JsonObject range(KeyRange range) {
+    JsonObject json = new JsonObject();
+    addBytes(json, "from", range.key());
+    addBytes(json, "until", range.rangeEnd());
+    return json;
+  }
+
+  /** With all participants. */
+  public static JsonObject of(Recipe recipe) {
+    return of(recipe, Integer.MAX_VALUE);
+  }
+
+  /** With the first participants only. The counts cover all. */
+  public static JsonObject of(Recipe recipe, int participantsMax) {
+    JsonObject json = head(recipe.id(), recipe.kinds());
+    json.addProperty("revision", recipe.revision());
+    json.addProperty("complete", recipe.isComplete());
+    if (recipe instanceof Recipe.Line line && line.permits() > 0) {
+      json.addProperty("permits", line.permits());
+    }
+    if (recipe instanceof Recipe.Queue queue) {
+      json.addProperty("waiting", queue.waiting());
+      json.addProperty("inFlight", queue.inFlight());
+      json.addProperty("delayed", queue.delayed());
+      json.addProperty("dead", queue.dead());
+      queue.oldest().ifPresent(item -> json.add("oldest", item(item)));
+    }
+    List<Participant> all = recipe.participants();
+    json.addProperty("holderCount", recipe.holders().size());
+    json.addProperty("waiterCount", recipe.waiters().size());
+    json.addProperty("participantCount", all.size());
+    json.add("participants", array(all.stream().limit(participantsMax).toList(), RecipeJson::of));
+    return json;
+  }
+
+  /** {@code kind} is the likeliest; {@code possibleKinds} is there if the keys do not tell. */
+  private static JsonObject head(RecipeId id, List<RecipeKind> kinds) {
+    JsonObject json = new JsonObject();
+    json.addProperty("name", id.name());
+    json.addProperty("shape", id.shape().label());
+    json.addProperty("kind", kinds.get(0).label());
+    if (kinds.size() > 1) {
+      json.add("possibleKinds", array(kinds, kind -> new JsonPrimitive(kind.label())));
+    }
+    return json;
+  }
+
+  public static JsonObject of(Participant one) {
+    JsonObject json = new JsonObject();
+    json.addProperty("role", one.role().name().toLowerCase(Locale.ROOT));
+    addText(json, "mode", one.mode());
+    addText(json, "session", one.session().isNone() ? "" : one.session().hex());
+    json.addProperty("token", one.token());
+    json.addProperty("permits", one.permits());
+    addBytes(json, "key", one.key().key());
+    addBytes(json, "value", one.key().value());
+    one.identity().ifPresent(identity -> json.add("identity", identity(identity)));
+    addTime(json, "requestedAt", one.requestedAt());
+    addTime(json, "heldSince", one.heldSince());
+    one.releaseRequest()
+        .ifPresent(
+            request -> {
+              JsonObject asked = new JsonObject();
+              asked.addProperty("reason", request.reason());
+              asked.addProperty("graceMillis", request.grace().toMillis());
+              asked.addProperty("forced", one.isForced());
+              json.add("releaseRequest", asked);
+            });
+    return json;
+  }
+
+  private static JsonObject identity(Identity identity) {
+    JsonObject json = new JsonObject();
+    addText(json, "application", identity.application());
+    addText(json, "instance", identity.instance());
+    addText(json, "host", identity.host());
+    json.addProperty("process", identity.process());
+    json.addProperty("startedAt", identity.started().toString());
+    return json;
+  }
+
+  public static JsonObject of(SessionView session) {
+    JsonObject json = new JsonObject();
+    json.addProperty("session", session.lease().hex());
+    session.identity().ifPresent(identity -> json.add("identity", identity(identity)));
+    json.addProperty("ttlSeconds", session.ttl().toSeconds());
+    json.addProperty("remainingSeconds", session.remaining().toSeconds());
+    json.addProperty("complete", session.isComplete());
+    json.add("places", array(session.places(), RecipeJson::place));
+    return json;
+  }
+
+  private static JsonObject place(SessionView.Place place) {
+    JsonObject json = head(place.recipe(), place.kinds());
+    json.add("participant", of(place.participant()));
+    return json;
+  }
+
+  public static JsonObject of(DeadItem letter) {
+    JsonObject json = item(letter.item());
+    addBytes(json, "payload", letter.payload());
+    json.addProperty("payloadBytes", letter.payloadBytes());
+    return json;
+  }
+
+  private static JsonObject item(Recipe.Item item) {
+    JsonObject json = new JsonObject();
+    json.addProperty("id", item.id());
+    json.addProperty("deliveries", item.deliveries());
+    addTime(json, "putAt", item.putAt());
+    return json;
+  }
+
+  public static JsonObject of(Timeline.HandOver handOver) {
+    JsonObject json = new JsonObject();
+    json.addProperty("revision", handOver.revision());
+    json.addProperty("observedAt", handOver.observedAt().toString());
+    json.add("ended", array(handOver.ended(), RecipeJson::of));
+    json.add("began", array(handOver.began(), RecipeJson::of));
+    return json;
+  }
+
+  private static <T> JsonArray array(List<T> items, Function<T, ? extends JsonElement> item) {
+    JsonArray array = new JsonArray();
+    items.forEach(one -> array.add(item.apply(one)));
+    return array;
+  }
+
+  private static void addText(JsonObject json, String name, String text) {
+    if (!text.isEmpty()) {
+      json.addProperty(name, text);
+    }
+  }
+
+  private static void addTime(JsonObject json, String name, Optional<Instant> time) {
+    time.ifPresent(instant -> json.addProperty(name, instant.toString()));
+  }
+
+  private static void addBytes(JsonObject json, String name, Bytes bytes) {
+    String text = bytes.utf8();
+    if (Bytes.of(text).equals(bytes)) {
+      json.addProperty(name, text);
+    } else {
+      json.addProperty(name + "Hex", bytes.hex());
+    }
+  }
+}

@@ -1,0 +1,128 @@
+package io.cornerstone.cli.inspect;
+
+import static io.cornerstone.recipes.internal.KeyParts.BODY;
+import static io.cornerstone.recipes.internal.KeyParts.CONSUMERS;
+import static io.cornerstone.recipes.internal.KeyParts.DEAD;
+import static io.cornerstone.recipes.internal.KeyParts.DUE_MILLIS;
+import static io.cornerstone.recipes.internal.KeyParts.FORCE;
+import static io.cornerstone.recipes.internal.KeyParts.ITEM_ID;
+import static io.cornerstone.recipes.internal.KeyParts.LATER;
+import static io.cornerstone.recipes.internal.KeyParts.READ;
+import static io.cornerstone.recipes.internal.KeyParts.READY;
+import static io.cornerstone.recipes.internal.KeyParts.RELEASE;
+import static io.cornerstone.recipes.internal.KeyParts.TAKEN;
+import static io.cornerstone.recipes.internal.KeyParts.WAITING_TAKERS;
+import static io.cornerstone.recipes.internal.KeyParts.WAITING_WRITERS;
+import static io.cornerstone.recipes.internal.KeyParts.WRITE;
+import static io.cornerstone.recipes.internal.KeyParts.WRITERS;
+
+import io.cornerstone.cli.inspect.RecipeId.Shape;
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.recipes.internal.Note;
+import io.cornerstone.recipes.internal.contention.ContenderNames;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Tells from the name of a key which recipe it belongs to. Pure. */
+public final class RecipeKeys {
+  /** The parts of a queue with a key for each session; a part comes before its own ending. */
+  static final List<String> QUEUE_SESSION_PARTS =
+      List.of(TAKEN, CONSUMERS, WAITING_TAKERS, WAITING_WRITERS, WRITERS);
+
+  private static final Pattern SUFFIX = Pattern.compile("-?[0-9a-f]{1,16}(-[0-9]+)?");
+  private static final Pattern ITEM = Pattern.compile(ITEM_ID);
+  private static final Pattern ITEM_PART =
+      Pattern.compile("/(" + BODY + "|" + READY + "|" + DEAD + "|" + LATER + DUE_MILLIS + "/)\\z");
+
+  private RecipeKeys() {}
+
+  /**
+   * The recipes whose state can change with a key: none, one, or two if the key fits both. The data
+   * key {@code users/42} also has the form of a contender, and only reading that recipe tells that
+   * there is none; a key without a lease belongs to no recipe but a queue.
+   */
+  public static List<RecipeId> of(Bytes key) {
+    String text = key.utf8();
+    int slash = text.lastIndexOf('/');
+    if (slash < 1 || (text.indexOf('\ufffd') >= 0 && !Bytes.of(text).equals(key))) {
+      return List.of();
+    }
+    String folder = text.substring(0, slash + 1);
+    String last = text.substring(slash + 1);
+    if (isItemId(last)) {
+      Matcher part = ITEM_PART.matcher(folder);
+      return part.find() && part.start() > 0
+          ? List.of(new RecipeId(Shape.QUEUE, folder.substring(0, part.start())))
+          : List.of();
+    }
+    return SUFFIX.matcher(last).matches() ? ofFolder(folder) : List.of();
+  }
+
+  private static List<RecipeId> ofFolder(String folder) {
+    Optional<String> noted = before(folder, Note.INFIX);
+    if (noted.isPresent()) {
+      return List.of(
+          new RecipeId(Shape.LINE, noted.get()), new RecipeId(Shape.READ_WRITE, noted.get()));
+    }
+    Optional<String> asked = before(folder, RELEASE).or(() -> before(folder, FORCE));
+    if (asked.isPresent()) {
+      return ofFolder(asked.get() + "/");
+    }
+    Optional<String> sides = before(folder, "/" + READ).or(() -> before(folder, "/" + WRITE));
+    if (sides.isPresent()) {
+      return List.of(new RecipeId(Shape.READ_WRITE, sides.get()));
+    }
+    RecipeId line = new RecipeId(Shape.LINE, folder.substring(0, folder.length() - 1));
+    return queueOf(folder)
+        .map(queue -> List.of(new RecipeId(Shape.QUEUE, queue), line))
+        .orElse(List.of(line));
+  }
+
+  /** The queue that would have its sessions' keys in a folder. */
+  static Optional<String> queueOf(String folder) {
+    return QUEUE_SESSION_PARTS.stream()
+        .flatMap(part -> before(folder, "/" + part).stream())
+        .findFirst();
+  }
+
+  private static Optional<String> before(String text, String end) {
+    return text.length() > end.length() && text.endsWith(end)
+        ? Optional.of(text.substring(0, text.length() - end.length()))
+        : Optional.empty();
+  }
+
+  /** Whether a key is a note, a release request or the marker of a forced release. */
+  static boolean isBeside(Bytes key) {
+    String folder = folder(key);
+    return folder.endsWith(Note.INFIX) || folder.endsWith(RELEASE) || folder.endsWith(FORCE);
+  }
+
+  static boolean isItemId(String text) {
+    return ITEM.matcher(text).matches();
+  }
+
+  /** Whether a key lies directly in a folder and is attached to the lease in its name. */
+  static boolean isContender(String folder, KeyValue kv) {
+    return ContenderNames.isContender(Bytes.of(folder), kv);
+  }
+
+  /** The key up to its last slash, inclusive. */
+  static String folder(Bytes key) {
+    String text = key.utf8();
+    return text.substring(0, text.lastIndexOf('/') + 1);
+  }
+
+  /** The key after its last slash. */
+  static String last(Bytes key) {
+    String text = key.utf8();
+    return text.substring(text.lastIndexOf('/') + 1);
+  }
+
+  /** The least key that is greater. */
+  static Bytes after(Bytes key) {
+    return key.concat(Bytes.of(new byte[1]));
+  }
+}

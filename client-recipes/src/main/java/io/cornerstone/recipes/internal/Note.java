@@ -1,0 +1,70 @@
+package io.cornerstone.recipes.internal;
+
+import io.cornerstone.client.Bytes;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Says who is behind a key of the recipe {@code a}, and what kind of recipe that is. Pure.
+ *
+ * <p>The note for a key that ends in {@code /<suffix>} is {@code a!about/<suffix>}. The transaction
+ * that creates the key writes it, with the same lease. It is not under {@code a/}, where etcd's own
+ * lock would wait for it and a service would take it for an instance. Its value has a line {@code
+ * field=text} for each field; readers skip fields that they do not know.
+ *
+ * @param requested when the process asked for its place, by the clock of its host
+ */
+public record Note(RecipeKind kind, Identity identity, Instant requested) {
+  /** Stands between the name of the recipe and the suffix. */
+  public static final String INFIX = "!about/";
+
+  public static Bytes key(String name, String suffix) {
+    return Bytes.of(name + INFIX + suffix);
+  }
+
+  public Bytes encode() {
+    return Bytes.of(
+        ("kind=" + kind.label())
+            + line("application", identity.application())
+            + line("instance", identity.instance())
+            + line("host", identity.host())
+            + ("\nprocess=" + identity.process())
+            + ("\nstarted=" + identity.started().toEpochMilli())
+            + ("\nrequested=" + requested.toEpochMilli()));
+  }
+
+  private static String line(String field, String text) {
+    return text.isEmpty() ? "" : "\n" + field + "=" + text.replace('\n', ' ');
+  }
+
+  /** Empty for a value that is no note. */
+  public static Optional<Note> decode(Bytes value) {
+    Map<String, String> fields = new HashMap<>();
+    for (String line : value.utf8().split("\n", -1)) {
+      int sign = line.indexOf('=');
+      if (sign > 0) {
+        fields.put(line.substring(0, sign), line.substring(sign + 1));
+      }
+    }
+    try {
+      Identity identity =
+          new Identity(
+              fields.getOrDefault("application", ""),
+              fields.getOrDefault("instance", ""),
+              fields.getOrDefault("host", ""),
+              Long.parseLong(fields.getOrDefault("process", "")),
+              time(fields, "started"));
+      Instant requested = time(fields, "requested");
+      return RecipeKind.of(fields.getOrDefault("kind", ""))
+          .map(kind -> new Note(kind, identity, requested));
+    } catch (NumberFormatException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Instant time(Map<String, String> fields, String field) {
+    return Instant.ofEpochMilli(Long.parseLong(fields.getOrDefault(field, "")));
+  }
+}
