@@ -167,15 +167,15 @@ class LargeStoreIT {
   }
 
   @Test
-  void twoGibibytesFitInAHeapOf400Mebibytes() throws Exception {
+  void twoGibibytesFitInAHeapOf256Mebibytes() throws Exception {
     final int values = Integer.getInteger("cornerstone.large.values", 1 << 19);
     final long began = CLOCK.monotonicNanos();
-    put(start("400m"), values, values, VALUE_BYTES);
+    put(start("256m"), values, values, VALUE_BYTES);
     report("load: %d s".formatted((CLOCK.monotonicNanos() - began) / 1_000_000_000));
     checkSome(values);
     kill();
     final long restarted = CLOCK.monotonicNanos();
-    start("400m");
+    start("256m");
     report(
         "start after a crash: %d ms".formatted((CLOCK.monotonicNanos() - restarted) / 1_000_000));
     checkSome(values);

@@ -113,6 +113,12 @@ public final class Applier {
     return store.indexBytes() + leaseCount * LEASE_BYTES;
   }
 
+  /** Frees the index and the leases of a state machine that is being replaced. */
+  public void release() {
+    store.releaseIndex();
+    lessor.clear();
+  }
+
   /** The lessor. Apply thread only. */
   public Lessor lessor() {
     return lessor;

@@ -1,6 +1,7 @@
 package io.cornerstone.server.consensus;
 
 import io.cornerstone.server.raft.LogPosition;
+import java.util.function.LongSupplier;
 
 /**
  * Decides when the log is cut and how much of it is kept for slow followers: a number of entries,
@@ -11,13 +12,18 @@ import io.cornerstone.server.raft.LogPosition;
  * @param catchUpEntries entries that a cut keeps
  * @param heldBytesMax a log larger than this is cut even if a follower needs it
  */
-public record LogRetention(long snapshotCount, long catchUpEntries, long heldBytesMax) {
+public record LogRetention(long snapshotCount, long catchUpEntries, LongSupplier heldBytesMax) {
   private static final long LARGE_LOG_BYTES = 64L << 20;
   private static final long LARGE_LOG_ENTRIES = 100;
 
+  /** With a limit in bytes that does not change. */
+  public LogRetention(long snapshotCount, long catchUpEntries, long heldBytesMax) {
+    this(snapshotCount, catchUpEntries, () -> heldBytesMax);
+  }
+
   /** A larger log is cut earlier and keeps fewer entries. */
   long largeBytes() {
-    return Math.min(LARGE_LOG_BYTES, heldBytesMax / 4 * 3);
+    return Math.min(LARGE_LOG_BYTES, heldBytesMax.getAsLong() / 4 * 3);
   }
 
   /**
@@ -28,7 +34,7 @@ public record LogRetention(long snapshotCount, long catchUpEntries, long heldByt
    */
   public boolean isCutDue(long applied, long logBytes, boolean isHeld) {
     // A held log that is merely large would stay as it is: the cut would only cost a sync.
-    final long bytesMax = isHeld ? heldBytesMax : largeBytes();
+    final long bytesMax = isHeld ? heldBytesMax.getAsLong() : largeBytes();
     return applied >= snapshotCount || (logBytes > bytesMax && applied > 0);
   }
 
@@ -50,6 +56,6 @@ public record LogRetention(long snapshotCount, long catchUpEntries, long heldByt
       kept = Math.min(kept, Math.min(LARGE_LOG_ENTRIES, fitting));
     }
     final long index = Math.min(synced.index(), applied - kept);
-    return logBytes > heldBytesMax ? index : Math.min(index, heldIndex);
+    return logBytes > heldBytesMax.getAsLong() ? index : Math.min(index, heldIndex);
   }
 }

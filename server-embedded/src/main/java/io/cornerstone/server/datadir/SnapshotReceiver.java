@@ -1,7 +1,9 @@
 package io.cornerstone.server.datadir;
 
 import com.google.protobuf.ByteString;
+import io.cornerstone.server.apply.Applier;
 import io.cornerstone.server.env.Clock;
+import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.env.StoreMeter;
@@ -12,7 +14,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +27,8 @@ public final class SnapshotReceiver {
 
   private final DataDirectory directory;
   private final SerialExecutor executor;
-  private final LongSupplier appliedIndex;
+  private final Supplier<Applier> current;
+  private final MemoryBudget memory;
   private final Function<ReceivedSnapshot, CompletableFuture<Void>> consensus;
   private final StoreMeter meter;
   private final Clock clock;
@@ -33,19 +36,21 @@ public final class SnapshotReceiver {
 
   /**
    * @param executor the snapshot thread
-   * @param appliedIndex of this member; older snapshots are not restored
+   * @param current the state of this member; older snapshots are not restored
    * @param consensus accepts or refuses a snapshot; its future completes after the decision
    */
   public SnapshotReceiver(
       DataDirectory directory,
       SerialExecutor executor,
-      LongSupplier appliedIndex,
+      Supplier<Applier> current,
+      MemoryBudget memory,
       Function<ReceivedSnapshot, CompletableFuture<Void>> consensus,
       StoreMeter meter,
       Clock clock) {
     this.directory = directory;
     this.executor = executor;
-    this.appliedIndex = appliedIndex;
+    this.current = current;
+    this.memory = memory;
     this.consensus = consensus;
     this.meter = meter;
     this.clock = clock;
@@ -139,7 +144,7 @@ public final class SnapshotReceiver {
     private ReceivedSnapshot receive(ByteString digest) throws IOException {
       try {
         opened().verify(digest);
-        if (meta.last().index() <= appliedIndex.getAsLong()) {
+        if (meta.last().index() <= current.get().applied().index()) {
           return received(null); // Consensus answers that this member has all of it.
         }
         try (InputStream content = opened().read()) {
@@ -158,7 +163,10 @@ public final class SnapshotReceiver {
     }
 
     private StateMachine restore(InputStream content) throws IOException {
-      final StateMachine restored = directory.stores().restore(meta.last().index(), content);
+      // The new index may need its whole share. Otherwise it is built when the old one has gone.
+      final boolean isIndexed = current.get().indexBytes() <= memory.totalBytes() / 8;
+      final StateMachine restored =
+          directory.stores().restore(meta.last().index(), content, isIndexed);
       if (!restored.engine().committed().equals(meta.last())) {
         discard(restored);
         throw new IOException(

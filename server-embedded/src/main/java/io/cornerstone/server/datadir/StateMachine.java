@@ -6,17 +6,50 @@ import io.cornerstone.server.mvcc.Engine;
 import io.cornerstone.server.raft.ClusterConfig;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The replicated state of a member and the store that contains it. A snapshot replaces it as a
  * whole.
  */
-public record StateMachine(Path directory, Engine engine, Applier applier) {
+public final class StateMachine {
+  private final Path directory;
+  private final Engine engine;
+  private volatile @Nullable Applier applier;
+
+  /** Creates a state machine that is not indexed yet. */
+  StateMachine(Path directory, Engine engine) {
+    this.directory = directory;
+    this.engine = engine;
+  }
+
+  public Path directory() {
+    return directory;
+  }
+
+  public Engine engine() {
+    return engine;
+  }
+
+  /** Requires {@link #index}. */
+  public Applier applier() {
+    return Objects.requireNonNull(applier, "the store is not indexed");
+  }
+
+  public boolean isIndexed() {
+    return applier != null;
+  }
+
+  /** Reads the whole store, and builds the state in memory. */
+  public void index() {
+    applier = Applier.open(engine);
+  }
 
   /** The configuration of Raft according to the applied members. Apply thread only. */
   public ClusterConfig config() {
-    return config(applier.members());
+    return config(applier().members());
   }
 
   public static ClusterConfig config(List<Member> members) {

@@ -73,7 +73,9 @@ public final class StoreDirectory {
 
   private static StateMachine open(Path directory, Engine engine) throws IOException {
     try {
-      return new StateMachine(directory, engine, Applier.open(engine));
+      final StateMachine stateMachine = new StateMachine(directory, engine);
+      stateMachine.index();
+      return stateMachine;
     } catch (UncheckedIOException e) { // Damage in a segment that only the index reads.
       engine.abort();
       throw e.getCause();
@@ -120,6 +122,11 @@ public final class StoreDirectory {
    * @param index names the directory; if that name is taken, the next free number is used
    */
   public StateMachine restore(long index, InputStream content) throws IOException {
+    return restore(index, content, true);
+  }
+
+  /** Like the other {@code restore}; without an index, the store needs little memory. */
+  StateMachine restore(long index, InputStream content, boolean isIndexed) throws IOException {
     long number = index;
     while (disk.exists(root.resolve(name(number)))) {
       number++;
@@ -127,7 +134,7 @@ public final class StoreDirectory {
     final Path directory = root.resolve(name(number));
     final Engine engine = SegmentEngine.restore(disk, directory, content, options);
     try {
-      return open(directory, engine);
+      return isIndexed ? open(directory, engine) : new StateMachine(directory, engine);
     } catch (IOException | RuntimeException e) {
       deleteAfter(e, directory);
       throw e;

@@ -1,16 +1,19 @@
 package io.cornerstone.server.env;
 
+import java.util.Arrays;
+import java.util.function.LongSupplier;
+
 /**
  * The memory that one member may use, divided into shares. Each part of the member counts what it
  * holds against its own share, so the parts need no common counter, and none can starve another.
- * The shares add up to the total. Those that gain nothing from more memory have a maximum, and the
- * key index gets the rest.
  *
- * <p>The budget is local: it never changes the result of a committed command.
+ * <p>The key index gets the rest, and borrows beyond it: as it grows, the other shares shrink in
+ * proportion, down to a reserve that they keep together. A part must therefore ask for its share
+ * each time. Only the cache does not lend.
  *
- * @param totalBytes at least {@link #BYTES_MIN}
+ * <p>The budget is local: it never changes the result of a committed command. Thread-safe.
  */
-public record MemoryBudget(long totalBytes) {
+public final class MemoryBudget {
   /** The smallest budget, in which the log still holds a request of the default maximum size. */
   public static final long BYTES_MIN = 16L << 20;
 
@@ -19,10 +22,43 @@ public record MemoryBudget(long totalBytes) {
 
   private static final long MIB = 1 << 20;
 
-  public MemoryBudget {
+  /** The reserve is an eighth of the budget, and at least this. */
+  private static final long RESERVE_BYTES_MIN = 11 * MIB;
+
+  private final long totalBytes;
+  private final long lendableBytes; // The sum of the shares that lend, at their full size.
+  private volatile LongSupplier indexUse = () -> 0;
+
+  /**
+   * @param totalBytes at least {@link #BYTES_MIN}
+   */
+  public MemoryBudget(long totalBytes) {
     if (totalBytes < BYTES_MIN) {
       throw new IllegalArgumentException(
           "a memory budget must be at least " + BYTES_MIN + " bytes, not " + totalBytes);
+    }
+    this.totalBytes = totalBytes;
+    this.lendableBytes = Arrays.stream(Share.values()).mapToLong(s -> s.of(totalBytes)).sum();
+  }
+
+  private enum Share {
+    RESPONSES(4, Long.MAX_VALUE),
+    REQUESTS(8, 256 * MIB),
+    WATCH(16, 256 * MIB),
+    LOG(8, 256 * MIB),
+    PENDING(8, 128 * MIB),
+    PEER(32, 128 * MIB);
+
+    private final int divisor;
+    private final long bytesMax;
+
+    Share(int divisor, long bytesMax) {
+      this.divisor = divisor;
+      this.bytesMax = bytesMax;
+    }
+
+    long of(long totalBytes) {
+      return Math.min(totalBytes / divisor, bytesMax);
     }
   }
 
@@ -36,45 +72,53 @@ public record MemoryBudget(long totalBytes) {
     return new MemoryBudget(Math.max(BYTES_MIN, Runtime.getRuntime().maxMemory() / 2));
   }
 
+  /** Makes the shares follow the size of the index. The budget then belongs to that member. */
+  public void lendTo(LongSupplier indexBytes) {
+    indexUse = indexBytes;
+  }
+
+  public long totalBytes() {
+    return totalBytes;
+  }
+
+  /** Large requests, from their first bytes until they are answered. */
+  public long requestBytes() {
+    return share(Share.REQUESTS);
+  }
+
   /** Responses that are being built, or wait until their clients accept them. */
   public long responseBytes() {
-    return totalBytes / 4;
+    return share(Share.RESPONSES);
   }
 
   /** Events that are being built, or wait in the queues of watch streams. */
   public long watchBytes() {
-    return share(16, 256 * MIB);
+    return share(Share.WATCH);
   }
 
   /** Entries of the log. */
   public long logBytes() {
-    return share(8, 256 * MIB);
+    return share(Share.LOG);
   }
 
   /** Commands that were proposed on this member and are not applied yet. */
   public long pendingBytes() {
-    return share(8, 128 * MIB);
+    return share(Share.PENDING);
   }
 
   /** Messages and parts of snapshots on their way to other members. */
   public long peerBytes() {
-    return share(32, 128 * MIB);
+    return share(Share.PEER);
   }
 
   /** Blocks of the store that were read recently. */
   public long cacheBytes() {
-    return share(32, 32 * MIB);
+    return Math.min(totalBytes / 32, 32 * MIB);
   }
 
-  /** The key index with its revisions, and the leases. */
+  /** The most that the key index with its revisions, and the leases, may use. */
   public long indexBytes() {
-    return totalBytes
-        - responseBytes()
-        - watchBytes()
-        - logBytes()
-        - pendingBytes()
-        - peerBytes()
-        - cacheBytes();
+    return totalBytes - cacheBytes() - reserveBytes();
   }
 
   /**
@@ -85,7 +129,15 @@ public record MemoryBudget(long totalBytes) {
     return "the " + shareBytes + " bytes that " + SETTING + "=" + totalBytes + " allows for " + use;
   }
 
-  private long share(int divisor, long bytesMax) {
-    return Math.min(totalBytes / divisor, bytesMax);
+  private long reserveBytes() {
+    return Math.min(lendableBytes, Math.max(RESERVE_BYTES_MIN, totalBytes / 8));
+  }
+
+  private long share(Share share) {
+    final long full = share.of(totalBytes);
+    final long free = totalBytes - cacheBytes() - indexUse.getAsLong();
+    return free >= lendableBytes
+        ? full
+        : (long) ((double) full * Math.max(free, reserveBytes()) / lendableBytes);
   }
 }

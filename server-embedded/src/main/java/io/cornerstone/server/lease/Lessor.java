@@ -62,7 +62,7 @@ public final class Lessor {
     }
   }
 
-  private final LeaseTable leases = new LeaseTable();
+  private LeaseTable leases = new LeaseTable();
   // The lease of each attached key. Never iterated.
   private final Map<ByteString, Lease> byKey = new HashMap<>();
   // Leases that were granted on this primary, and whose clock has not started yet. Some may be
@@ -186,6 +186,13 @@ public final class Lessor {
     queue = null;
     fresh.clear();
     leases.forEach(Lease::forgetClock);
+  }
+
+  /** Forgets all leases. */
+  public void clear() {
+    demote();
+    leases = new LeaseTable();
+    byKey.clear();
   }
 
   public boolean isPrimary() {

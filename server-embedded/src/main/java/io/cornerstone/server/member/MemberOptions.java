@@ -2,6 +2,7 @@ package io.cornerstone.server.member;
 
 import io.cornerstone.server.consensus.LogRetention;
 import io.cornerstone.server.consensus.RaftOptions;
+import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.membership.MembershipOptions;
 import io.cornerstone.server.replica.ReplicaOptions;
 import io.cornerstone.server.watch.WatchHub;
@@ -66,6 +67,22 @@ public record MemberOptions(
     return REQUEST_BASE_TIMEOUT.plus(electionTimeout.multipliedBy(2));
   }
 
+  /** Returns these options with a copy of the budget, since a budget follows one member's index. */
+  MemberOptions withOwnBudget() {
+    final MemoryBudget own = new MemoryBudget(limits.memory().totalBytes());
+    return new MemberOptions(
+        name,
+        clientUrls,
+        heartbeatInterval,
+        electionTimeout,
+        snapshotCount,
+        snapshotCatchUpEntries,
+        new MemberLimits(limits.requestBytesMax(), limits.txnOpsMax(), limits.quotaBytes(), own),
+        peerUrls,
+        isReconfigStrict,
+        tuning);
+  }
+
   RaftOptions raftOptions() {
     return new RaftOptions(
         name,
@@ -74,7 +91,7 @@ public record MemberOptions(
         requestTimeout(),
         tuning.isPreVote(),
         tuning.isFirstElectionFast(),
-        new LogRetention(snapshotCount, snapshotCatchUpEntries, limits.memory().logBytes()),
+        new LogRetention(snapshotCount, snapshotCatchUpEntries, limits.memory()::logBytes),
         limits.memory());
   }
 

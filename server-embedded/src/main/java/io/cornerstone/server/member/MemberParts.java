@@ -128,7 +128,8 @@ final class MemberParts {
         new SnapshotReceiver(
             files.directory(),
             threads.snapshot(),
-            apply.replica()::appliedIndex,
+            apply.replica()::applier,
+            options.limits().memory(),
             raft::offer,
             meter.store(),
             clock);

@@ -11,15 +11,12 @@ import java.util.function.Function;
  */
 final class ReadMemory {
   private final MemoryBudget memory;
-  private final long bytesMax;
-  private final long smallBytesMax;
+  private final long keyValueBytesMax; // A single key never waits.
   private final Semaphore largeTurn = new Semaphore(1, true);
 
   ReadMemory(MemberLimits limits) {
-    final long keyValueBytesMax = 2L * limits.requestBytesMax(); // A single key never waits.
     this.memory = limits.memory();
-    this.bytesMax = Math.max(memory.responseBytes(), keyValueBytesMax);
-    this.smallBytesMax = Math.max(bytesMax / 8, keyValueBytesMax);
+    this.keyValueBytesMax = 2L * limits.requestBytesMax();
   }
 
   /** Runs a read, which waits for its turn once it has become large. */
@@ -35,6 +32,8 @@ final class ReadMemory {
   }
 
   private final class Allowance implements ReadAllowance {
+    private final long bytesMax = Math.max(memory.responseBytes(), keyValueBytesMax);
+    private final long smallBytesMax = Math.max(bytesMax / 8, keyValueBytesMax);
     private long takenBytes;
     private boolean hasTurn;
 

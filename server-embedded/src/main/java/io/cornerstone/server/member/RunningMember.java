@@ -75,6 +75,7 @@ public final class RunningMember implements MemberApi {
   private final Proposer proposer;
   private final ReadDispatcher reads;
   private final ReadMemory readMemory;
+  private final IndexGuard index;
   private final LocalMember local;
   private final LeaseCalls leaseCalls;
   private final HashCalls hashCalls;
@@ -109,6 +110,7 @@ public final class RunningMember implements MemberApi {
         new Proposer(
             raft, replica, requests, new VersionGate(parts.versions().known(), gated), clock);
     this.readMemory = new ReadMemory(options.limits());
+    this.index = new IndexGuard(this, replica, reads, options.limits().memory());
     this.local = new LocalMember(identity, options.name(), raft, replica, proposer, reads);
     final LeaderCalls leader =
         new LeaderCalls(raft::status, parts.background(), calls, timeout, clock);
@@ -132,12 +134,13 @@ public final class RunningMember implements MemberApi {
    * @throws IOException with a message of one line, if the data cannot be used
    */
   public static RunningMember open(
-      MemberOptions options,
+      MemberOptions given,
       MemberSeams seams,
       MemberStart start,
       PeerNetworks networks,
       Consumer<Throwable> onFailure)
       throws IOException {
+    final MemberOptions options = given.withOwnBudget();
     final OpenRequests requests = OpenRequests.create(seams.random(), options.limits().memory());
     final FailStop failStop =
         new FailStop(
@@ -165,6 +168,8 @@ public final class RunningMember implements MemberApi {
 
   /** Starts the member's work. */
   public void start() {
+    options.limits().memory().lendTo(index::estimatedBytes);
+    parts.apply().afterEntries(index::applied);
     parts.start(
         new PeerEvents(
             identity.clusterId(),
@@ -257,7 +262,10 @@ public final class RunningMember implements MemberApi {
       RangeRequest request, boolean countsAll, Identity caller) {
     final Supplier<RangeResult> computation =
         () -> readMemory.run(limit -> replica.applier().range(request, countsAll, caller, limit));
-    return reads.read(!request.getSerializable(), ReadPlaces.of(request), () -> timed(computation));
+    return reads.read(
+        !request.getSerializable(),
+        ReadPlaces.of(request, replica.store()),
+        () -> timed(computation));
   }
 
   private RangeResult timed(Supplier<RangeResult> computation) {
@@ -276,7 +284,7 @@ public final class RunningMember implements MemberApi {
       TxnRequest request, boolean linearizable, Identity identity) {
     return reads.read(
         linearizable,
-        ReadPlaces.of(request),
+        ReadPlaces.of(request, replica.store()),
         () ->
             ran(successful(readMemory.run(m -> replica.applier().readTxn(request, identity, m)))));
   }
@@ -430,7 +438,7 @@ public final class RunningMember implements MemberApi {
 
   @Override
   public long indexBytes() {
-    return replica.applier().indexBytes();
+    return index.bytes();
   }
 
   @Override

@@ -1,7 +1,10 @@
 package io.cornerstone.server.mvcc;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If a new compaction starts during a walk, the walk continues from its current key with the new
  * compact revision and then wraps around, so frequent compactions cannot starve the last keys.
+ *
+ * <p>Watchers can still get the deletions of the compact revision itself. These leave the index, so
+ * that deleting and compacting always makes room, but stay in the engine until the next compaction.
  */
 final class Compactor {
   private final KeyTree tree;
@@ -23,6 +29,9 @@ final class Compactor {
   private byte @Nullable [] lapEnd;
   private boolean isSecondPart;
   private long reclaimed;
+
+  // The sub revisions of the deletions that are in the engine only, by main revision.
+  private final NavigableMap<Long, BitSet> deletions = new TreeMap<>();
 
   Compactor(KeyTree tree, Engine engine) {
     this.tree = tree;
@@ -56,8 +65,11 @@ final class Compactor {
     if (!isWalking) {
       return false;
     }
+    int budget = keysMax - reclaimDeletions(keysMax);
+    if (budget == 0) {
+      return true;
+    }
     final List<KeyEntry> batch = nextBatch(keysMax);
-    int budget = keysMax;
     for (KeyEntry entry : batch) {
       final int dead = entry.deadAt(compactRevision);
       final int dropped = Math.min(dead, budget);
@@ -73,6 +85,24 @@ final class Compactor {
       }
     }
     return batch.size() >= keysMax || wrapAround();
+  }
+
+  /** Marks the deletions of earlier compact revisions dead. Returns how many. */
+  private int reclaimDeletions(int countMax) {
+    int count = 0;
+    while (count < countMax && !deletions.isEmpty() && deletions.firstKey() < compactRevision) {
+      final long main = deletions.firstKey();
+      final BitSet subs = deletions.firstEntry().getValue();
+      final int sub = subs.length() - 1;
+      engine.markDead(new Revision(main, sub));
+      subs.clear(sub);
+      if (subs.isEmpty()) {
+        deletions.remove(main);
+      }
+      count++;
+    }
+    reclaimed += count;
+    return count;
   }
 
   private List<KeyEntry> nextBatch(int keysMax) {
@@ -98,9 +128,14 @@ final class Compactor {
     } else {
       tree.replace(entry, rest);
     }
-    reclaimed += count;
     for (int i = 0; i < count; i++) {
-      engine.markDead(entry.versionAt(i));
+      final Revision version = entry.versionAt(i);
+      if (entry.isDeletionAt(i, compactRevision)) {
+        deletions.computeIfAbsent(compactRevision, main -> new BitSet()).set((int) version.sub());
+      } else {
+        engine.markDead(version);
+        reclaimed++;
+      }
     }
   }
 

@@ -52,12 +52,17 @@ public interface Engine extends AutoCloseable {
     }
   }
 
+  /** Whether {@link #get} would need no file now. Any thread. */
+  default boolean isInMemory(Revision revision) {
+    return true;
+  }
+
   /** Visits the live changes with {@code from <= revision < until} in order. */
   void scan(Revision from, Revision until, ChangeVisitor visitor);
 
   /**
    * Marks a revision that will not be read again, so that its space can be reclaimed. Marks are not
-   * persistent: the store repeats them after open.
+   * persistent: the store repeats them after open, during a scan that has reached the revision.
    */
   void markDead(Revision revision);
 

@@ -2,7 +2,6 @@ package io.cornerstone.server.mvcc;
 
 import io.cornerstone.protocol.KeyValue;
 import io.cornerstone.server.env.Invariant;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,18 +10,20 @@ import org.jspecify.annotations.Nullable;
  * them dead again.
  */
 final class IndexBuilder implements Engine.ChangeVisitor {
-  private static final int DEAD_CAPACITY_MIN = 1024;
+  private static final int KEYS_PER_STEP = 1000;
 
+  private final Engine engine;
+  private final Compactor compactor;
   private final KeyTree tree = new KeyTree();
   private final long compactRevision;
   // Main revisions above this one must be contiguous.
   private final long gapsUntil;
   private long lastMain;
-  // Alternating main and sub revisions.
-  private long[] dead = new long[DEAD_CAPACITY_MIN];
-  private int deadCount;
+  private boolean hasDeletions; // Of the compact revision, in the index.
 
-  IndexBuilder(long compactRevision) {
+  IndexBuilder(Engine engine, long compactRevision) {
+    this.engine = engine;
+    this.compactor = new Compactor(tree, engine);
     this.compactRevision = compactRevision;
     this.gapsUntil = Math.max(compactRevision, MvccStore.FIRST_REVISION);
     this.lastMain = gapsUntil;
@@ -32,22 +33,36 @@ final class IndexBuilder implements Engine.ChangeVisitor {
   public boolean visit(Engine.Change change) {
     final long main = change.revision().main();
     checkOrder(main);
+    if (main > compactRevision) {
+      dropDeletions();
+    }
     final byte[] key = change.kv().getKey().toByteArray();
     final KeyEntry entry = tree.get(key);
     if (main > compactRevision) {
-      tree.put(next(key, entry, change));
+      tree.replace(entry, next(key, entry, change));
       return true;
     }
     if (entry != null) {
-      markDead(entry.latest());
+      engine.markDead(entry.latest());
     }
     if (change.tombstone() && main < compactRevision) {
-      markDead(change.revision());
+      engine.markDead(change.revision());
       tree.remove(key);
+      tree.count(entry == null ? 0 : -entry.heapBytes());
     } else {
-      tree.put(next(key, null, change));
+      tree.replace(entry, next(key, null, change));
+      hasDeletions |= change.tombstone();
     }
     return true;
+  }
+
+  private void dropDeletions() {
+    if (hasDeletions) {
+      compactor.start(compactRevision);
+    }
+    while (hasDeletions) {
+      hasDeletions = compactor.step(KEYS_PER_STEP);
+    }
   }
 
   private void checkOrder(long main) {
@@ -72,21 +87,15 @@ final class IndexBuilder implements Engine.ChangeVisitor {
         : entry.withPut(revision, kv.getCreateRevision(), kv.getVersion(), isLeased);
   }
 
-  private void markDead(Revision revision) {
-    if (deadCount * 2 == dead.length) {
-      dead = Arrays.copyOf(dead, dead.length * 2);
-    }
-    dead[deadCount * 2] = revision.main();
-    dead[deadCount * 2 + 1] = revision.sub();
-    deadCount++;
+  /** Returns the index after all changes were visited. */
+  KeyTree finish() {
+    dropDeletions();
+    return tree;
   }
 
-  /** Returns the index after all changes were visited, and marks the compacted revisions dead. */
-  KeyTree finish(Engine engine) {
-    for (int i = 0; i < deadCount; i++) {
-      engine.markDead(new Revision(dead[i * 2], dead[i * 2 + 1]));
-    }
-    return tree;
+  /** The compactor of the index, which knows the deletions that are in the engine only. */
+  Compactor compactor() {
+    return compactor;
   }
 
   /** The revision of the last change. */

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  * at its revision. The values are in the engine.
  *
  * <p>The entry itself holds the latest version (48 bytes with compressed references). Older
- * versions, usually none, are in a list that successive entries share.
+ * versions, usually none, are in a list that successive entries share. A tombstone also holds the
+ * version before it, so that a deletion needs no memory.
  */
 final class KeyEntry {
   private static final int TOMBSTONE = 1;
@@ -18,10 +19,8 @@ final class KeyEntry {
   /** The largest sub revision that fits into an entry. */
   static final long SUB_MAX = Integer.MAX_VALUE >> FLAG_BITS;
 
-  // Estimates with compressed references: the entry with its slot and its list of older versions,
-  // one version in that list, and the key in the lessor.
-  static final int KEY_BYTES = 128;
-  static final int VERSION_BYTES = 24;
+  // With compressed references: the entry, its share of the tree, and the key in the lessor.
+  private static final int ENTRY_BYTES = 48 + 6;
   private static final int ATTACHED_BYTES = 176;
 
   private final byte[] key;
@@ -29,7 +28,7 @@ final class KeyEntry {
   // The sub revision of the latest version, shifted left, and the two flags.
   private final int place;
   private final long main;
-  // Both are 0 if the latest version is a tombstone.
+  // A tombstone has neither. It keeps main and place of the version before it here, or else 0.
   private final long createRevision;
   private final long version;
 
@@ -68,25 +67,40 @@ final class KeyEntry {
 
   /** Returns this entry with a tombstone. */
   KeyEntry withTombstone(Revision revision) {
-    return new KeyEntry(key, history(), place(revision, TOMBSTONE), revision.main(), 0, 0);
+    return new KeyEntry(key, listed(), place(revision, TOMBSTONE), revision.main(), main, place);
   }
 
   private OlderVersions history() {
-    return OlderVersions.append(older, main, place);
+    return OlderVersions.append(listed(), main, place);
+  }
+
+  /** All versions but the latest, as a list. */
+  private @Nullable OlderVersions listed() {
+    return holdsPrevious() ? OlderVersions.append(older, createRevision, (int) version) : older;
+  }
+
+  private boolean holdsPrevious() {
+    return !isAlive() && createRevision != 0;
   }
 
   private static int place(Revision revision, int flags) {
     return (int) revision.sub() << FLAG_BITS | flags;
   }
 
-  /**
-   * The estimated heap of this entry. That of an existing key includes its future tombstone, so a
-   * deletion never needs memory that was not counted.
-   */
+  /** The heap of this entry. A deletion does not increase it. */
   long heapBytes() {
-    final long own = KEY_BYTES + key.length + (long) VERSION_BYTES * versions();
     final long lease = isLeased() ? ATTACHED_BYTES + key.length : 0;
-    return own + lease + (isAlive() ? VERSION_BYTES : 0);
+    return heapBytes(key.length) + lease + (older == null ? 0 : older.heapBytes());
+  }
+
+  /** The heap of an entry with one version and no lease. */
+  static long heapBytes(int keyBytes) {
+    return ENTRY_BYTES + arrayBytes(keyBytes);
+  }
+
+  /** The heap of an array with this much content: a header, and padding to 8 bytes. */
+  static long arrayBytes(long contentBytes) {
+    return (16 + contentBytes + 7) & -8;
   }
 
   byte[] key() {
@@ -109,12 +123,12 @@ final class KeyEntry {
 
   /** The create revision of the latest version; 0 for a tombstone. */
   long createRevision() {
-    return createRevision;
+    return isAlive() ? createRevision : 0;
   }
 
   /** The version number of the latest version; 0 for a tombstone. */
   long version() {
-    return version;
+    return isAlive() ? version : 0;
   }
 
   /** Whether the key existed at {@code revision}. */
@@ -122,8 +136,8 @@ final class KeyEntry {
     if (main <= revision) {
       return isAlive();
     }
-    final int count = older == null ? 0 : older.countUpTo(revision);
-    return older != null && count > 0 && (older.place(count - 1) & TOMBSTONE) == 0;
+    final int count = settledAt(revision);
+    return count > 0 && (placeAt(count - 1) & TOMBSTONE) == 0;
   }
 
   /** The version that was valid at {@code revision}; null if the key did not exist. */
@@ -131,57 +145,71 @@ final class KeyEntry {
     if (main <= revision) {
       return isAlive() ? new Match(this) : null;
     }
-    final int count = older == null ? 0 : older.countUpTo(revision);
-    if (older == null || count == 0 || (older.place(count - 1) & TOMBSTONE) != 0) {
+    final int count = settledAt(revision);
+    if (count == 0 || (placeAt(count - 1) & TOMBSTONE) != 0) {
       return null;
     }
-    return new Match(revisionAt(older, count - 1));
-  }
-
-  private static Revision revisionAt(OlderVersions versions, int index) {
-    return new Revision(versions.main(index), versions.place(index) >>> FLAG_BITS);
+    return new Match(versionAt(count - 1));
   }
 
   /** The number of versions, including tombstones. */
   int versions() {
-    return older == null ? 1 : older.size() + 1;
+    return (older == null ? 0 : older.size()) + (holdsPrevious() ? 2 : 1);
   }
 
   /** The version at {@code index}, starting with the oldest. */
   Revision versionAt(int index) {
-    return older == null || index == older.size() ? latest() : revisionAt(older, index);
+    return new Revision(mainAt(index), placeAt(index) >>> FLAG_BITS);
   }
 
   /**
    * The number of oldest versions that a compaction at {@code compactRevision} makes unreadable:
-   * all that were superseded at that revision, and also the latest of the rest if it is a tombstone
-   * from before that revision.
+   * all that were superseded at that revision, and also the latest of the rest if it is a
+   * tombstone.
    */
   int deadAt(long compactRevision) {
     final int settled = settledAt(compactRevision);
-    if (settled == 0) {
-      return 0;
-    }
-    final boolean isTombstone = (placeAt(settled - 1) & TOMBSTONE) != 0;
-    final boolean isGone = isTombstone && versionAt(settled - 1).main() < compactRevision;
-    return isGone ? settled : settled - 1;
+    return settled == 0 || (placeAt(settled - 1) & TOMBSTONE) != 0 ? settled : settled - 1;
+  }
+
+  /** Whether the version at {@code index} deleted the key as its last change in that revision. */
+  boolean isDeletionAt(int index, long revision) {
+    return mainAt(index) == revision
+        && (placeAt(index) & TOMBSTONE) != 0
+        && index == settledAt(revision) - 1;
   }
 
   private int settledAt(long revision) {
     if (main <= revision) {
       return versions();
     }
+    if (holdsPrevious() && createRevision <= revision) {
+      return versions() - 1;
+    }
     return older == null ? 0 : older.countUpTo(revision);
   }
 
+  private long mainAt(int index) {
+    if (older != null && index < older.size()) {
+      return older.main(index);
+    }
+    return index == versions() - 1 ? main : createRevision;
+  }
+
   private int placeAt(int index) {
-    return older == null || index == older.size() ? place : older.place(index);
+    if (older != null && index < older.size()) {
+      return older.place(index);
+    }
+    return index == versions() - 1 ? place : (int) version;
   }
 
   /** Returns this entry without its {@code count} oldest versions; null if none is left. */
   @Nullable KeyEntry dropOldest(int count) {
     if (count == versions()) {
       return null;
+    }
+    if (!isAlive() && count == versions() - 1) {
+      return new KeyEntry(key, null, place, main, 0, 0);
     }
     final OlderVersions rest = older == null || count == 0 ? older : older.dropFirst(count);
     return new KeyEntry(key, rest, place, main, createRevision, version);

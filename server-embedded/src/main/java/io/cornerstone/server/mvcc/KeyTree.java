@@ -32,6 +32,8 @@ final class KeyTree {
   private static final VarHandle CHILD = MethodHandles.arrayElementVarHandle(Part[].class);
   private static final Leaf EMPTY = new Leaf(new KeyEntry[0]);
 
+  private static final Leaf RELEASED = new Leaf(new KeyEntry[0]);
+
   private volatile Part root = EMPTY;
   private final AtomicLong heapBytes = new AtomicLong();
 
@@ -85,7 +87,7 @@ final class KeyTree {
 
   /** The entry of a key; null if absent. */
   @Nullable KeyEntry get(byte[] key) {
-    Part part = root;
+    Part part = readableRoot();
     while (part instanceof Inner inner) {
       part = inner.child(inner.childIndex(key));
     }
@@ -97,8 +99,21 @@ final class KeyTree {
   /** Visits the entries in {@code [from, until)} in key order; null means unbounded. */
   void scan(byte @Nullable [] from, byte @Nullable [] until, Visitor visitor) {
     if (from == null || until == null || Arrays.compareUnsigned(from, until) < 0) {
-      final boolean unused = root.scan(from, until, visitor);
+      final boolean unused = readableRoot().scan(from, until, visitor);
     }
+  }
+
+  private Part readableRoot() {
+    final Part current = root;
+    if (current == RELEASED) {
+      throw new Engine.ClosedEngineException();
+    }
+    return current;
+  }
+
+  /** Drops all entries for good. Reads that have begun finish; later ones fail. */
+  void release() {
+    root = RELEASED;
   }
 
   /** Inserts an entry, or replaces the one with the same key. Writer thread only. */

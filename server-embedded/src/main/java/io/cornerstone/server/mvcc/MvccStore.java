@@ -8,7 +8,6 @@ import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.env.Invariant;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -55,19 +54,18 @@ public final class MvccStore {
   // Writer thread only.
   private @Nullable StoreWriteTxn openTxn;
 
-  private MvccStore(Engine engine, KeyTree tree, long currentRevision, long compactRevision) {
+  private MvccStore(Engine engine, IndexBuilder built, long compactRevision) {
     this.engine = engine;
-    this.tree = tree;
-    this.compactor = new Compactor(tree, engine);
+    this.tree = built.finish();
+    this.compactor = built.compactor();
     tree.scan(
         null,
         null,
         entry -> {
           keys.add(entry.isAlive() ? 1 : 0);
-          tree.count(entry.heapBytes());
           return true;
         });
-    this.currentRevision = currentRevision;
+    this.currentRevision = built.currentRevision();
     this.compactRevision = compactRevision;
   }
 
@@ -78,10 +76,9 @@ public final class MvccStore {
    */
   public static MvccStore open(Engine engine) {
     final long compactRevision = storedCompactRevision(engine);
-    final IndexBuilder builder = new IndexBuilder(compactRevision);
+    final IndexBuilder builder = new IndexBuilder(engine, compactRevision);
     engine.scan(new Revision(0, 0), new Revision(Long.MAX_VALUE, 0), builder);
-    final KeyTree tree = builder.finish(engine);
-    return new MvccStore(engine, tree, builder.currentRevision(), compactRevision);
+    return new MvccStore(engine, builder, compactRevision);
   }
 
   private static long storedCompactRevision(Engine engine) {
@@ -111,7 +108,31 @@ public final class MvccStore {
 
   /** The estimated heap of a key without a lease that was written once. */
   public static long indexBytesPerKey(int keyBytes) {
-    return KeyEntry.KEY_BYTES + 2L * KeyEntry.VERSION_BYTES + keyBytes;
+    return KeyEntry.heapBytes(keyBytes);
+  }
+
+  /**
+   * Frees the index of a store that is being replaced. Later reads throw {@link
+   * Engine.ClosedEngineException}. Writer thread only.
+   */
+  public void releaseIndex() {
+    tree.release();
+  }
+
+  /**
+   * Whether a read of one key needs no file. A hint, which may be outdated at once. Any thread.
+   *
+   * @param revision 0 or less for the latest
+   */
+  public boolean isInMemory(ByteString key, long revision) {
+    try {
+      final KeyEntry entry = tree.get(key.toByteArray());
+      final Match match =
+          entry == null ? null : entry.matchAt(revision > 0 ? revision : currentRevision);
+      return match == null || engine.isInMemory(match.revision());
+    } catch (Engine.ClosedEngineException e) {
+      return false;
+    }
   }
 
   void keyAdded() {
@@ -360,20 +381,16 @@ public final class MvccStore {
    * after open. Writer thread only; reads the values of these keys.
    */
   public void leasedKeys(LeasedKeyVisitor visitor) {
-    final List<KeyEntry> leased = new ArrayList<>();
     tree.scan(
         null,
         null,
         entry -> {
           if (entry.isLeased()) {
-            leased.add(entry);
+            final KeyValue kv = engine.get(entry.latest()).kv();
+            visitor.visit(kv.getKey(), kv.getLease());
           }
           return true;
         });
-    for (KeyEntry entry : leased) {
-      final KeyValue kv = engine.get(entry.latest()).kv();
-      visitor.visit(kv.getKey(), kv.getLease());
-    }
   }
 
   /** Receives a key and the id of its lease. */

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OlderVersions {
   private static final int CAPACITY_MIN = 2;
+  private static final int OWN_BYTES = 32;
 
   private final long[] mains;
   // Sub revision and flags, encoded like KeyEntry.place.
@@ -61,6 +62,13 @@ final class OlderVersions {
     // Copying only when less than a quarter is used keeps the total cost of dropping linear.
     final boolean wasteful = rest.size() < mains.length / 4 && mains.length > CAPACITY_MIN;
     return wasteful ? rest.copy(Math.max(CAPACITY_MIN, rest.size())) : rest;
+  }
+
+  /** The heap of this list, with its spare capacity. */
+  long heapBytes() {
+    return OWN_BYTES
+        + KeyEntry.arrayBytes((long) Long.BYTES * mains.length)
+        + KeyEntry.arrayBytes((long) Integer.BYTES * places.length);
   }
 
   int size() {

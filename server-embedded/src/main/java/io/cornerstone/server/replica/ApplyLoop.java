@@ -47,6 +47,7 @@ public final class ApplyLoop {
   private final AppliedMeter appliedMeter;
   private final StoreMeter storeMeter;
   private final Clock clock;
+  private volatile Runnable afterEntries = () -> {};
   private boolean checkpointIsScheduled; // Apply thread only.
 
   /** Receives the changes of the configuration that were applied. */
@@ -94,6 +95,11 @@ public final class ApplyLoop {
   public void start() {
     execute(() -> members.accept(replica.applier()));
     execute(compaction::begin); // Continues one that a restart interrupted.
+  }
+
+  /** Sets what runs on the apply thread after each batch of entries. */
+  public void afterEntries(Runnable listener) {
+    afterEntries = listener;
   }
 
   public Replica replica() {
@@ -174,6 +180,7 @@ public final class ApplyLoop {
     }
     waiters.applied(replica.appliedIndex());
     checkpointIfDue();
+    afterEntries.run();
   }
 
   private void apply(Entry entry, ConfigListener consensus) {

@@ -53,6 +53,10 @@ public final class Replica {
   /** Returns the old state machine. Apply thread only. */
   StateMachine replace(StateMachine next) {
     final StateMachine old = stateMachine;
+    if (!next.isIndexed()) {
+      old.applier().release();
+      next.index();
+    }
     stateMachine = next;
     return old;
   }

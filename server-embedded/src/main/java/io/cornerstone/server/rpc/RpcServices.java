@@ -60,7 +60,7 @@ public final class RpcServices {
     Callers callers = new Callers(member, logins.usesCertificates());
     RoleGuard roles = new RoleGuard(member);
     LargeResponses large =
-        new LargeResponses(new ResponseBudget(member.limits().memory().responseBytes()));
+        new LargeResponses(new ResponseBudget(member.limits().memory()::responseBytes));
     return services
         .map(service -> ServerInterceptors.intercept(service, large))
         .map(

@@ -63,6 +63,11 @@ public final class Reads {
         "no revision " + revision.main() + "." + revision.sub() + " in the store");
   }
 
+  boolean isInMemory(Revision revision) {
+    Segment segment = segments.floor(revision);
+    return segment != null && segment.isInMemory(revision);
+  }
+
   void scan(Revision from, Revision until, ChangeVisitor visitor) {
     ScanCursor cursor = new ScanCursor(from, until, visitor);
     while (!cursor.isDone()) {

@@ -103,6 +103,14 @@ final class Segment {
     return null;
   }
 
+  /** Whether the block of a revision is in the tail or the cache. Needs no reference. */
+  boolean isInMemory(Revision revision) {
+    int block = index.floor(revision);
+    return block >= 0
+        && ((tail != null && tail.find(index.start(block)) != null)
+            || cache.find(serial, block) != null);
+  }
+
   /**
    * Visits the changes from {@code from} on that lie before {@code limit} in the file, in order,
    * dead or not.

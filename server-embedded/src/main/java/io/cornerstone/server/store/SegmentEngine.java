@@ -139,13 +139,9 @@ public final class SegmentEngine implements Engine {
     this.retired = new Retired(files);
     this.headEnd = writer.segment().changes() == 0 ? writer.end() : 0;
     this.last = new Commit(1, found.applied(), writer.segment(), writer.end(), 0);
-    boolean isNew = writer.segment().durableEnd() == 0;
-    this.durability =
-        new Durability(
-            files, isNew ? new Commit(0, found.applied(), writer.segment(), 0, 0) : last);
-    for (Segment segment : segments.all()) {
-      lastRevision = segment.last() == null ? lastRevision : segment.last();
-    }
+    Commit none = new Commit(0, found.applied(), writer.segment(), 0, 0);
+    this.durability = new Durability(files, writer.segment().durableEnd() == 0 ? none : last);
+    this.lastRevision = segments.lastRevision();
     this.reclaimer = new Reclaimer(files, options, this::replace);
   }
 
@@ -160,6 +156,11 @@ public final class SegmentEngine implements Engine {
   @Override
   public StoredChange stored(Revision revision) {
     return reads.get(revision);
+  }
+
+  @Override
+  public boolean isInMemory(Revision revision) {
+    return reads.isInMemory(revision);
   }
 
   @Override
@@ -192,9 +193,7 @@ public final class SegmentEngine implements Engine {
 
   @Override
   public long liveBytes() {
-    Segments now = reads.segments();
-    long sealed = now.sealed().stream().mapToLong(Segment::liveBytes).sum();
-    return sealed + Math.max(0, now.active().fileBytes() - now.active().deadBytes());
+    return reads.segments().liveBytes();
   }
 
   /** {@inheritDoc} Any thread. */

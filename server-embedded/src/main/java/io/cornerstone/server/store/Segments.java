@@ -90,4 +90,18 @@ final class Segments {
     changed.add(at, target);
     return new Segments(changed);
   }
+
+  long liveBytes() {
+    long sealed = sealed().stream().mapToLong(Segment::liveBytes).sum();
+    return sealed + Math.max(0, active().fileBytes() - active().deadBytes());
+  }
+
+  /** The revision of the last change; null if there is none. */
+  @Nullable Revision lastRevision() {
+    Revision last = null;
+    for (Segment segment : all()) {
+      last = segment.last() == null ? last : segment.last();
+    }
+    return last;
+  }
 }

@@ -3,12 +3,16 @@ package io.cornerstone.server.watch;
 import io.cornerstone.server.env.MemoryBudget;
 
 /** Limits the encoded events that one watcher gets for one revision. */
-public record EventLimit(MemoryBudget memory, long bytesMax) {
+public record EventLimit(MemoryBudget memory, long bytesMin) {
   private static final String USE = "the events of a watcher";
 
   /** The limit always admits the largest write together with its previous value. */
   static EventLimit of(MemoryBudget memory, int responseBytesMax) {
-    return new EventLimit(memory, Math.max(memory.watchBytes(), 2L * responseBytesMax));
+    return new EventLimit(memory, 2L * responseBytesMax);
+  }
+
+  long bytesMax() {
+    return Math.max(memory.watchBytes(), bytesMin);
   }
 
   /** Returns whether a watcher was cancelled for this limit. The header then has the revision. */
@@ -17,6 +21,6 @@ public record EventLimit(MemoryBudget memory, long bytesMax) {
   }
 
   String reason(long revision) {
-    return "etcdserver: revision " + revision + " exceeds " + memory.describe(bytesMax, USE);
+    return "etcdserver: revision " + revision + " exceeds " + memory.describe(bytesMax(), USE);
   }
 }

@@ -3,6 +3,7 @@ package io.cornerstone.server.env;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class MemoryBudgetTest {
@@ -12,9 +13,32 @@ class MemoryBudgetTest {
   }
 
   @Test
-  void theIndexGetsWhatTheOtherSharesCannotUse() {
-    assertThat(new MemoryBudget(64L << 20).indexBytes()).isEqualTo(24L << 20);
-    assertThat(new MemoryBudget(16L << 30).indexBytes()).isGreaterThan(11L << 30);
+  void theIndexGetsAllButTheCacheAndAReserve() {
+    assertThat(new MemoryBudget(64L << 20).indexBytes()).isEqualTo(51L << 20);
+    assertThat(new MemoryBudget(16L << 30).indexBytes()).isGreaterThan(13L << 30);
+  }
+
+  @Test
+  void theOtherSharesShrinkToTheReserveAsTheIndexGrows() {
+    final MemoryBudget memory = new MemoryBudget(64L << 20);
+    final AtomicLong index = new AtomicLong();
+    memory.lendTo(index::get);
+    assertThat(memory.responseBytes()).isEqualTo(16L << 20);
+    for (; index.get() <= memory.indexBytes(); index.addAndGet(1 << 20)) {
+      assertThat(index.get() + others(memory)).isLessThanOrEqualTo(memory.totalBytes());
+    }
+    index.set(2 * memory.totalBytes());
+    assertThat(others(memory)).isBetween((13L << 20) - 8, 13L << 20);
+  }
+
+  private static long others(MemoryBudget memory) {
+    return memory.responseBytes()
+        + memory.requestBytes()
+        + memory.watchBytes()
+        + memory.logBytes()
+        + memory.pendingBytes()
+        + memory.peerBytes()
+        + memory.cacheBytes();
   }
 
   @Test

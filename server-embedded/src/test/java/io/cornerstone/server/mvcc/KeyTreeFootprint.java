@@ -21,10 +21,10 @@ final class KeyTreeFootprint {
     final long before = usedBytes();
     final KeyTree tree = new KeyTree();
     fill(tree, keys);
-    report("1 version each", usedBytes() - before, keys);
+    report("1 version each", usedBytes() - before, keys, tree);
     update(tree, 2L * keys);
     update(tree, 3L * keys);
-    report("3 versions each", usedBytes() - before, keys);
+    report("3 versions each", usedBytes() - before, keys, tree);
     if (tree.get(new byte[KEY_BYTES]) != null) {
       throw new IllegalStateException("there is no such key");
     }
@@ -50,11 +50,13 @@ final class KeyTreeFootprint {
         });
   }
 
-  private static void report(String what, long bytes, int keys) {
+  private static void report(String what, long bytes, int keys, KeyTree tree) {
+    final long[] counted = {0};
+    tree.scan(null, null, entry -> (counted[0] += entry.heapBytes()) > 0);
     final double perKey = (double) bytes / keys;
     System.out.printf(
-        "%s: %.1f bytes per key, %.1f without the key's array%n",
-        what, perKey, perKey - KEY_ARRAY_BYTES);
+        "%s: %.1f bytes per key, %.1f without the key's array; the budget counts %.1f%n",
+        what, perKey, perKey - KEY_ARRAY_BYTES, (double) counted[0] / keys);
   }
 
   private static long usedBytes() {

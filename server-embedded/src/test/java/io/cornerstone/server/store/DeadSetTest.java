@@ -17,9 +17,9 @@ final class DeadSetTest {
       DeadSet dead = new DeadSet(100);
       Set<Revision> expected = new HashSet<>();
       for (int i = 0; i < 2000; i++) {
-        Revision revision = new Revision(100 + random.nextLong(spread), random.nextInt(3));
+        Revision revision = new Revision(100 + random.nextLong(spread), random.nextInt(100));
         assertThat(dead.add(revision, 100)).isEqualTo(expected.add(revision));
-        Revision asked = new Revision(100 + random.nextLong(spread), random.nextInt(3));
+        Revision asked = new Revision(100 + random.nextLong(spread), random.nextInt(100));
         assertThat(dead.contains(asked.main(), asked.sub())).isEqualTo(expected.contains(asked));
       }
       assertThat(dead.size()).isEqualTo(expected.size());

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * Limits the total size of the large responses that clients have not accepted yet. Thread-safe.
@@ -34,8 +35,7 @@ public final class ResponseBudget {
   private static final long SHARE_BYTES_MAX = 64L << 20;
   private static final ServerLog log = ServerLog.of(ResponseBudget.class);
 
-  private final long bytesMax;
-  private final long shareBytes;
+  private final LongSupplier share;
   private final Object lock = new Object(); // Also guards the fields of connections and claims.
 
   @GuardedBy("lock")
@@ -50,9 +50,19 @@ public final class ResponseBudget {
   @GuardedBy("lock")
   private long queuedEventBytes; // Admitted, but not yet part of a claim.
 
-  public ResponseBudget(long bytesMax) {
-    this.bytesMax = bytesMax;
-    this.shareBytes = Math.min(SHARE_BYTES_MAX, bytesMax / 4);
+  /**
+   * @param share the size of the budget, which may change
+   */
+  public ResponseBudget(LongSupplier share) {
+    this.share = share;
+  }
+
+  private long bytesMax() {
+    return share.getAsLong();
+  }
+
+  private long shareBytes() {
+    return Math.min(SHARE_BYTES_MAX, bytesMax() / 4);
   }
 
   /**
@@ -77,7 +87,7 @@ public final class ResponseBudget {
   /** The limit is above that of reads, so that these do not starve the watchers. */
   boolean hasRoomForEvents() {
     synchronized (lock) {
-      return totalBytes + queuedEventBytes < bytesMax + bytesMax / 2;
+      return totalBytes + queuedEventBytes < bytesMax() + bytesMax() / 2;
     }
   }
 
@@ -112,7 +122,7 @@ public final class ResponseBudget {
       }
       connection.seconds++;
       connection.claims.forEach(Claim::noteBacklog);
-      isOverdue = totalBytes >= bytesMax && connection.claims.stream().anyMatch(Claim::isOverdue);
+      isOverdue = totalBytes >= bytesMax() && connection.claims.stream().anyMatch(Claim::isOverdue);
     }
     if (isOverdue) {
       drop(connection);
@@ -139,7 +149,7 @@ public final class ResponseBudget {
   @GuardedBy("lock")
   private List<Runnable> admitWaiting(boolean isNewestFirst) {
     final List<Runnable> admitted = new ArrayList<>();
-    while (totalBytes < bytesMax && !turns.isEmpty()) {
+    while (totalBytes < bytesMax() && !turns.isEmpty()) {
       final Connection connection = isNewestFirst ? turns.removeLast() : turns.removeFirst();
       connection.hasTurn = false;
       if (!connection.waiting.isEmpty()) {
@@ -156,7 +166,7 @@ public final class ResponseBudget {
 
   @GuardedBy("lock")
   private void offerTurn(Connection connection) {
-    if (!connection.hasTurn && !connection.waiting.isEmpty() && connection.bytes < shareBytes) {
+    if (!connection.hasTurn && !connection.waiting.isEmpty() && connection.bytes < shareBytes()) {
       connection.hasTurn = true;
       turns.addLast(connection);
     }
@@ -202,7 +212,7 @@ public final class ResponseBudget {
         if (isOver()) {
           return false;
         }
-        if (totalBytes < bytesMax && connection.bytes < shareBytes) {
+        if (totalBytes < bytesMax() && connection.bytes < shareBytes()) {
           set(wanted);
           return true;
         }
@@ -218,7 +228,7 @@ public final class ResponseBudget {
         if (isOver()) {
           return false;
         }
-        if (totalBytes - bytes < 2 * bytesMax) {
+        if (totalBytes - bytes < 2 * bytesMax()) {
           set(bytes + wanted);
           return true;
         }
@@ -264,7 +274,7 @@ public final class ResponseBudget {
 
     /** HTTP/2 interleaves responses, so later ones delay this one too. */
     private void noteBacklog() {
-      backlogBytes = Math.max(backlogBytes, Math.min(connection.allBytes, shareBytes));
+      backlogBytes = Math.max(backlogBytes, Math.min(connection.allBytes, shareBytes()));
     }
 
     private void set(long unsent) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class EventRoomTest {
   private static final int ALL = 100_000;
 
-  private final ResponseBudget budget = new ResponseBudget(ALL);
+  private final ResponseBudget budget = new ResponseBudget(() -> ALL);
   private final EmbeddedChannel client = connect();
   private final Context.CancellableContext call = Context.ROOT.withCancellation();
   private final EventRoom room = new EventRoom(budget, new ClientSocket(client, 1), call);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class LargeResponsesTest {
   private static final int ALL = 100_000;
 
-  private final ResponseBudget budget = new ResponseBudget(ALL);
+  private final ResponseBudget budget = new ResponseBudget(() -> ALL);
   private final EmbeddedChannel client = connect();
   private final Queue<StreamObserver<RangeResponse>> reads = new ArrayDeque<>();
   private int responses;

@@ -13,7 +13,7 @@ class ResponseBudgetTest {
   private static final int ALL = 400;
   private static final int SHARE = ALL / 4;
 
-  private final ResponseBudget budget = new ResponseBudget(ALL);
+  private final ResponseBudget budget = new ResponseBudget(() -> ALL);
   private final EmbeddedChannel client = connect();
   private final List<String> sent = new ArrayList<>();
 
@@ -77,7 +77,7 @@ class ResponseBudgetTest {
 
   @Test
   void responseGetsTimeForLaterOnesThatShareItsConnection() {
-    ResponseBudget large = new ResponseBudget(100 << 20);
+    ResponseBudget large = new ResponseBudget(() -> 100 << 20);
     assertThat(large.open(client, true).reserveOrWait(1 << 20, () -> {})).isTrue();
     Claim later = large.open(client, true);
     assertThat(later.reserveOrWait(19 << 20, () -> {})).isTrue();

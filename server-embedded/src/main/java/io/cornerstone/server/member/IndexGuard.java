@@ -1,0 +1,99 @@
+package io.cornerstone.server.member;
+
+import io.cornerstone.protocol.AlarmMember;
+import io.cornerstone.protocol.AlarmRequest;
+import io.cornerstone.protocol.AlarmType;
+import io.cornerstone.server.apply.CommandKind;
+import io.cornerstone.server.auth.Identity;
+import io.cornerstone.server.consensus.ReadDispatcher;
+import io.cornerstone.server.env.MemoryBudget;
+import io.cornerstone.server.env.ServerLog;
+import io.cornerstone.server.replica.Replica;
+import io.cornerstone.server.request.PendingRead;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Measures the index of a member, and raises NOSPACE when it grows beyond the budget. The writes
+ * may come through other members, whose budgets can be larger.
+ */
+final class IndexGuard {
+  /** The store indexes each 4 KiB of its files with 24 bytes. */
+  private static final int FILE_BYTES_PER_HEAP_BYTE = 170;
+
+  private static final int ENTRIES_PER_FILE_SIZE = 64;
+  private static final ServerLog log = ServerLog.of(IndexGuard.class);
+
+  private final MemberApi member;
+  private final Replica replica;
+  private final ReadDispatcher reads;
+  private final MemoryBudget memory;
+  private final AtomicBoolean isRaising = new AtomicBoolean();
+  private volatile long blockIndexBytes;
+  private long measuredIndex; // Apply thread only, like lastBytes.
+  private long lastBytes;
+
+  IndexGuard(MemberApi member, Replica replica, ReadDispatcher reads, MemoryBudget memory) {
+    this.member = member;
+    this.replica = replica;
+    this.reads = reads;
+    this.memory = memory;
+    measureFiles();
+    this.lastBytes = replica.applier().indexBytes();
+  }
+
+  /** Cheap enough for each request. Any thread. */
+  long estimatedBytes() {
+    return replica.applier().indexBytes() + blockIndexBytes;
+  }
+
+  /** Up to date if the index is full, since a defragmentation applies no entry. Any thread. */
+  long bytes() {
+    if (estimatedBytes() >= memory.indexBytes()) {
+      measureFiles();
+    }
+    return estimatedBytes();
+  }
+
+  /** Called on the apply thread after some entries. */
+  void applied() {
+    final long keyBytes = replica.applier().indexBytes();
+    final boolean hasGrown = keyBytes > lastBytes;
+    lastBytes = keyBytes;
+    if (replica.appliedIndex() - measuredIndex >= ENTRIES_PER_FILE_SIZE) {
+      measuredIndex = replica.appliedIndex();
+      measureFiles();
+    }
+    if (hasGrown && needsAlarm() && isRaising.compareAndSet(false, true)) {
+      // A member that is catching up may not have applied the deletions that have made room.
+      var unused =
+          reads
+              .read(true, PendingRead.Place.APPLY, this::needsAlarm)
+              .thenCompose(isNeeded -> isNeeded ? raise() : CompletableFuture.completedFuture(null))
+              .whenComplete((raised, failure) -> isRaising.set(false)); // Growth tries again.
+    }
+  }
+
+  private void measureFiles() {
+    blockIndexBytes = replica.stateMachine().engine().sizeBytes() / FILE_BYTES_PER_HEAP_BYTE;
+  }
+
+  private boolean needsAlarm() {
+    return bytes() >= memory.indexBytes()
+        && !replica.store().isCompacting()
+        && member.alarms().stream().map(AlarmMember::getAlarm).noneMatch(AlarmType.NOSPACE::equals);
+  }
+
+  private CompletableFuture<Void> raise() {
+    log.warn(
+        "raising NOSPACE: keys, revisions and leases have reached {}; delete and compact, or raise the budget",
+        memory.describe(memory.indexBytes(), "them"));
+    final AlarmRequest request =
+        AlarmRequest.newBuilder()
+            .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+            .setMemberID(member.raftStatus().memberId())
+            .setAlarm(AlarmType.NOSPACE)
+            .build();
+    return member.propose(CommandKind.ALARM, request, Identity.SERVER).thenAccept(outcome -> {});
+  }
+}
