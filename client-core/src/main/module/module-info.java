@@ -47,8 +47,13 @@ module io.cornerstone.client {
   exports io.cornerstone.protocol.library to
       io.cornerstone.server;
 
-  // For simulated clients, and for time that passes only for the leases of clients.
+  // For clients of the member in the same JVM.
+  exports io.cornerstone.client.internal.local to
+      io.cornerstone.server;
+
+  // For those, for simulated clients, and for time that passes only for the leases of clients.
   exports io.cornerstone.client.internal to
+      io.cornerstone.server,
       io.cornerstone.testkit;
   exports io.cornerstone.client.internal.callback to
       io.cornerstone.testkit;

@@ -4,7 +4,7 @@ module io.cornerstone.server {
   requires com.google.gson;
   requires com.google.protobuf;
   requires com.google.protobuf.util;
-  requires io.cornerstone.client;
+  requires transitive io.cornerstone.client;
   requires io.grpc;
   requires io.grpc.internal;
   requires io.grpc.netty.shaded;

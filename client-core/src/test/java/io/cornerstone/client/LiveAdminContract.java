@@ -45,10 +45,14 @@ public abstract class LiveAdminContract {
   /** Endpoints of the cluster under test. */
   protected abstract List<String> endpoints();
 
+  protected Client newClient(ClientConfig config) {
+    return Client.connect(config);
+  }
+
   @BeforeEach
   void connect() {
     ClientConfig config = ClientConfig.DEFAULT.withEndpoints(endpoints());
-    client = Client.connect(config.withCallTimeout(Duration.ofSeconds(15)));
+    client = newClient(config.withCallTimeout(Duration.ofSeconds(15)));
   }
 
   @AfterEach

@@ -55,10 +55,14 @@ public abstract class LiveClientContract {
   /** Endpoints of the cluster under test. */
   protected abstract List<String> endpoints();
 
+  protected Client newClient(ClientConfig config) {
+    return Client.connect(config);
+  }
+
   @BeforeEach
   void connect(TestInfo test) {
     ClientConfig config = ClientConfig.DEFAULT.withEndpoints(endpoints());
-    client = Client.connect(config.withCallTimeout(Duration.ofSeconds(15)));
+    client = newClient(config.withCallTimeout(Duration.ofSeconds(15)));
     prefix = test.getTestMethod().orElseThrow().getName() + "/";
     await(client.kv().delete(KeyRange.prefix(prefix)));
   }

@@ -1,5 +1,8 @@
 package io.cornerstone.server;
 
+import io.cornerstone.client.Client;
+import io.cornerstone.client.ClientConfig;
+import io.cornerstone.server.boot.LocalClients;
 import io.cornerstone.server.boot.ServerAccess;
 import io.cornerstone.server.boot.ServerRun;
 import io.cornerstone.server.boot.ServerSeams;
@@ -16,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
  * try (EmbeddedServer server = EmbeddedServer.start(config)) {
  *   server.ready().join();
  *   URI endpoint = server.clientUrls().get(0); // For any etcd client.
+ *   Client client = server.newClient(); // Needs no socket.
  * }
  * }</pre>
  *
@@ -113,6 +117,23 @@ public final class EmbeddedServer implements AutoCloseable {
    */
   public CompletableFuture<Void> stopped() {
     return run.stopped();
+  }
+
+  /** Returns {@linkplain #newClient(ClientConfig) a new client} with the default settings. */
+  public Client newClient() {
+    return newClient(ClientConfig.DEFAULT);
+  }
+
+  /**
+   * Returns a new client that calls this member without a socket; the caller closes it. Semantics,
+   * access control, limits and failures are those of any client. While this member cannot serve,
+   * and after it has stopped, the client connects to the other voters of the cluster.
+   *
+   * @param config its endpoints and its member sync are ignored, and its TLS settings apply to the
+   *     other members only: a user logs in with a password, not with a certificate
+   */
+  public Client newClient(ClientConfig config) {
+    return LocalClients.of(run, Check.notNull("config", config));
   }
 
   /** Returns the id of the leader as known to this member; 0 if it knows none. */

@@ -277,6 +277,7 @@ class ArchitectureTest {
             .filter(type -> !type.isPrimitive())
             .map(JavaClass::getPackageName)
             .filter(name -> !name.equals(SERVER) && !name.startsWith("java."))
+            .filter(name -> !name.equals("io.cornerstone.client"))
             .distinct()
             .toList();
     assertThat(foreign).isEmpty();
@@ -293,10 +294,12 @@ class ArchitectureTest {
   }
 
   @Test
-  void ofTheClientTheServerUsesTheProtocolAndTheSharedReadersAlone() {
+  void ofTheClientAMemberUsesTheProtocolAndTheSharedReadersAlone() {
     noClasses()
         .that()
         .resideInAPackage(SERVER + "..")
+        .and()
+        .resideOutsideOfPackages(SERVER, SERVER + ".boot") // They hand out clients.
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("io.cornerstone.client..", "io.cornerstone.internal.yaml")

@@ -18,6 +18,7 @@ import io.cornerstone.client.internal.env.Env;
 import io.cornerstone.client.internal.env.OwnThreads;
 import io.cornerstone.client.internal.env.SystemEnv;
 import io.cornerstone.client.internal.lease.LeaseKeeper;
+import io.cornerstone.client.internal.local.LocalMember;
 import io.cornerstone.client.internal.prefix.ConfinedTxn;
 import io.cornerstone.client.internal.prefix.KeyPrefix;
 import io.cornerstone.client.internal.rpc.GrpcAuth;
@@ -54,6 +55,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /** The client over gRPC: creates the components and closes them. */
 public final class GrpcClient implements Client {
@@ -116,6 +118,15 @@ public final class GrpcClient implements Client {
 
   /** Starts a client with the system's clock and threads. */
   public static GrpcClient start(ClientConfig config) {
+    return start(config, null);
+  }
+
+  /**
+   * Starts a client that prefers the member in this JVM.
+   *
+   * @param local null for the configured endpoints
+   */
+  public static GrpcClient start(ClientConfig config, @Nullable LocalMember local) {
     Optional<String> problem = LibraryCheck.problem();
     if (problem.isPresent()) {
       throw new IllegalStateException(problem.get());
@@ -125,7 +136,7 @@ public final class GrpcClient implements Client {
     Callbacks callbacks =
         new Callbacks(
             config.callbackExecutor().orElse(null), () -> SystemEnv.callbackPool(threads));
-    GrpcClient client = start(config, SystemEnv.create(threads), callbacks, threads);
+    GrpcClient client = start(config, SystemEnv.create(threads), callbacks, threads, local);
     RUNNING.add(client);
     return client;
   }
@@ -137,12 +148,16 @@ public final class GrpcClient implements Client {
    *     io.cornerstone.client.internal.callback.Delays} for its time
    */
   public static GrpcClient start(ClientConfig config, Env env, Executor callbacks) {
-    return start(config, env, callbacks, new OwnThreads());
+    return start(config, env, callbacks, new OwnThreads(), null);
   }
 
   private static GrpcClient start(
-      ClientConfig config, Env env, Executor callbacks, OwnThreads threads) {
-    Transport transport = new Transport(config, env, callbacks);
+      ClientConfig config,
+      Env env,
+      Executor callbacks,
+      OwnThreads threads,
+      @Nullable LocalMember local) {
+    Transport transport = new Transport(config, env, callbacks, local);
     try {
       transport.start();
     } catch (RuntimeException e) {

@@ -31,10 +31,14 @@ class AdminConformanceTest extends LiveAdminContract {
 
   @Override
   protected List<String> endpoints() {
+    return cluster().endpoints();
+  }
+
+  static TestCluster cluster() {
     TestCluster running = cluster;
     if (running == null) {
       throw new IllegalStateException("the cluster is not running");
     }
-    return running.endpoints();
+    return running;
   }
 }

@@ -1,5 +1,6 @@
 package io.cornerstone.server.boot;
 
+import io.cornerstone.client.internal.local.LocalPort;
 import io.cornerstone.server.LimitConfig;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;
@@ -45,6 +46,7 @@ final class ClientPorts {
   private final Port clients;
   private final Port httpClients;
   private final Port metrics;
+  private final LocalPort local;
   private volatile Optional<HttpExtension> extension = Optional.empty();
 
   /**
@@ -74,6 +76,10 @@ final class ClientPorts {
         bind(listeners.httpUrls(), SharedPort.ofHttp(() -> connection(http)), opened);
     this.metrics =
         bind(listeners.metricsUrls(), SharedPort.ofHttp(() -> connection(metricsHttp)), opened);
+    this.local =
+        new LocalPort(
+            clients::methodOrRefusal,
+            RpcServices.messageBytesMax(config.limits().requestBytesMax()));
   }
 
   private static ChannelHandler connection(AtomicReference<HttpServices> services) {
@@ -110,6 +116,10 @@ final class ClientPorts {
 
   List<URI> urls() {
     return clients.urls();
+  }
+
+  LocalPort local() {
+    return local;
   }
 
   List<URI> httpUrls() {
@@ -186,6 +196,7 @@ final class ClientPorts {
   void leave() {
     clients.leave(); // First, so that no client resumes a stream on a connection that closes.
     httpClients.leave();
+    local.leave();
     longCalls.stop();
     extension.ifPresent(HttpExtension::leave);
   }
@@ -196,5 +207,6 @@ final class ClientPorts {
     clients.close();
     httpClients.close();
     metrics.close();
+    local.close();
   }
 }

@@ -128,6 +128,11 @@ final class Port {
     return services.find(fullMethodName);
   }
 
+  /** Returns the method of this name, or one that refuses the call. */
+  ServerMethodDefinition<?, ?> methodOrRefusal(String fullMethodName) {
+    return services.lookupMethod(fullMethodName, null);
+  }
+
   /** Sets the services. Must be called before {@link #open}. */
   void serve(List<ServerServiceDefinition> definitions) {
     services.serve(definitions);

@@ -1,5 +1,6 @@
 package io.cornerstone.server.boot;
 
+import io.cornerstone.client.internal.local.LocalPort;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.library.LibraryCheck;
@@ -143,6 +144,10 @@ public final class ServerRun {
     return clientPorts.urls();
   }
 
+  LocalPort localPort() {
+    return clientPorts.local();
+  }
+
   public List<URI> httpUrls() {
     return clientPorts.httpUrls();
   }
@@ -221,6 +226,7 @@ public final class ServerRun {
     end(
         () -> {
           loops.dropConnections(); // First, so that no caller gets an answer.
+          clientPorts.local().close();
           closePorts();
           member.kill();
         },
@@ -236,11 +242,16 @@ public final class ServerRun {
     checked
         .whenComplete((done, failure) -> dataChecked(failure)) // Sets the services.
         .thenCombine(leaderKnownOrLate(), (one, other) -> true)
-        .thenAccept(done -> clientPorts.open())
+        .thenAccept(done -> openClientPorts())
         .thenCombine(member.ready(), (one, other) -> true)
         .thenAccept(done -> reportReady());
     beginMaintenance();
     metrics.observe(member);
+  }
+
+  private void openClientPorts() {
+    clientPorts.open();
+    clientPorts.local().open(() -> leaderId() != 0);
   }
 
   private CompletableFuture<Void> leaderKnownOrLate() {

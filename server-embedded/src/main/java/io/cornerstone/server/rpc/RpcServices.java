@@ -101,6 +101,11 @@ public final class RpcServices {
    * validate and enqueue.
    */
   public static NettyServerBuilder configure(NettyServerBuilder builder, int requestBytesMax) {
-    return builder.directExecutor().maxInboundMessageSize(requestBytesMax + MESSAGE_OVERHEAD_BYTES);
+    return builder.directExecutor().maxInboundMessageSize(messageBytesMax(requestBytesMax));
+  }
+
+  /** Returns the size above which the transport refuses a request. */
+  public static int messageBytesMax(int requestBytesMax) {
+    return requestBytesMax + MESSAGE_OVERHEAD_BYTES;
   }
 }

@@ -4,6 +4,17 @@ import java.nio.file.Path;
 
 /** The address of one member. */
 public sealed interface Address {
+  /** The member in this JVM. */
+  Address LOCAL = new Local();
+
+  /** The type of {@link #LOCAL}. */
+  record Local() implements Address {
+    @Override
+    public String toString() {
+      return "local";
+    }
+  }
+
   /**
    * A TCP port.
    *

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The endpoints of a client. Calls use the healthy ones in turn; if there is none, the one whose
- * pause ends first. So a call never fails only because all endpoints have failed before.
+ * pause ends first. So a call never fails only because all endpoints have failed before. A member
+ * in this JVM gets all calls while it is healthy.
  *
  * <p>Thread-safe. The lock protects changes; readers use an immutable list.
  */
@@ -65,6 +67,7 @@ final class EndpointPool {
   private volatile List<Endpoint> endpoints = List.of();
   private volatile Set<String> excluded = Set.of();
   private volatile Listener listener = NOBODY;
+  private volatile @Nullable ManagedChannel local;
 
   /** False for the endpoint of a single call, which would log with each call. */
   private volatile boolean isLogged = true;
@@ -98,6 +101,11 @@ final class EndpointPool {
   /** Sets the listener. */
   void setListener(Listener listener) {
     this.listener = listener;
+  }
+
+  /** Sets the channel of {@link Address#LOCAL}, before that address is used. */
+  void setLocal(ManagedChannel local) {
+    this.local = local;
   }
 
   /** A pool with this endpoint only. */
@@ -169,6 +177,9 @@ final class EndpointPool {
 
   @GuardedBy("lock")
   private ManagedChannel connect(Address address) {
+    if (address instanceof Address.Local) {
+      return Objects.requireNonNull(local, "local");
+    }
     return network == null
         ? Channels.open(address, threads(), config)
         : network.connect(address.toString());
@@ -244,7 +255,7 @@ final class EndpointPool {
 
   private Endpoint pickHealthy(List<Endpoint> all, long now) {
     int size = all.size();
-    int start = Math.floorMod(next.getAndIncrement(), size);
+    int start = firstChoice(all);
     Endpoint best = all.get(start);
     for (int i = 0; i < size; i++) {
       Endpoint candidate = all.get((start + i) % size);
@@ -259,6 +270,14 @@ final class EndpointPool {
       }
     }
     return best;
+  }
+
+  /** The local member comes first while it is ready, and otherwise last. */
+  private int firstChoice(List<Endpoint> all) {
+    if (all.get(0).address() instanceof Address.Local) {
+      return all.get(0).isConnected() ? 0 : 1;
+    }
+    return Math.floorMod(next.getAndIncrement(), all.size());
   }
 
   boolean hasHealthy() {

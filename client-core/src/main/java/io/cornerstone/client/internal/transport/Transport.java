@@ -9,6 +9,8 @@ import io.cornerstone.client.internal.address.EndpointSpec;
 import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.env.Env;
 import io.cornerstone.client.internal.history.HistoryTracker;
+import io.cornerstone.client.internal.local.LocalChannel;
+import io.cornerstone.client.internal.local.LocalMember;
 import io.cornerstone.client.internal.observe.Observers;
 import io.cornerstone.client.internal.retry.BackoffPolicy;
 import io.grpc.MethodDescriptor;
@@ -31,6 +33,7 @@ public final class Transport {
   private final EndpointPool pool;
   private final Discovery discovery;
   private final MemberSync memberSync;
+  private final @Nullable LocalSync localSync;
   private final Tokens tokens;
   private final Pauses pauses;
   private final HistoryTracker history;
@@ -38,6 +41,13 @@ public final class Transport {
   private volatile boolean closed;
 
   public Transport(ClientConfig config, Env env, Executor callbacks) {
+    this(config, env, callbacks, null);
+  }
+
+  /**
+   * @param local the member in this JVM, which replaces the configured endpoints; null for none
+   */
+  public Transport(ClientConfig config, Env env, Executor callbacks, @Nullable LocalMember local) {
     this.config = config;
     this.env = env;
     this.callbacks = callbacks;
@@ -48,7 +58,15 @@ public final class Transport {
     this.pool = new EndpointPool(config, env.clock(), backoff, env.network());
     // Parses all endpoints before a channel is opened, so that a malformed one leaks nothing.
     List<EndpointSpec> specs =
-        config.endpoints().stream().map(text -> EndpointSpec.parse(text, config.tls())).toList();
+        local != null
+            ? List.of(new EndpointSpec.Fixed(Address.LOCAL))
+            : config.endpoints().stream()
+                .map(text -> EndpointSpec.parse(text, config.tls()))
+                .toList();
+    if (local != null) {
+      pool.setLocal(new LocalChannel(local, env.loop()));
+    }
+    this.localSync = local == null ? null : new LocalSync(this, local);
     this.discovery = new Discovery(env, backoff, pool, specs, new DnsNames());
     this.tokens = new Tokens(this);
     this.history = new HistoryTracker(env.loop(), new HistoryProbes(this));
@@ -62,6 +80,10 @@ public final class Transport {
   public void start() {
     pool.setListener(new HealthListener());
     discovery.start();
+    if (localSync != null) {
+      env.loop().execute(localSync::start);
+      return;
+    }
     env.loop().execute(memberSync::start);
     if (env.network() == null) { // A simulated client has no address that could be mistyped.
       IdleCheck.schedule(this);
@@ -153,6 +175,9 @@ public final class Transport {
     @Override
     public void onFailed() {
       discovery.memberFailed();
+      if (localSync != null) {
+        env.loop().execute(localSync::update);
+      }
     }
   }
 

@@ -1,0 +1,53 @@
+package io.cornerstone.client.internal.transport;
+
+import io.cornerstone.client.internal.address.Address;
+import io.cornerstone.client.internal.address.EndpointSpec;
+import io.cornerstone.client.internal.local.LocalMember;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the endpoints of a client of the member in this JVM: that member first, then the others
+ * that it knows. Costs no request. Runs on the client loop.
+ */
+final class LocalSync {
+  private static final Logger LOG = LoggerFactory.getLogger(LocalSync.class);
+  private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  private final Transport transport;
+  private final LocalMember member;
+  private List<String> known = List.of();
+
+  LocalSync(Transport transport, LocalMember member) {
+    this.transport = transport;
+    this.member = member;
+  }
+
+  /** Updates the endpoints now, and periodically until the client closes. */
+  void start() {
+    if (!transport.isClosed()) {
+      var unused = transport.env().loop().schedule(INTERVAL_NANOS, this::start);
+      update();
+    }
+  }
+
+  void update() {
+    List<String> others = member.others();
+    if (others.equals(known)) {
+      return;
+    }
+    known = others;
+    List<Address> addresses = new ArrayList<>(List.of(Address.LOCAL));
+    for (String url : others) {
+      try {
+        addresses.add(EndpointSpec.parseAddress(url));
+      } catch (IllegalArgumentException e) {
+        LOG.debug("a member announces an invalid address: {}", url, e);
+      }
+    }
+    transport.discovery().adopt(addresses);
+  }
+}
