@@ -6,6 +6,7 @@ import io.cornerstone.client.ClientConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +17,11 @@ public final class CornerstoneClient implements LoadedClient {
   private final Client client;
 
   public CornerstoneClient(List<String> endpoints) {
-    this.client =
-        Client.connect(ClientConfig.DEFAULT.withEndpoints(endpoints).withCallTimeout(CALL_TIMEOUT));
+    this(config -> Client.connect(config.withEndpoints(endpoints)));
+  }
+
+  public CornerstoneClient(Function<ClientConfig, Client> connect) {
+    this.client = connect.apply(ClientConfig.DEFAULT.withCallTimeout(CALL_TIMEOUT));
   }
 
   @Override
