@@ -29,6 +29,11 @@ public final class Wakeups {
     }
   }
 
+  /** Whether the current thread is in a batch. */
+  public static boolean isInBatch() {
+    return DEFERRED.get() != null;
+  }
+
   /** Runs a wake-up at the end of the current batch, or at once outside a batch. */
   public static void defer(Runnable wakeup) {
     List<Runnable> deferred = DEFERRED.get();

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -120,6 +121,11 @@ final class MemberThreads implements Scheduler {
     @Override
     public void execute(Runnable task) {
       executor.execute(task);
+    }
+
+    @Override
+    public boolean tryRun(Runnable task, BooleanSupplier goesOn) {
+      return executor.tryRun(task, goesOn);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.cornerstone.server.consensus;
 
+import io.cornerstone.protocol.batch.Wakeups;
+import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.server.peer.MessageSize;
 import io.cornerstone.server.raft.Message;
 import io.cornerstone.server.request.OpenCalls;
@@ -10,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -18,6 +19,10 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * Input of the raft thread. At most one turn is scheduled at a time, and it takes everything that
  * waits. Any thread adds; only the raft thread takes.
+ *
+ * <p>A turn never blocks. So if the raft thread sleeps, the turn runs in its place on the thread
+ * that brings the input, once that has nothing else to do: an event loop after a read from a
+ * socket, or the disk thread after a sync.
  *
  * <p>{@link PendingCommands} limits the proposals and {@link OpenCalls} the reads. Messages of
  * peers beyond the limits below are dropped.
@@ -36,10 +41,12 @@ final class Inbox {
   private final AtomicInteger messageCount = new AtomicInteger();
   private final AtomicLong messageBytes = new AtomicLong();
   private final AtomicBoolean isScheduled = new AtomicBoolean();
-  private final Executor executor;
+  private final SerialExecutor executor;
   private final Runnable turn;
+  private final Runnable turnHere = this::turnHere;
+  private volatile boolean hasInput;
 
-  Inbox(Executor executor, Runnable turn) {
+  Inbox(SerialExecutor executor, Runnable turn) {
     this.executor = executor;
     this.turn = turn;
   }
@@ -74,9 +81,17 @@ final class Inbox {
     wake();
   }
 
+  /** Like {@link #task}, for a caller that holds no lock and has the time to run the turn. */
+  void taskHere(Runnable task) {
+    tasks.add(task);
+    hasInput = true;
+    turnHere();
+  }
+
   /** Must be called first in a turn: later input schedules the next turn. */
   void turnBegins() {
     isScheduled.set(false);
+    hasInput = false;
   }
 
   void runTasks() {
@@ -87,8 +102,10 @@ final class Inbox {
 
   List<Received> takeMessages() {
     final List<Received> taken = takeAll(messages);
-    messageCount.addAndGet(-taken.size());
-    messageBytes.addAndGet(-taken.stream().mapToLong(one -> MessageSize.of(one.message())).sum());
+    for (Received one : taken) {
+      messageCount.decrementAndGet();
+      messageBytes.addAndGet(-MessageSize.of(one.message()));
+    }
     return taken;
   }
 
@@ -109,6 +126,21 @@ final class Inbox {
   }
 
   private void wake() {
+    hasInput = true;
+    if (!Wakeups.isInBatch()) {
+      schedule();
+    } else if (!isScheduled.get()) {
+      Wakeups.defer(turnHere);
+    }
+  }
+
+  private void turnHere() {
+    if (hasInput && !isScheduled.get() && !executor.tryRun(turn)) {
+      schedule();
+    }
+  }
+
+  private void schedule() {
     if (isScheduled.compareAndSet(false, true)) {
       executor.execute(turn);
     }

@@ -73,12 +73,12 @@ final class LogWriter {
   private final Deque<Span> undurable = new ArrayDeque<>();
   private Deque<Step> waiting = new ArrayDeque<>(); // Empty while no batch runs.
   private @Nullable Action unsynced; // Needs no sync; written with the next batch.
-  private boolean isRunning; // A batch is with the disk thread.
+  private volatile boolean isRunning; // A batch is with the disk thread.
   private boolean isHeld;
   private long durableIndex; // Everything up to it that is in the log now is durable.
 
   /**
-   * @param raftThread runs a task on the raft thread
+   * @param raftThread runs a task on the raft thread; called by the disk thread after each batch
    * @param apply receives committed entries, in order
    */
   LogWriter(
@@ -231,6 +231,11 @@ final class LogWriter {
   void hold(boolean isHeld) {
     this.isHeld = isHeld;
     applyDurable();
+  }
+
+  /** Whether the disk thread has no batch to write. Any thread. */
+  boolean isIdle() {
+    return !isRunning;
   }
 
   /** Number of steps that are not in a batch yet. */

@@ -109,7 +109,7 @@ public final class RaftLoop {
             threads.disk(),
             opened.wal(),
             core.status().lastIndex(),
-            inbox::task,
+            this::batchWritten,
             entries -> apply.submit(entries, configListener));
     this.hardState = opened.restored().hardState();
     this.apply = apply;
@@ -177,7 +177,7 @@ public final class RaftLoop {
    * <p>Also false if the raft thread has not ticked for an election timeout. The read would be
    * correct, but health checks would pass on a member that cannot write.
    */
-  boolean isAppliedStateCurrent(long nowNanos) {
+  public boolean isAppliedStateCurrent(long nowNanos) {
     return soleReadIndex <= apply.replica().appliedIndex()
         && nowNanos - tickNanos < options.electionTicks() * options.heartbeatInterval().toNanos();
   }
@@ -294,6 +294,18 @@ public final class RaftLoop {
           reads.add(inbox.takeReads());
           work();
         });
+  }
+
+  /**
+   * Disk thread. At the only voter, it also applies what the batch commits, unless the next batch
+   * waits. Beside other voters it does not, since a long command would delay votes and
+   * acknowledgements.
+   */
+  private void batchWritten(Runnable done) {
+    final Runnable turn = () -> inbox.taskHere(done);
+    if (soleReadIndex == Long.MAX_VALUE || !apply.tryRun(turn, writer::isIdle)) {
+      turn.run();
+    }
   }
 
   private void scheduleTick() {

@@ -2,6 +2,7 @@ package io.cornerstone.server.env;
 
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -48,6 +49,11 @@ public final class FailStop {
       @Override
       public void execute(Runnable task) {
         executor.execute(() -> run(task));
+      }
+
+      @Override
+      public boolean tryRun(Runnable task, BooleanSupplier goesOn) {
+        return executor.tryRun(() -> run(task), goesOn);
       }
 
       @Override

@@ -2,27 +2,30 @@ package io.cornerstone.server.env;
 
 import io.cornerstone.protocol.batch.Wakeups;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A serial executor with its own thread.
  *
- * <p>Producers add tasks to a lock-free queue and unpark the thread only if it is {@link #idle}, so
- * submitting to a busy executor costs one compare-and-set. No wake-up is lost: the thread sets
- * {@link #idle} before its last check of the queue, and a producer adds its task before it checks
- * {@link #idle}. Delayed tasks pass through the same queue into a heap that only the thread
+ * <p>Producers add tasks to a lock-free queue and unpark the thread only if the executor is idle,
+ * so submitting to a busy executor costs one compare-and-set. No wake-up is lost: whoever makes the
+ * executor idle checks the queue afterwards, and a producer adds its task before it checks the
+ * {@link #state}. Delayed tasks pass through the same queue into a heap that only the thread
  * accesses.
+ *
+ * <p>While the thread sleeps, another one can take its place for a task; see {@link #tryRun}.
  */
 final class ThreadExecutor implements SerialExecutor {
   private static final ServerLog LOG = ServerLog.of(ThreadExecutor.class);
@@ -32,18 +35,33 @@ final class ThreadExecutor implements SerialExecutor {
   // Cancelled tasks that may stay in the heap before they are purged.
   private static final int CANCELLED_KEPT = 64;
 
+  /** Who may run tasks. */
+  private enum State {
+    /** The executor's thread. */
+    OWN,
+    /** Nobody; the thread sleeps. */
+    IDLE,
+    /** The {@link #guest}. */
+    LENT,
+    /** The guest, and the executor's thread waits until it has finished. */
+    RECLAIMED
+  }
+
   private final String name;
   private final BiConsumer<String, Throwable> onUncaught;
   private final Duration closeTimeout;
   private final Consumer<ThreadExecutor> onClose;
   private final Thread thread;
   private final Queue<Runnable> queue = new ConcurrentLinkedQueue<>();
-  private final AtomicBoolean idle = new AtomicBoolean();
+  private final AtomicReference<State> state = new AtomicReference<>(State.OWN);
   private final AtomicLong delayedSequence = new AtomicLong();
   // Estimated number of cancelled tasks in the heap.
   private final AtomicInteger cancelled = new AtomicInteger();
   // Accessed only by the thread.
   private final PriorityQueue<Delayed> delayed = new PriorityQueue<>();
+  // The tasks in the queue that the guest has submitted. Accessed only by the guest.
+  private final Queue<Runnable> ofGuest = new ArrayDeque<>();
+  private volatile @Nullable Thread guest;
   private volatile boolean closed;
 
   ThreadExecutor(
@@ -65,18 +83,58 @@ final class ThreadExecutor implements SerialExecutor {
 
   @Override
   public void execute(Runnable task) {
+    if (guest == Thread.currentThread()) {
+      ofGuest.add(task);
+    }
+    enqueue(task);
+  }
+
+  private void enqueue(Runnable task) {
     if (closed) {
       return;
     }
     queue.add(task);
-    if (idle.get()) {
+    if (state.get() == State.IDLE) {
       Wakeups.defer(this::wake);
     }
   }
 
   private void wake() {
-    if (idle.compareAndSet(true, false)) {
+    if (state.compareAndSet(State.IDLE, State.OWN)) {
       LockSupport.unpark(thread);
+    }
+  }
+
+  @Override
+  public boolean tryRun(Runnable task, BooleanSupplier goesOn) {
+    if (closed || !queue.isEmpty() || !state.compareAndSet(State.IDLE, State.LENT)) {
+      return false;
+    }
+    guest = Thread.currentThread();
+    try {
+      runGuarded(task);
+      for (int ran = 1; ran < TURN_TASKS && isNextOfGuest() && goesOn.getAsBoolean(); ran++) {
+        ofGuest.remove();
+        runGuarded(queue.remove());
+      }
+    } finally {
+      ofGuest.clear();
+      guest = null;
+      giveBack();
+    }
+    return true;
+  }
+
+  private boolean isNextOfGuest() {
+    return !closed && !ofGuest.isEmpty() && ofGuest.peek() == queue.peek();
+  }
+
+  private void giveBack() {
+    if (!state.compareAndSet(State.LENT, State.IDLE)) {
+      state.set(State.OWN);
+      LockSupport.unpark(thread);
+    } else if (!queue.isEmpty()) {
+      wake();
     }
   }
 
@@ -84,7 +142,7 @@ final class ThreadExecutor implements SerialExecutor {
   public Cancellable schedule(Duration delay, Runnable task) {
     long due = System.nanoTime() + Math.max(0, nanos(delay));
     Delayed later = new Delayed(due, delayedSequence.getAndIncrement(), task);
-    execute(later);
+    enqueue(later); // Never run by a guest: the thread must learn when to wake up.
     return later;
   }
 
@@ -144,7 +202,7 @@ final class ThreadExecutor implements SerialExecutor {
   }
 
   private void awaitWork() {
-    idle.set(true);
+    state.set(State.IDLE);
     if (queue.isEmpty() && !closed) {
       Delayed next = delayed.peek();
       if (next == null) {
@@ -153,8 +211,20 @@ final class ThreadExecutor implements SerialExecutor {
         LockSupport.parkNanos(this, Math.max(1, next.due - System.nanoTime()));
       }
     }
-    idle.set(false);
-    // Tasks do not use interrupts. A flag left set would make every later park return at once.
+    ignoreInterrupt();
+    State now = state.updateAndGet(ThreadExecutor::claimed);
+    for (; now != State.OWN; now = state.get()) {
+      LockSupport.park(this);
+      ignoreInterrupt();
+    }
+  }
+
+  private static State claimed(State before) {
+    return before == State.LENT ? State.RECLAIMED : State.OWN;
+  }
+
+  /** Tasks do not use interrupts. A flag left set would make every later park return at once. */
+  private void ignoreInterrupt() {
     if (Thread.interrupted()) {
       LOG.debug("ignored an interrupt of {}", name);
     }
@@ -218,7 +288,8 @@ final class ThreadExecutor implements SerialExecutor {
 
   @Override
   public boolean hasEnded() {
-    return Thread.currentThread() == thread || !thread.isAlive();
+    Thread caller = Thread.currentThread();
+    return caller == thread || caller == guest || !thread.isAlive();
   }
 
   /**

@@ -114,7 +114,7 @@ final class LeaseCalls {
   private CompletableFuture<Long> renewHere(
       long leaseId, PendingRenewals.Arrival arrival, Runnable onDone) {
     final CompletableFuture<Long> result = calls.beginStep();
-    asLeader(() -> primary().renew(leaseId, arrival.nanos(), lifetimes.monotonicNanos()))
+    brieflyAsLeader(() -> primary().renew(leaseId, arrival.nanos(), lifetimes.monotonicNanos()))
         .whenComplete(
             (renewal, failure) -> {
               onDone.run();
@@ -166,6 +166,24 @@ final class LeaseCalls {
   CompletableFuture<LeaseTimeToLiveResponse> timeToLiveHere(long leaseId, boolean keys) {
     return asLeader(
         () -> response(primary().timeToLive(leaseId, keys, lifetimes.monotonicNanos())));
+  }
+
+  /**
+   * Like {@link #asLeader}, for a computation that takes no time. The only voter needs no read
+   * index round, so the caller runs it if the apply thread sleeps.
+   */
+  private <T> CompletableFuture<T> brieflyAsLeader(Supplier<T> computation) {
+    final CompletableFuture<T> result = new CompletableFuture<>();
+    if (raft.isAppliedStateCurrent(clock.monotonicNanos())) {
+      apply.tryRun(
+          () -> {
+            if (apply.replica().lessor().isPrimary()) {
+              result.complete(computation.get());
+            }
+          },
+          () -> false);
+    }
+    return result.isDone() ? result : asLeader(computation);
   }
 
   private <T> CompletableFuture<T> asLeader(Supplier<T> computation) {

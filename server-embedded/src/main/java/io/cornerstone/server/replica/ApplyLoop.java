@@ -17,6 +17,7 @@ import io.cornerstone.server.watch.WatchHub;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -114,6 +115,13 @@ public final class ApplyLoop {
   /** Runs a task on the apply thread. */
   public void execute(Runnable task) {
     executor.execute(task);
+  }
+
+  /**
+   * Runs a task in place of the apply thread, if that sleeps; see {@link SerialExecutor#tryRun}.
+   */
+  public boolean tryRun(Runnable task, BooleanSupplier goesOn) {
+    return executor.tryRun(task, goesOn);
   }
 
   /**

@@ -3,6 +3,7 @@ package io.cornerstone.testkit.simulation.internal.env;
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.LeaseTimeToLiveResponse;
 import io.cornerstone.protocol.MemberPromoteResponse;
+import io.cornerstone.protocol.batch.Wakeups;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.peer.ClusterIntroduction;
 import io.cornerstone.server.peer.PeerHandler;
@@ -137,7 +138,8 @@ public final class SimNetwork {
   }
 
   private void receive(long from, long to, List<Message> messages) {
-    Objects.requireNonNull(running.get(to)).started().received(from, messages);
+    final PeerHandler handler = Objects.requireNonNull(running.get(to)).started();
+    Wakeups.batch(() -> handler.received(from, messages)); // As one read from a socket.
   }
 
   /** Delivers after a delay if the connection is still up; otherwise runs {@code lost}. */

@@ -8,13 +8,15 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The executors of one process. Tasks run as events, in order, each after a short random delay. A
- * single executor can be stalled, or the whole process paused.
+ * single executor can be stalled, or the whole process paused. An idle executor mostly lets a
+ * caller {@linkplain SerialExecutor#tryRun run a task in its place}, and sometimes declines.
  *
  * <p>Syncs of the log and of the store take simulated time: the task on the disk thread or the sync
  * thread runs later events before it continues. Only these threads do this, because they hold no
@@ -90,6 +92,11 @@ public final class SimScheduler implements Scheduler {
     return running != null && running.name.startsWith(prefix);
   }
 
+  /** Whether an executor whose name has this prefix runs a task in place of the running one. */
+  public boolean isCalledBy(String prefix) {
+    return running != null && running.guest != null && running.guest.name.startsWith(prefix);
+  }
+
   /** Advances time by the duration of a sync, if called on the disk thread or the sync thread. */
   public void passSyncTime() {
     final SimExecutor syncing = running;
@@ -127,6 +134,8 @@ public final class SimScheduler implements Scheduler {
     private boolean isClosed;
     private boolean isRunning;
     private int heldUp; // Tasks that became due during a sync of the running one.
+    private @Nullable SimExecutor guest; // Runs a task in place of this one.
+    private int ranEarly; // Tasks that a guest has run, whose events are still to come.
 
     SimExecutor(String name) {
       this.name = name;
@@ -138,6 +147,27 @@ public final class SimScheduler implements Scheduler {
       Invariant.check(waiting.size() <= WAITING_MAX, "too many tasks wait for %s", name);
       lastNanos = Math.max(lastNanos, events.now() + random.nextLong(HOP_NANOS_MAX));
       events.at(lastNanos, this::runNext);
+    }
+
+    @Override
+    public boolean tryRun(Runnable task, BooleanSupplier goesOn) {
+      if (!isFree() || !waiting.isEmpty() || random.nextInt(4) == 0) {
+        return false;
+      }
+      guest = running;
+      run(task);
+      afterTask.run();
+      while (isFree() && !waiting.isEmpty() && goesOn.getAsBoolean()) {
+        ranEarly++;
+        run(waiting.remove());
+        afterTask.run();
+      }
+      guest = null;
+      return true;
+    }
+
+    private boolean isFree() {
+      return !isClosed && !isRunning && events.now() >= Math.max(stalledUntil, pausedUntil);
     }
 
     @Override
@@ -186,6 +216,8 @@ public final class SimScheduler implements Scheduler {
       final long notBefore = Math.max(stalledUntil, pausedUntil);
       if (isClosed) {
         waiting.clear();
+      } else if (ranEarly > 0) {
+        ranEarly--;
       } else if (isRunning) {
         heldUp++;
       } else if (events.now() < notBefore) {
