@@ -7,6 +7,9 @@ import java.nio.file.Path;
 import java.security.KeyStore.PrivateKeyEntry;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import javax.net.ssl.X509ExtendedKeyManager;
+import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The client checks the files at each TLS handshake and reads them again when they have changed.
  * Renew certificates by renaming the new files into place, so that no half-written file is read.
+ * For certificates that are not in PEM files, a manager of the JDK can take the place of a file.
  */
 public final class TlsFiles {
   /** Trusts the default trust store of the JVM and sends no client certificate. */
@@ -24,18 +28,31 @@ public final class TlsFiles {
   private final @Nullable Path certificate;
   private final @Nullable Path key;
   private final @Nullable PrivateKeyEntry secretKey;
+  private final @Nullable Supplier<X509ExtendedTrustManager> trustManager;
+  private final @Nullable Supplier<X509ExtendedKeyManager> keyManager;
 
   /**
    * @deprecated Start from {@link #DEFAULT}.
    */
   @Deprecated
   public TlsFiles(@Nullable Path trustedCa, @Nullable Path certificate, @Nullable Path key) {
+    this(trustedCa, certificate, key, null, null);
+  }
+
+  private TlsFiles(
+      @Nullable Path trustedCa,
+      @Nullable Path certificate,
+      @Nullable Path key,
+      @Nullable Supplier<X509ExtendedTrustManager> trustManager,
+      @Nullable Supplier<X509ExtendedKeyManager> keyManager) {
     if ((certificate == null) != (key == null)) {
       throw new IllegalArgumentException("certificate and key must be given together");
     }
     this.trustedCa = trustedCa;
     this.certificate = certificate;
     this.key = key;
+    this.trustManager = trustManager;
+    this.keyManager = keyManager;
     this.secretKey = null;
   }
 
@@ -43,6 +60,8 @@ public final class TlsFiles {
     this.trustedCa = null;
     this.certificate = null;
     this.key = null;
+    this.trustManager = null;
+    this.keyManager = null;
     this.secretKey = secretKey;
   }
 
@@ -59,7 +78,7 @@ public final class TlsFiles {
 
   /** Trusts the CA certificates in this file instead of the JVM's default trust store. */
   public TlsFiles withTrustedCa(Path trustedCa) {
-    return new TlsFiles(requireNonNull(trustedCa, "trustedCa"), certificate, key);
+    return new TlsFiles(requireNonNull(trustedCa, "trustedCa"), certificate, key, null, keyManager);
   }
 
   /**
@@ -71,7 +90,42 @@ public final class TlsFiles {
    */
   public TlsFiles withCertificate(Path certificate, Path key) {
     return new TlsFiles(
-        trustedCa, requireNonNull(certificate, "certificate"), requireNonNull(key, "key"));
+        trustedCa,
+        requireNonNull(certificate, "certificate"),
+        requireNonNull(key, "key"),
+        trustManager,
+        null);
+  }
+
+  /**
+   * Verifies servers by a trust manager, instead of a CA file.
+   *
+   * @param trustManager is asked during each handshake, so its result can change. It must not block
+   */
+  public TlsFiles withTrustManager(Supplier<X509ExtendedTrustManager> trustManager) {
+    return new TlsFiles(
+        null, certificate, key, requireNonNull(trustManager, "trustManager"), keyManager);
+  }
+
+  /**
+   * Authenticates the client by a key manager, instead of the files of a certificate.
+   *
+   * @param keyManager is asked several times during each handshake. It must not block, and must
+   *     return the same manager until the certificate changes
+   */
+  public TlsFiles withKeyManager(Supplier<X509ExtendedKeyManager> keyManager) {
+    return new TlsFiles(
+        trustedCa, null, null, trustManager, requireNonNull(keyManager, "keyManager"));
+  }
+
+  /** See {@link #withTrustManager}; empty if there is none. */
+  public Optional<Supplier<X509ExtendedTrustManager>> trustManager() {
+    return Optional.ofNullable(trustManager);
+  }
+
+  /** See {@link #withKeyManager}; empty if there is none. */
+  public Optional<Supplier<X509ExtendedKeyManager>> keyManager() {
+    return Optional.ofNullable(keyManager);
   }
 
   /** The trusted CA file; empty for the JVM's default trust store. */
@@ -95,9 +149,12 @@ public final class TlsFiles {
   }
 
   private List<Object> settings() {
-    return secretKey == null
+    if (secretKey != null) {
+      return List.of(secretKey.getCertificate());
+    }
+    return trustManager == null && keyManager == null
         ? List.of(trustedCa(), certificate(), key())
-        : List.of(secretKey.getCertificate());
+        : List.of(trustedCa(), certificate(), key(), trustManager(), keyManager());
   }
 
   @Override

@@ -1,51 +1,51 @@
 package io.cornerstone.client.internal.tls;
 
-import io.cornerstone.internal.input.Reloaded;
 import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Uses the certificate that the files contain at the time of the handshake. A handshake reads it
- * several times. If the files change in between, certificate and key do not match, the handshake
- * fails, and the next one succeeds.
+ * Uses the certificate that is current at the time of the handshake. A handshake reads it several
+ * times. If it changes in between, certificate and key do not match, the handshake fails, and the
+ * next one succeeds.
  */
 final class ReloadingKey extends X509ExtendedKeyManager {
-  private final Reloaded<X509ExtendedKeyManager> files;
+  private final Supplier<X509ExtendedKeyManager> current;
 
-  ReloadingKey(Reloaded<X509ExtendedKeyManager> files) {
-    this.files = files;
+  ReloadingKey(Supplier<X509ExtendedKeyManager> current) {
+    this.current = current;
   }
 
   @Override
   public @Nullable String chooseEngineClientAlias(
       String[] keyTypes, Principal @Nullable [] issuers, SSLEngine engine) {
-    return files.get().chooseEngineClientAlias(keyTypes, issuers, engine);
+    return current.get().chooseEngineClientAlias(keyTypes, issuers, engine);
   }
 
   @Override
   public @Nullable String chooseClientAlias(
       String[] keyTypes, Principal @Nullable [] issuers, Socket socket) {
-    return files.get().chooseClientAlias(keyTypes, issuers, socket);
+    return current.get().chooseClientAlias(keyTypes, issuers, socket);
   }
 
   @Override
   public String @Nullable [] getClientAliases(String keyType, Principal @Nullable [] issuers) {
-    return files.get().getClientAliases(keyType, issuers);
+    return current.get().getClientAliases(keyType, issuers);
   }
 
   @Override
   public X509Certificate @Nullable [] getCertificateChain(String alias) {
-    return files.get().getCertificateChain(alias);
+    return current.get().getCertificateChain(alias);
   }
 
   @Override
   public @Nullable PrivateKey getPrivateKey(String alias) {
-    return files.get().getPrivateKey(alias);
+    return current.get().getPrivateKey(alias);
   }
 
   @Override

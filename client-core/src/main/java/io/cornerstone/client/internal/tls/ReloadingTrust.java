@@ -1,31 +1,31 @@
 package io.cornerstone.client.internal.tls;
 
-import io.cornerstone.internal.input.Reloaded;
 import io.cornerstone.internal.input.TlsManagers;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Trusts the certificates that the files contain at the time of the handshake. */
+/** Trusts the certificates that are current at the time of the handshake. */
 final class ReloadingTrust extends X509ExtendedTrustManager {
-  private final Reloaded<X509ExtendedTrustManager> files;
+  private final Supplier<X509ExtendedTrustManager> current;
 
-  ReloadingTrust(Reloaded<X509ExtendedTrustManager> files) {
-    this.files = files;
+  ReloadingTrust(Supplier<X509ExtendedTrustManager> current) {
+    this.current = current;
   }
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
       throws CertificateException {
-    TlsManagers.checkServer(files.get(), chain, authType, engine);
+    TlsManagers.checkServer(current.get(), chain, authType, engine);
   }
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
       throws CertificateException {
-    files.get().checkServerTrusted(chain, authType, socket);
+    current.get().checkServerTrusted(chain, authType, socket);
   }
 
   /** Always refuses, because the host name cannot be verified without a connection. */
@@ -55,7 +55,7 @@ final class ReloadingTrust extends X509ExtendedTrustManager {
 
   @Override
   public X509Certificate[] getAcceptedIssuers() {
-    return files.get().getAcceptedIssuers();
+    return current.get().getAcceptedIssuers();
   }
 
   private static CertificateException ofClient() {

@@ -37,20 +37,13 @@ public final class Tls {
    * @throws IllegalArgumentException if a file cannot be read or has invalid content
    */
   public static ChannelCredentials credentials(TlsFiles files) {
-    Path certificate = files.certificate().orElse(null);
-    Path key = files.key().orElse(null);
     PrivateKeyEntry secret = files.sharedSecretKey().orElse(null);
     try {
       if (secret != null) {
         return credentials(
             TlsManagers.trust(List.of(TlsManagers.chain(secret))), TlsManagers.key(secret));
       }
-      return credentials(
-          trust(files.trustedCa().orElse(null)),
-          certificate == null || key == null
-              ? null
-              : new ReloadingKey(
-                  reloaded(List.of(certificate, key), () -> TlsManagers.key(certificate, key))));
+      return credentials(trustOf(files), keyOf(files));
     } catch (IOException | GeneralSecurityException e) {
       throw new IllegalArgumentException("TLS files cannot be used: " + TextFile.reason(e), e);
     }
@@ -77,7 +70,24 @@ public final class Tls {
   /** Verifies servers by the certificates in a file; null for the JVM's default trust store. */
   public static TrustManager trust(@Nullable Path ca) throws IOException, GeneralSecurityException {
     return new ReloadingTrust(
-        reloaded(ca == null ? List.of() : List.of(ca), () -> TlsManagers.trustFile(ca)));
+        reloaded(ca == null ? List.of() : List.of(ca), () -> TlsManagers.trustFile(ca))::get);
+  }
+
+  private static TrustManager trustOf(TlsFiles files) throws IOException, GeneralSecurityException {
+    return files.trustManager().isPresent()
+        ? new ReloadingTrust(files.trustManager().get())
+        : trust(files.trustedCa().orElse(null));
+  }
+
+  private static @Nullable KeyManager keyOf(TlsFiles files)
+      throws IOException, GeneralSecurityException {
+    Path certificate = files.certificate().orElse(null);
+    Path key = files.key().orElse(null);
+    if (certificate == null || key == null) {
+      return files.keyManager().map(ReloadingKey::new).orElse(null);
+    }
+    return new ReloadingKey(
+        reloaded(List.of(certificate, key), () -> TlsManagers.key(certificate, key))::get);
   }
 
   private static <T> Reloaded<T> reloaded(List<Path> files, Source.Reader<T> reader)
