@@ -4,12 +4,26 @@ import io.cornerstone.client.Client;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.spring.internal.ClientConfigs;
+import io.cornerstone.spring.internal.ClusterProbe;
 import io.cornerstone.spring.internal.CornerstoneProperties;
+import io.cornerstone.spring.internal.EmbeddedMembers;
+import io.cornerstone.spring.internal.Instrumentation;
+import io.cornerstone.spring.internal.PropertiesConnectionDetails;
+import io.cornerstone.spring.internal.PropertyNames;
+import io.cornerstone.spring.internal.SetupException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.ssl.DefaultSslBundleRegistry;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
@@ -21,19 +35,70 @@ public final class CornerstoneAutoConfiguration {
   CornerstoneAutoConfiguration() {}
 
   @Bean
-  @ConditionalOnMissingBean
-  Client cornerstoneClient(Environment environment) {
-    return Client.connect(ClientConfigs.from(Binder.get(environment)));
+  @ConditionalOnBooleanProperty("cornerstone.embedded.enabled")
+  EmbeddedMembers.Share cornerstoneEmbeddedMember(CornerstoneProperties properties) {
+    return EmbeddedMembers.share(properties.embedded());
   }
 
   @Bean
   @ConditionalOnMissingBean
-  Coordinator cornerstoneCoordinator(Client client, CornerstoneProperties properties) {
-    CoordinatorOptions options =
-        CoordinatorOptions.DEFAULT
-            .withSessionTtl(properties.sessionTtl())
-            .withCloseTimeout(properties.closeTimeout());
-    String name = properties.instanceName();
-    return Coordinator.of(client, name == null ? options : options.withInstanceName(name));
+  CornerstoneConnectionDetails cornerstoneConnectionDetails(
+      CornerstoneProperties properties,
+      Optional<EmbeddedMembers.Share> embedded,
+      ObjectProvider<SslBundles> bundles) {
+    if (embedded.isPresent()) {
+      return embedded.get().member();
+    }
+    // Looked up once, because a handshake must not wait for the bean factory.
+    Map<String, SslBundle> latest = new ConcurrentHashMap<>();
+    return new PropertiesConnectionDetails(
+        properties,
+        name ->
+            latest.computeIfAbsent(
+                name,
+                absent -> {
+                  SslBundles registry = bundles.getIfAvailable(DefaultSslBundleRegistry::new);
+                  registry.addBundleUpdateHandler(name, renewed -> latest.put(name, renewed));
+                  return registry.getBundle(name);
+                }));
+  }
+
+  @Bean
+  @ConditionalOnMissingBean
+  Client cornerstoneClient(
+      CornerstoneProperties properties,
+      CornerstoneConnectionDetails details,
+      Environment environment,
+      ObjectProvider<Instrumentation> instrumentations) {
+    PropertyNames.check(environment);
+    Client client = Client.connect(ClientConfigs.of(properties, details));
+    try {
+      instrumentations.forEach(instrumentation -> instrumentation.observe(client));
+      Duration timeout = properties.awaitCluster();
+      if (timeout != null) {
+        ClusterProbe.awaitCluster(client, timeout);
+      }
+      return client;
+    } catch (RuntimeException e) {
+      client.close();
+      throw e;
+    }
+  }
+
+  @Bean
+  @ConditionalOnMissingBean
+  Coordinator cornerstoneCoordinator(
+      Client client, CornerstoneProperties properties, Environment environment) {
+    CoordinatorOptions options = CoordinatorOptions.DEFAULT;
+    String application = environment.getProperty("spring.application.name", "");
+    String name =
+        Objects.requireNonNullElse(
+            properties.instanceName(),
+            (application.isEmpty() ? "" : application + ", ") + options.instanceName());
+    options = SetupException.set("instance-name", options::withInstanceName, name);
+    options = SetupException.set("session-ttl", options::withSessionTtl, properties.sessionTtl());
+    options =
+        SetupException.set("close-timeout", options::withCloseTimeout, properties.closeTimeout());
+    return Coordinator.of(client, options);
   }
 }

@@ -2,30 +2,101 @@ package io.cornerstone.spring.internal;
 
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Credentials;
+import io.cornerstone.spring.CornerstoneConnectionDetails;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.springframework.boot.autoconfigure.ssl.JksSslBundleProperties;
+import org.springframework.boot.autoconfigure.ssl.PemSslBundleProperties;
+import org.springframework.boot.autoconfigure.ssl.PropertiesSslBundle;
+import org.springframework.boot.autoconfigure.ssl.SslProperties;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.ssl.NoSuchSslBundleException;
+import org.springframework.boot.ssl.SslBundle;
 
 /** Creates the configuration of a client from the application's settings. */
 public final class ClientConfigs {
   private ClientConfigs() {}
 
   /**
-   * Reads {@code cornerstone.*}; works before an application context exists.
+   * Reads {@code cornerstone.*}; works before an application context exists. Starts the embedded
+   * member if that is enabled, and the context takes it over.
    *
    * @throws SetupException if a setting is invalid
    */
   public static ClientConfig from(Binder binder) {
     CornerstoneProperties properties = CornerstoneProperties.bind(binder);
-    ClientConfig config =
-        ClientConfig.DEFAULT
-            .withEndpoints(properties.endpoints())
-            .withKeyPrefix(properties.keyPrefix())
-            .withCallTimeout(properties.callTimeout())
-            .withConnectTimeout(properties.connectTimeout())
-            .withMemberSyncInterval(properties.memberSyncInterval());
-    String user = properties.username();
-    String password = properties.password();
-    return user == null
-        ? config
-        : config.withCredentials(new Credentials(user, password == null ? "" : password));
+    return of(
+        properties,
+        properties.embedded().enabled()
+            ? EmbeddedMembers.startEarly(properties.embedded())
+            : new PropertiesConnectionDetails(properties, SingletonBundle.of(binder)));
+  }
+
+  /**
+   * Takes the connection from the details, and all else from the properties.
+   *
+   * @throws SetupException if a setting is invalid
+   */
+  public static ClientConfig of(
+      CornerstoneProperties properties, CornerstoneConnectionDetails details) {
+    ClientConfig config = ClientConfig.DEFAULT.withKeyPrefix(properties.keyPrefix());
+    config = SetupException.set("endpoints", config::withEndpoints, details.getEndpoints());
+    config = SetupException.set("call-timeout", config::withCallTimeout, properties.callTimeout());
+    config =
+        SetupException.set(
+            "connect-timeout", config::withConnectTimeout, properties.connectTimeout());
+    config =
+        SetupException.set(
+            "member-sync-interval",
+            config::withMemberSyncInterval,
+            properties.memberSyncInterval());
+    return withTls(withCredentials(config, details), details);
+  }
+
+  private static ClientConfig withCredentials(
+      ClientConfig config, CornerstoneConnectionDetails details) {
+    String user = Objects.requireNonNullElse(details.getUsername(), "");
+    String password = Objects.requireNonNullElse(details.getPassword(), "");
+    if (user.isEmpty() && !password.isEmpty()) {
+      throw SetupException.invalid("cornerstone.password", "it needs cornerstone.username too");
+    }
+    return user.isEmpty() ? config : config.withCredentials(new Credentials(user, password));
+  }
+
+  private static ClientConfig withTls(ClientConfig config, CornerstoneConnectionDetails details) {
+    SslBundle bundle = details.getSslBundle();
+    if (bundle == null) {
+      return config;
+    }
+    if (config.endpoints().stream().anyMatch(url -> url.matches("(?i)(http|dns)://.*"))) {
+      throw SetupException.invalid(
+          "cornerstone.endpoints",
+          "http and dns endpoints are never encrypted, but an SSL bundle is set; write host:port, https or dns+https");
+    }
+    return config.withTls(BundleTls.of(details, bundle));
+  }
+
+  /** Reads the one bundle of a client from the properties, since Boot's registry is a bean. */
+  private static final class SingletonBundle {
+    static Function<String, SslBundle> of(Binder binder) {
+      Map<String, SslBundle> known = new ConcurrentHashMap<>();
+      return name -> known.computeIfAbsent(name, absent -> read(binder, name));
+    }
+
+    private static SslBundle read(Binder binder, String name) {
+      SslProperties.Bundles all =
+          binder.bindOrCreate("spring.ssl", SslProperties.class).getBundle();
+      PemSslBundleProperties pem = all.getPem().get(name);
+      JksSslBundleProperties jks = all.getJks().get(name);
+      if (pem != null) {
+        return PropertiesSslBundle.get(pem);
+      }
+      if (jks != null) {
+        return PropertiesSslBundle.get(jks);
+      }
+      throw new NoSuchSslBundleException(name, "no such bundle");
+    }
   }
 }

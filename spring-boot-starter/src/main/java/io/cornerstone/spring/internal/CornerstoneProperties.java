@@ -26,6 +26,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param awaitCluster Time that the start waits for the cluster before it fails. By default the
  *     application starts without the cluster.
  * @param ssl Encryption.
+ * @param embedded A member inside the application.
  */
 @ConfigurationProperties("cornerstone")
 public record CornerstoneProperties(
@@ -41,7 +42,8 @@ public record CornerstoneProperties(
     @DefaultValue("5s") Duration closeTimeout,
     @Nullable String instanceName,
     @Nullable Duration awaitCluster,
-    @DefaultValue Ssl ssl) {
+    @DefaultValue Ssl ssl,
+    @DefaultValue Embedded embedded) {
 
   /**
    * Encryption.
@@ -49,6 +51,20 @@ public record CornerstoneProperties(
    * @param bundle Name of the SSL bundle with the trusted certificates and the client's key.
    */
   public record Ssl(@Nullable String bundle) {}
+
+  /**
+   * A member inside the application.
+   *
+   * @param enabled Whether the application runs a member and uses it instead of the endpoints.
+   * @param dataDir Directory of the member's data. By default the data is temporary.
+   * @param port Port for clients on the loopback interface. Zero for a free one.
+   * @param historyKept Age above which old revisions are compacted.
+   */
+  public record Embedded(
+      @DefaultValue("false") boolean enabled,
+      @Nullable String dataDir,
+      @DefaultValue("0") int port,
+      @DefaultValue("1h") Duration historyKept) {}
 
   /** Reads the settings without an application context. */
   public static CornerstoneProperties bind(Binder binder) {

@@ -1,5 +1,6 @@
 package io.cornerstone.spring.internal;
 
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A mistake that ends the start. Boot prints its description and action, without a stack trace. */
@@ -21,6 +22,15 @@ public final class SetupException extends IllegalStateException {
   public static SetupException invalid(String property, @Nullable String reason) {
     return new SetupException(
         "The property " + property + " is invalid: " + reason, "Correct " + property + ".");
+  }
+
+  /** Calls a setter with the value of {@code cornerstone.<name>}, and names that if it refuses. */
+  public static <V, T> T set(String name, Function<V, T> setter, V value) {
+    try {
+      return setter.apply(value);
+    } catch (IllegalArgumentException e) {
+      throw invalid("cornerstone." + name, e.getMessage());
+    }
   }
 
   public String action() {

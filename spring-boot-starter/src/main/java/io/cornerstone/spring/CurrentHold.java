@@ -1,0 +1,18 @@
+package io.cornerstone.spring;
+
+import io.cornerstone.recipes.CoordinatedHold;
+import io.cornerstone.spring.internal.methods.ThreadHold;
+
+/** The hold under which a method with {@link UnderLock} or {@link LeaderOnly} runs. */
+public final class CurrentHold {
+  private CurrentHold() {}
+
+  /**
+   * Returns the hold of the innermost such method on this thread, for fenced writes.
+   *
+   * @throws IllegalStateException if the thread is in no such method
+   */
+  public static CoordinatedHold get() {
+    return ThreadHold.get();
+  }
+}

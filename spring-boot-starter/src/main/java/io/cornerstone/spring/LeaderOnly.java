@@ -1,0 +1,35 @@
+package io.cornerstone.spring;
+
+import io.cornerstone.recipes.Coordinator;
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import java.util.Optional;
+
+/**
+ * Runs a method of a bean only on the instance that leads an election. Elsewhere a call does
+ * nothing, so the method must return {@code void} or an {@link Optional}, which is then empty.
+ *
+ * <pre>{@code
+ * @Scheduled(fixedDelay = 1000)
+ * @LeaderOnly("outbox")
+ * public void relay() { … }
+ * }</pre>
+ *
+ * <p>The instance campaigns while its context runs, and keeps the leadership between calls. A
+ * running call is interrupted before the leadership passes on; after a loss it throws {@link
+ * HoldLostException}. {@link CurrentHold} has the leadership. Only calls through the bean's proxy
+ * count.
+ */
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.METHOD)
+public @interface LeaderOnly {
+  /**
+   * The name of the election, as in {@link Coordinator#lead}; may contain properties as {@code
+   * ${…}}. Methods with the same name run on the same instance.
+   */
+  String value();
+}

@@ -1,0 +1,34 @@
+package io.cornerstone.spring;
+
+import io.cornerstone.recipes.queue.Delivery;
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Passes the items of a {@linkplain Coordinator#queue queue} to a method of a singleton bean.
+ *
+ * <pre>{@code
+ * @QueueListener("mails")
+ * public void send(Mail mail) { … }
+ * }</pre>
+ *
+ * <p>The method returns {@code void}. Its one parameter is the payload, which {@link JsonCodecs}
+ * reads, or a {@link Delivery} of it. An item is done when the method returns. If the method throws
+ * or the instance dies, the item is delivered again, so handling it twice must be harmless.
+ */
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.METHOD)
+public @interface QueueListener {
+  /** The name of the queue; may contain properties as {@code ${…}}. */
+  String value();
+
+  /** How many items this instance handles at the same time; may be a property. */
+  String concurrency() default "1";
+
+  /** The number of deliveries after which an item is a dead letter; may be a property. */
+  String deliveriesMax() default "10";
+}

@@ -1,0 +1,52 @@
+package io.cornerstone.spring;
+
+import io.cornerstone.recipes.HoldLostException;
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+
+/**
+ * Runs a method of a bean under a {@linkplain Coordinator#lock lock} of the cluster.
+ *
+ * <pre>{@code
+ * @UnderLock("accounts/#{#account}")
+ * public void book(String account, long cents) throws InterruptedException {
+ *   CurrentHold.get().write(Op.put("bookings/" + account, Long.toString(cents)));
+ * }
+ * }</pre>
+ *
+ * <p>The lock is reentrant. It is taken before a transaction of {@code @Transactional} begins, and
+ * released after it has ended. The thread is interrupted before the hold becomes unsafe, and the
+ * call then throws {@link HoldLostException}. If the wait is interrupted and the method does not
+ * declare {@link InterruptedException}, the call throws {@link CancellationException}, and the
+ * thread stays interrupted.
+ *
+ * <p>As with Spring's own annotations, only calls through the bean's proxy count, not those on
+ * {@code this}.
+ */
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.METHOD)
+public @interface UnderLock {
+  /**
+   * The name of the lock. It may contain properties as {@code ${…}}, and expressions as {@code
+   * #{…}}, in which the arguments are {@code #name} or {@code #p0}, and beans are {@code @name}.
+   */
+  String value();
+
+  /**
+   * How long a call waits for the lock before it throws {@link LockTimeoutException}, such as
+   * {@code 500ms}; may be a property.
+   */
+  String timeout() default "10s";
+
+  /**
+   * Whether a call returns at once, without running the method, if the lock is not free. The method
+   * must return {@code void} or an {@link Optional}, which is then empty.
+   */
+  boolean skipIfHeld() default false;
+}

@@ -1,0 +1,49 @@
+package io.cornerstone.spring.internal;
+
+import io.cornerstone.spring.CornerstoneConnectionDetails;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.ssl.NoSuchSslBundleException;
+import org.springframework.boot.ssl.SslBundle;
+
+/** The connection that the properties describe. */
+public final class PropertiesConnectionDetails implements CornerstoneConnectionDetails {
+  private final CornerstoneProperties properties;
+  private final Function<String, SslBundle> bundles;
+
+  /**
+   * @param bundles finds a bundle by its name, or throws {@link NoSuchSslBundleException}
+   */
+  public PropertiesConnectionDetails(
+      CornerstoneProperties properties, Function<String, SslBundle> bundles) {
+    this.properties = properties;
+    this.bundles = bundles;
+  }
+
+  @Override
+  public List<String> getEndpoints() {
+    return properties.endpoints();
+  }
+
+  @Override
+  public @Nullable String getUsername() {
+    return properties.username();
+  }
+
+  @Override
+  public @Nullable String getPassword() {
+    return properties.password();
+  }
+
+  @Override
+  public @Nullable SslBundle getSslBundle() {
+    String name = properties.ssl().bundle();
+    try {
+      return name == null || name.isEmpty() ? null : bundles.apply(name);
+    } catch (NoSuchSslBundleException e) {
+      throw SetupException.invalid(
+          "cornerstone.ssl.bundle", "spring.ssl.bundle has no bundle named " + name);
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package io.cornerstone.spring.internal.actuator;
+
+import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.spring.CornerstoneAutoConfiguration;
+import io.cornerstone.spring.internal.CornerstoneProperties;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+
+/** Adds what the application's libraries can use: health, meters and an endpoint. */
+@AutoConfiguration(after = CornerstoneAutoConfiguration.class)
+@ConditionalOnBean({Coordinator.class, CornerstoneProperties.class})
+final class ActuatorAutoConfiguration {
+  @Bean
+  @Conditional(HealthIndicatorFactory.IsEnabled.class)
+  @ConditionalOnMissingBean(name = {"cornerstoneHealthIndicator", "cornerstoneHealthContributor"})
+  static HealthIndicatorFactory cornerstoneHealthIndicator(
+      ObjectProvider<Coordinator> coordinator) {
+    // A factory is created to learn its type, which is too early for its dependencies.
+    return new HealthIndicatorFactory(() -> ClusterHealth.check(coordinator.getObject()));
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(MeterBinder.class)
+  static final class WithMicrometer {
+    @Bean
+    Meters cornerstoneMeters() {
+      return new Meters();
+    }
+  }
+}

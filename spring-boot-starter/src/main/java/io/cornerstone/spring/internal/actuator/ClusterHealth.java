@@ -1,0 +1,34 @@
+package io.cornerstone.spring.internal.actuator;
+
+import io.cornerstone.client.Diagnosis;
+import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.spring.internal.ClusterProbe;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+
+/** Up while the cluster answers a linearizable read, which needs a majority of its members. */
+final class ClusterHealth {
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+  private ClusterHealth() {}
+
+  static HealthIndicatorFactory.Report check(Coordinator coordinator) {
+    Map<String, Object> details = new LinkedHashMap<>();
+    try {
+      ClusterProbe.failure(coordinator.client(), TIMEOUT)
+          .ifPresent(failure -> details.put("error", String.valueOf(failure.getMessage())));
+      details.put(
+          "connected",
+          coordinator.client().diagnose().join().endpoints().stream()
+              .filter(Diagnosis.Endpoint::isConnected)
+              .map(Diagnosis.Endpoint::address)
+              .toList());
+    } catch (CompletionException e) { // The client is closed.
+      details.putIfAbsent("error", String.valueOf(e.getMessage()));
+    }
+    details.put("session", coordinator.sessions().current().isPresent());
+    return new HealthIndicatorFactory.Report(!details.containsKey("error"), details);
+  }
+}

@@ -1,0 +1,121 @@
+package io.cornerstone.spring.internal.methods;
+
+import static java.util.Objects.requireNonNull;
+
+import io.cornerstone.recipes.CoordinatedHold;
+import io.cornerstone.recipes.CoordinatedLock;
+import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.spring.LockTimeoutException;
+import io.cornerstone.spring.UnderLock;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeoutException;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.boot.convert.DurationStyle;
+import org.springframework.context.expression.BeanFactoryResolver;
+import org.springframework.context.expression.MethodBasedEvaluationContext;
+import org.springframework.core.DefaultParameterNameDiscoverer;
+import org.springframework.core.ParameterNameDiscoverer;
+import org.springframework.core.env.Environment;
+import org.springframework.expression.Expression;
+import org.springframework.expression.ParserContext;
+import org.springframework.expression.common.CompositeStringExpression;
+import org.springframework.expression.spel.standard.SpelExpressionParser;
+import org.springframework.util.ReflectionUtils;
+
+/** A method with {@link UnderLock}. */
+final class LockedMethod {
+  private static final SpelExpressionParser PARSER = new SpelExpressionParser();
+  private static final ParameterNameDiscoverer PARAMETERS = new DefaultParameterNameDiscoverer();
+
+  private final Method method;
+  private final BeanFactory beans;
+  private final List<Expression> nameParts;
+  private final Duration timeout;
+  private final boolean skipsIfHeld;
+
+  LockedMethod(Method method, UnderLock annotation, BeanFactory beans, Environment environment) {
+    Methods.requireInterceptable(UnderLock.class, method);
+    Methods.requireBlocking(UnderLock.class, method);
+    if (annotation.skipIfHeld()) {
+      Methods.requireSkippable(UnderLock.class, method);
+    }
+    this.method = method;
+    this.beans = beans;
+    this.nameParts =
+        Methods.attribute(
+            UnderLock.class, method, environment, annotation.value(), LockedMethod::parseName);
+    this.timeout =
+        Methods.attribute(
+            UnderLock.class, method, environment, annotation.timeout(), LockedMethod::parseTimeout);
+    this.skipsIfHeld = annotation.skipIfHeld();
+  }
+
+  private static List<Expression> parseName(String text) {
+    if (!text.contains("#{") && text.matches("(?s)(.*[\\s+(])?#\\p{Alpha}.*")) {
+      // The habit of @Cacheable: all calls would share one lock with this text as its name.
+      throw new IllegalArgumentException("an expression needs braces, as in orders/#{#id}");
+    }
+    Expression name = PARSER.parseExpression(Methods.name(text), ParserContext.TEMPLATE_EXPRESSION);
+    return name instanceof CompositeStringExpression parts
+        ? List.of(parts.getExpressions())
+        : List.of(name);
+  }
+
+  private static Duration parseTimeout(String text) {
+    Duration timeout = DurationStyle.detectAndParse(text);
+    if (timeout.isNegative() || timeout.isZero()) {
+      throw new IllegalArgumentException("the timeout must be positive");
+    }
+    return timeout;
+  }
+
+  @Nullable Object invoke(Coordinator coordinator, MethodInvocation invocation) throws Throwable {
+    CoordinatedLock lock = coordinator.lock(name(invocation));
+    List<@Nullable Object> result = new ArrayList<>(1);
+    CoordinatedHold.Work<ThreadHold.MethodFailure> work =
+        hold -> result.add(ThreadHold.proceed(hold, invocation::proceed));
+    try {
+      if (!skipsIfHeld) {
+        lock.run(timeout, work);
+      } else if (!lock.runIfFree(work)) {
+        return Methods.skipped(method);
+      }
+      return result.get(0);
+    } catch (ThreadHold.MethodFailure e) {
+      throw e.unwrap();
+    } catch (TimeoutException e) {
+      throw new LockTimeoutException(e);
+    } catch (InterruptedException e) {
+      if (ReflectionUtils.declaresException(invocation.getMethod(), InterruptedException.class)) {
+        throw e;
+      }
+      Thread.currentThread().interrupt();
+      throw new CancellationException(method.getName() + " was interrupted").initCause(e);
+    }
+  }
+
+  /** Refuses null, which a misspelled argument also gives: unrelated calls would share a lock. */
+  private String name(MethodInvocation invocation) {
+    MethodBasedEvaluationContext context =
+        new MethodBasedEvaluationContext(
+            requireNonNull(invocation.getThis()), method, invocation.getArguments(), PARAMETERS);
+    context.setBeanResolver(new BeanFactoryResolver(beans));
+    StringBuilder name = new StringBuilder();
+    for (Expression part : nameParts) {
+      String text = part.getValue(context, String.class);
+      if (text == null) {
+        throw new IllegalArgumentException(
+            "%s is null in the name of the lock of %s; names of arguments need the compiler's flag -parameters"
+                .formatted(part.getExpressionString(), method.getName()));
+      }
+      name.append(text);
+    }
+    return name.toString();
+  }
+}

@@ -1,0 +1,114 @@
+package io.cornerstone.spring.internal.testing;
+
+import io.cornerstone.client.Client;
+import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.spring.CornerstoneConnectionDetails;
+import io.cornerstone.spring.internal.SetupException;
+import io.cornerstone.spring.test.AutoConfigureTestCluster;
+import io.cornerstone.testkit.cluster.Capability;
+import io.cornerstone.testkit.cluster.TestCluster;
+import io.cornerstone.testkit.cluster.TestClusterConfig;
+import io.cornerstone.testkit.namespace.TestNamespace;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.test.context.event.AfterTestMethodEvent;
+
+/** The cluster of one context, and the properties that lead the application to it. */
+final class ContextCluster extends MapPropertySource implements DisposableBean {
+  static final String NAME = "cornerstoneTestCluster";
+
+  private final @Nullable TestCluster own;
+  private final Runnable closer;
+  private final List<String> endpoints;
+
+  private ContextCluster(
+      List<String> endpoints, String prefix, @Nullable TestCluster own, Runnable closer) {
+    super(
+        NAME,
+        Map.of(
+            "cornerstone.endpoints", String.join(",", endpoints),
+            "cornerstone.key-prefix", prefix,
+            "cornerstone.username", "",
+            "cornerstone.password", "",
+            "cornerstone.ssl.bundle", "",
+            "cornerstone.embedded.enabled", "false"));
+    this.endpoints = endpoints;
+    this.own = own;
+    this.closer = closer;
+  }
+
+  static ContextCluster open(AutoConfigureTestCluster settings) {
+    for (String entry : settings.keys()) {
+      if (entry.indexOf('=') < 1) {
+        throw new IllegalArgumentException(
+            "keys of @AutoConfigureTestCluster are key=value, not " + entry);
+      }
+    }
+    TestClusterConfig config = TestClusterConfig.DEFAULT.withMembers(settings.members());
+    if (!settings.faults()) {
+      TestNamespace keys = TestNamespace.open(config);
+      put(settings.keys(), keys::newClient);
+      return new ContextCluster(keys.endpoints(), keys.prefix(), null, keys::close);
+    }
+    boolean hasLinks = config.backend().capabilities().contains(Capability.LINKS);
+    TestCluster cluster = TestCluster.start(hasLinks ? config.withLinkFaults() : config);
+    put(settings.keys(), cluster::newClient);
+    return new ContextCluster(cluster.endpoints(), "", cluster, cluster::close);
+  }
+
+  private static void put(String[] entries, Supplier<Client> clients) {
+    if (entries.length > 0) {
+      try (Client client = clients.get()) {
+        for (String entry : entries) {
+          String[] parts = entry.split("=", 2);
+          client.kv().put(parts[0], parts[1]).join();
+        }
+      }
+    }
+  }
+
+  void addTo(ConfigurableApplicationContext context) {
+    DefaultListableBeanFactory beans = (DefaultListableBeanFactory) context.getBeanFactory();
+    beans.registerDisposableBean(NAME, this); // The first to be registered is the last to close.
+    RootBeanDefinition details =
+        new RootBeanDefinition(CornerstoneConnectionDetails.class, () -> () -> endpoints);
+    details.setPrimary(true);
+    beans.registerBeanDefinition(NAME + "ConnectionDetails", details);
+    SmartInitializingSingleton check = () -> requireConnected(beans);
+    beans.registerSingleton(NAME + "Check", check);
+    TestCluster cluster = own;
+    if (cluster != null) {
+      beans.registerSingleton("testCluster", cluster);
+      beans.registerSingleton("testClusterFaults", cluster.faults());
+      context.addApplicationListener(
+          event -> {
+            if (event instanceof AfterTestMethodEvent) {
+              cluster.restartAll();
+            }
+          });
+    }
+  }
+
+  /** A coordinator of the application's own making could still work on a real cluster. */
+  private void requireConnected(DefaultListableBeanFactory beans) {
+    Coordinator coordinator = beans.getBeanProvider(Coordinator.class).getIfUnique();
+    if (coordinator != null && !coordinator.client().config().endpoints().equals(endpoints)) {
+      throw new SetupException(
+          "The application's own Client or Coordinator does not use the cluster of the test.",
+          "Take its endpoints from the bean CornerstoneConnectionDetails, and its prefix from cornerstone.key-prefix.");
+    }
+  }
+
+  @Override
+  public void destroy() {
+    closer.run();
+  }
+}

@@ -1,0 +1,41 @@
+package io.cornerstone.spring.test;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Gives the context of a test a real cluster, instead of the one in its properties.
+ *
+ * <pre>{@code
+ * @SpringBootTest
+ * @AutoConfigureTestCluster
+ * class OrdersTest {
+ *   @Autowired Client client; // Sees the keys of the application.
+ * }
+ * }</pre>
+ *
+ * <p>By default all contexts of a JVM share one cluster, and each has keys of its own. They live as
+ * long as the context, so tests with a cached context share them. The system property {@code
+ * cornerstone.backend} chooses the kind of cluster. Needs {@code cornerstone-client-testkit}.
+ */
+@Documented
+@Inherited
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+public @interface AutoConfigureTestCluster {
+  /** Number of members. */
+  int members() default 1;
+
+  /**
+   * Whether the context has a cluster of its own, which its tests may break. The context then has
+   * the beans {@code TestCluster} and {@code Faults}. Faults end with their test.
+   */
+  boolean faults() default false;
+
+  /** Keys that exist before the application imports its configuration, as {@code key=value}. */
+  String[] keys() default {};
+}

@@ -1,0 +1,69 @@
+package io.cornerstone.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.client.Client;
+import io.cornerstone.spring.test.AutoConfigureTestCluster;
+import io.cornerstone.testkit.cluster.TestCluster;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+
+/** Asks over HTTP, which is the same in Boot 3 and 4. */
+@SpringBootTest(
+    classes = ActuatorTest.Shop.class,
+    webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
+    properties = {
+      "server.address=127.0.0.1",
+      "spring.application.name=shop",
+      "spring.cloud.discovery.enabled=false",
+      "management.endpoints.web.exposure.include=*",
+      "management.endpoint.health.show-details=always",
+      "management.endpoint.health.probes.enabled=true"
+    })
+@AutoConfigureTestCluster(faults = true)
+class ActuatorTest {
+  private final HttpClient http = HttpClient.newHttpClient();
+  private final String base;
+
+  @Configuration(proxyBeanMethods = false)
+  @EnableAutoConfiguration
+  static class Shop {}
+
+  ActuatorTest(@Autowired Environment environment) {
+    base = "http://127.0.0.1:" + environment.getProperty("local.server.port") + "/actuator/";
+  }
+
+  private HttpResponse<String> get(String path) throws IOException, InterruptedException {
+    return http.send(
+        HttpRequest.newBuilder(URI.create(base + path)).build(),
+        HttpResponse.BodyHandlers.ofString());
+  }
+
+  @Test
+  void isDownButAliveWithoutTheCluster(@Autowired TestCluster cluster) throws Exception {
+    Contexts.until(() -> get("health/cornerstone").statusCode() == 200);
+    assertThat(get("health/cornerstone").body()).contains("\"UP\"", cluster.endpoints().get(0));
+
+    var unused = cluster.faults().clients(cluster.member(0)).cut();
+    assertThat(get("health/cornerstone").body()).contains("\"DOWN\"", "\"error\"");
+    assertThat(get("health/liveness").statusCode()).isEqualTo(200);
+    assertThat(get("health/readiness").statusCode()).isEqualTo(200);
+  }
+
+  @Test
+  void hasTheMetersOfTheClient(@Autowired Client client) throws Exception {
+    client.kv().withTimeout(Duration.ofSeconds(30)).put("a", "b").join();
+    Contexts.until(() -> get("metrics/etcd.client.calls").body().contains("Put"));
+    Contexts.until(() -> get("metrics/etcd.client.leases").body().contains("\"value\":1.0"));
+  }
+}

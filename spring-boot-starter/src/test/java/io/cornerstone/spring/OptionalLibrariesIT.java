@@ -1,0 +1,126 @@
+package io.cornerstone.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.cornerstone.testkit.junit.WithCluster;
+import io.cornerstone.testkit.namespace.TestNamespace;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Starts an application without all optional libraries, and with each one alone. The jars are
+ * really absent, so a class that names one of them too early fails.
+ */
+@WithCluster
+@EnabledIfSystemProperty(
+    named = "cornerstone.libraries",
+    matches = "true",
+    disabledReason = "tools/spring/test runs it")
+class OptionalLibrariesIT {
+  /**
+   * @param jars the beginning of the names of the library's jars, and of those that it needs
+   * @param bean a part of the name or type of a bean that comes with the library
+   */
+  private enum Library {
+    NONE("\\s", "cornerstoneCoordinator"),
+    ACTUATOR("spring-boot-(actuator|health)|micrometer-(commons|observation)", "HealthIndicator"),
+    MICROMETER("micrometer-", "Meters"),
+    JACKSON("jackson-|spring-boot-jackson", "Jackson"),
+    SHEDLOCK("shedlock-core", "LockProvider"),
+    INTEGRATION(
+        "spring-(integration|messaging|tx|retry)|react|micrometer-(commons|observation)",
+        "LockRegistry"),
+    CLOUD_COMMONS("spring-cloud-commons|spring-security-crypto", "DiscoveryClient"),
+    CLOUD_CONTEXT("spring-cloud-context|spring-security-crypto", "cornerstoneCoordinator"),
+    SERVER("cornerstone-server-embedded", "EmbeddedMember");
+
+    final String jars;
+    final String bean;
+
+    Library(String jars, String bean) {
+      this.jars = jars;
+      this.bean = bean;
+    }
+  }
+
+  private static final String REQUIRED =
+      "test-classes|cornerstone-(client-core|client-recipes|spring-boot-starter)-"
+          + "|spring-(core|jcl|beans|context|aop|expression|boot|boot-autoconfigure)-\\d|commons-logging"
+          + "|micrometer-(commons|observation)|slf4j-api|resilience4j|jspecify";
+
+  /** Loaded once, since it takes longer than all else and knows nothing of the libraries. */
+  private static final ClassLoader GRPC =
+      loader("grpc-|proto|guava|failureaccess|perfmark|gson", ClassLoader.getPlatformClassLoader());
+
+  private static URLClassLoader loader(String jars, ClassLoader parent) {
+    List<URL> urls = new ArrayList<>();
+    for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+      File file = new File(entry);
+      if (file.getName().matches("(" + jars + ").*")) {
+        try {
+          urls.add(file.toURI().toURL());
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
+      }
+    }
+    return new URLClassLoader(urls.toArray(URL[]::new), parent);
+  }
+
+  private static String beansWith(String jars, String... arguments) throws Exception {
+    ClassLoader before = Thread.currentThread().getContextClassLoader();
+    ClassLoader loader =
+        loader(REQUIRED + "|" + jars, GRPC); // Threads may still end, so it stays open.
+    Thread.currentThread().setContextClassLoader(loader);
+    try {
+      return loader
+          .loadClass(BareApplication.class.getName())
+          .getMethod("run", String[].class)
+          .invoke(null, (Object) arguments)
+          .toString();
+    } finally {
+      Thread.currentThread().setContextClassLoader(before);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void switchesOnWhatTheLibraryAllowsAndNothingElse(Library library, TestNamespace keys)
+      throws Exception {
+    String beans =
+        beansWith(
+            library.jars + (library == Library.SERVER ? "|jose4j" : ""),
+            "--spring.main.banner-mode=off",
+            "--cornerstone.endpoints=" + keys.endpoints().get(0),
+            "--cornerstone.key-prefix=" + keys.prefix(),
+            "--cornerstone.embedded.enabled=" + (library == Library.SERVER));
+    assertThat(beans).contains(library.bean);
+    for (Library other : Library.values()) {
+      if (other != library && !other.bean.equals(Library.NONE.bean)) {
+        assertThat(beans).doesNotContain(other.bean);
+      }
+    }
+  }
+
+  @Test
+  void explainsAnEmbeddedMemberWithoutTheServer() {
+    assertThatThrownBy(
+            () ->
+                beansWith(
+                    Library.NONE.jars,
+                    "--spring.main.banner-mode=off",
+                    "--cornerstone.embedded.enabled=true"))
+        .rootCause()
+        .hasMessageContaining("the server is not on the class path");
+  }
+}
