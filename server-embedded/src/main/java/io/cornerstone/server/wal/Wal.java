@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Everything appended between two syncs is one batch, with one write and one sync. After a
  * crash, a batch exists completely or not at all; if its sync had returned, it exists. {@code
- * docs/wal-format.md} describes the files.
+ * docs/internals/wal-format.md} describes the files.
  *
  * <p>Not thread-safe. After the first disk failure, all calls fail, because a failed sync leaves it
  * unknown which data is durable.

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
 /**
- * The first sector of a segment file; see {@code docs/wal-format.md}.
+ * The first sector of a segment file; see {@code docs/internals/wal-format.md}.
  *
  * @param begins whether the log begins with this segment, so that earlier ones are ignored
  * @param firstBatch number of the first batch in this segment
