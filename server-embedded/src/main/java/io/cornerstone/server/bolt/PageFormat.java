@@ -5,7 +5,8 @@ package io.cornerstone.server.bolt;
  *
  * <p>A page starts with its id (8 bytes), flags (2), element count (2) and number of overflow pages
  * (4). Elements of 16 bytes follow, then their keys and values. An element contains the offset of
- * its key relative to the element itself. {@code docs/snapshot-file.md} describes the whole format.
+ * its key relative to the element itself. {@code docs/internals/snapshot-format.md} describes the
+ * whole format.
  */
 final class PageFormat {
   static final int MAGIC = 0xED0CDAED;

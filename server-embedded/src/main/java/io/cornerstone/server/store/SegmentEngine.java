@@ -19,7 +19,8 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The revision store on disk: a log in segment files, described in {@code docs/internals/store-format.md}.
+ * The revision store on disk: a log in segment files, described in {@code
+ * docs/internals/store-format.md}.
  *
  * <p>All changes are appended to the active segment. When it is full, the writer starts the next
  * one with a copy of the small maps, so that older segments are only needed for their changes.
