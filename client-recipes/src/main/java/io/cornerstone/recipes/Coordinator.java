@@ -12,13 +12,16 @@ import io.cornerstone.recipes.discovery.Service;
 import io.cornerstone.recipes.discovery.ServiceView;
 import io.cornerstone.recipes.election.Election;
 import io.cornerstone.recipes.group.Group;
+import io.cornerstone.recipes.internal.Identity;
 import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.SessionControl;
 import io.cornerstone.recipes.internal.coordinator.Deadline;
 import io.cornerstone.recipes.internal.coordinator.Futures;
 import io.cornerstone.recipes.internal.coordinator.LeaderLoop;
 import io.cornerstone.recipes.internal.coordinator.LockOwners;
 import io.cornerstone.recipes.internal.coordinator.PeriodicRuns;
 import io.cornerstone.recipes.internal.coordinator.Scope;
+import io.cornerstone.recipes.internal.coordinator.ThisProcess;
 import io.cornerstone.recipes.internal.coordinator.ThreadMutex;
 import io.cornerstone.recipes.internal.coordinator.ThreadReadWriteLock;
 import io.cornerstone.recipes.internal.coordinator.WeakRegistry;
@@ -60,12 +63,18 @@ public final class Coordinator implements AutoCloseable {
 
   private Coordinator(Client client, boolean ownsClient, CoordinatorOptions options) {
     this.scope =
-        new Scope(
-            SessionKeeper.start(client, options.sessionTtl()),
-            options.instanceName(),
-            options.closeTimeout());
+        new Scope(sessions(client, options), options.instanceName(), options.closeTimeout());
     this.ownsClient = ownsClient;
     this.closeTimeout = options.closeTimeout();
+  }
+
+  private static SessionKeeper sessions(Client client, CoordinatorOptions options) {
+    if (!options.hasSelfDescription()) {
+      return SessionKeeper.start(client, options.sessionTtl());
+    }
+    Identity identity =
+        ThisProcess.identity(options.applicationName().orElse(""), options.instanceName());
+    return SessionControl.keepDescribed(client, options.sessionTtl(), identity);
   }
 
   /**

@@ -6,21 +6,32 @@ import io.cornerstone.recipes.internal.Names;
 import io.cornerstone.recipes.internal.Timeouts;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 
 /** Options of a {@link Coordinator}. Immutable; start from {@link #DEFAULT}. */
 public final class CoordinatorOptions {
   /** A TTL of 10 seconds, a close timeout of 5 seconds, and process id and host as the name. */
   public static final CoordinatorOptions DEFAULT =
-      new CoordinatorOptions(Duration.ofSeconds(10), Duration.ofSeconds(5), processName());
+      new CoordinatorOptions(
+          Duration.ofSeconds(10), Duration.ofSeconds(5), processName(), Optional.empty(), true);
 
   private final Duration sessionTtl;
   private final Duration closeTimeout;
   private final String instanceName;
+  private final Optional<String> applicationName;
+  private final boolean hasSelfDescription;
 
-  private CoordinatorOptions(Duration sessionTtl, Duration closeTimeout, String instanceName) {
+  private CoordinatorOptions(
+      Duration sessionTtl,
+      Duration closeTimeout,
+      String instanceName,
+      Optional<String> applicationName,
+      boolean hasSelfDescription) {
     this.sessionTtl = sessionTtl;
     this.closeTimeout = closeTimeout;
     this.instanceName = instanceName;
+    this.applicationName = applicationName;
+    this.hasSelfDescription = hasSelfDescription;
   }
 
   /** Sets the time after which the cluster frees what a dead process has held; positive. */
@@ -28,17 +39,51 @@ public final class CoordinatorOptions {
     if (requireNonNull(sessionTtl, "sessionTtl").isNegative() || sessionTtl.isZero()) {
       throw new IllegalArgumentException("sessionTtl must be positive: " + sessionTtl);
     }
-    return new CoordinatorOptions(sessionTtl, closeTimeout, instanceName);
+    return new CoordinatorOptions(
+        sessionTtl, closeTimeout, instanceName, applicationName, hasSelfDescription);
   }
 
   /** Sets the bound of {@link Coordinator#close}; positive. Running work may use half of it. */
   public CoordinatorOptions withCloseTimeout(Duration closeTimeout) {
-    return new CoordinatorOptions(sessionTtl, Timeouts.requirePositive(closeTimeout), instanceName);
+    return new CoordinatorOptions(
+        sessionTtl,
+        Timeouts.requirePositive(closeTimeout),
+        instanceName,
+        applicationName,
+        hasSelfDescription);
   }
 
   /** Sets the name that others see for this instance as a holder or leader; not empty. */
   public CoordinatorOptions withInstanceName(String instanceName) {
-    return new CoordinatorOptions(sessionTtl, closeTimeout, Names.requireName(instanceName));
+    return new CoordinatorOptions(
+        sessionTtl,
+        closeTimeout,
+        Names.requireName(instanceName),
+        applicationName,
+        hasSelfDescription);
+  }
+
+  /**
+   * Names the application for those who look at what it holds. By default they see the name of the
+   * main class or jar.
+   */
+  public CoordinatorOptions withApplicationName(String applicationName) {
+    return new CoordinatorOptions(
+        sessionTtl,
+        closeTimeout,
+        instanceName,
+        Optional.of(Names.requireName(applicationName)),
+        hasSelfDescription);
+  }
+
+  /**
+   * Whether others can see the application, host, process and start time behind each hold, wait and
+   * membership, and when it was requested. True by default. For a recipe {@code a}, this takes a
+   * key under {@code a!about/} in the same request.
+   */
+  public CoordinatorOptions withSelfDescription(boolean hasSelfDescription) {
+    return new CoordinatorOptions(
+        sessionTtl, closeTimeout, instanceName, applicationName, hasSelfDescription);
   }
 
   /** See {@link #withSessionTtl}. */
@@ -54,6 +99,16 @@ public final class CoordinatorOptions {
   /** See {@link #withInstanceName}. */
   public String instanceName() {
     return instanceName;
+  }
+
+  /** See {@link #withApplicationName}; empty for the default. */
+  public Optional<String> applicationName() {
+    return applicationName;
+  }
+
+  /** See {@link #withSelfDescription}. */
+  public boolean hasSelfDescription() {
+    return hasSelfDescription;
   }
 
   /** Takes the host from the environment, because a lookup in the DNS can block for seconds. */

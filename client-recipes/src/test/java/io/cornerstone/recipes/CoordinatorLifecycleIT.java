@@ -81,7 +81,8 @@ class CoordinatorLifecycleIT {
   @Test
   void closingStopsWorkResignsReleasesAndUnregistersInThatOrder() throws Exception {
     BlockingQueue<String> changed = new LinkedBlockingQueue<>();
-    try (Coordinator coordinator = Coordinator.connect(config.withKeyPrefix("order/"), PATIENT)) {
+    try (Coordinator coordinator =
+        Coordinator.connect(config.withKeyPrefix("order/"), PATIENT.withSelfDescription(false))) {
       coordinator.service("service", Codec.UTF8).register("a:1");
       assertThat(coordinator.lock("lock").asLock().tryLock()).isTrue();
       CountDownLatch leads = new CountDownLatch(1);

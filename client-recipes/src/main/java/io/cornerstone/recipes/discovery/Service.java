@@ -6,6 +6,8 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.RecipeKind;
+import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.internal.contention.KeptKey;
 import io.cornerstone.recipes.session.SessionKeeper;
 
@@ -29,6 +31,7 @@ import io.cornerstone.recipes.session.SessionKeeper;
 public final class Service<T> {
   private final Client client;
   private final Bytes prefix;
+  private final Subject subject;
   private final Codec<T> codec;
 
   /**
@@ -39,6 +42,7 @@ public final class Service<T> {
   public Service(Client client, String name, Codec<T> codec) {
     this.client = requireNonNull(client, "client");
     this.prefix = Bytes.of(Names.requireName(name) + "/");
+    this.subject = new Subject(RecipeKind.SERVICE, name);
     this.codec = requireNonNull(codec, "codec");
   }
 
@@ -49,7 +53,7 @@ public final class Service<T> {
   public ServiceRegistration<T> register(SessionKeeper sessions, T instance) {
     requireNonNull(sessions, "sessions");
     return new ServiceRegistration<>(
-        KeptKey.start(sessions, prefix, codec.encode(instance)), codec);
+        KeptKey.start(sessions, subject, codec.encode(instance)), codec);
   }
 
   /** Starts to follow the instances. The caller must close the view. */

@@ -8,6 +8,7 @@ import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.internal.Delays;
 import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.contention.Acquirer;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
@@ -92,7 +93,8 @@ public final class Election {
       Session session, Bytes value, BiFunction<ContenderKey, Long, T> leadership) {
     requireNonNull(session, "session");
     requireNonNull(value, "value");
-    return new Acquirer<>(session, QueueRule.exclusive(name, value), leadership);
+    return new Acquirer<>(
+        session, QueueRule.exclusive(RecipeKind.ELECTION, name, value), leadership);
   }
 
   Client client() {

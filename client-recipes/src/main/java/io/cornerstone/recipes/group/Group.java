@@ -8,6 +8,8 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.internal.Names;
 import io.cornerstone.recipes.internal.RangeFollower;
+import io.cornerstone.recipes.internal.RecipeKind;
+import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.internal.contention.Contenders;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.util.List;
@@ -29,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 public final class Group {
   private final Client client;
   private final Bytes prefix;
+  private final Subject subject;
 
   /**
    * Creates a group object. Sends no request.
@@ -38,6 +41,7 @@ public final class Group {
   public Group(Client client, String name) {
     this.client = requireNonNull(client, "client");
     this.prefix = Bytes.of(Names.requireName(name) + "/");
+    this.subject = new Subject(RecipeKind.GROUP, name);
   }
 
   /**
@@ -48,7 +52,7 @@ public final class Group {
    */
   public Membership join(SessionKeeper sessions, Bytes value) {
     return Membership.start(
-        requireNonNull(sessions, "sessions"), prefix, requireNonNull(value, "value"));
+        requireNonNull(sessions, "sessions"), subject, requireNonNull(value, "value"));
   }
 
   /** The current members, in the order in which they joined. */

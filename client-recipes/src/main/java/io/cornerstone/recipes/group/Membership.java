@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
+import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.internal.contention.KeptKey;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.util.concurrent.CompletableFuture;
@@ -16,8 +17,8 @@ public final class Membership implements AutoCloseable {
     this.key = key;
   }
 
-  static Membership start(SessionKeeper sessions, Bytes prefix, Bytes value) {
-    return new Membership(KeptKey.start(sessions, prefix, value));
+  static Membership start(SessionKeeper sessions, Subject group, Bytes value) {
+    return new Membership(KeptKey.start(sessions, group, value));
   }
 
   /** Completes when the process has joined for the first time. */

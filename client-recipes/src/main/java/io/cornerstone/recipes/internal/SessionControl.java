@@ -2,8 +2,14 @@ package io.cornerstone.recipes.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.client.Client;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionExpiredException;
+import io.cornerstone.recipes.session.SessionKeeper;
+import java.lang.invoke.MethodHandles;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +17,36 @@ import org.jspecify.annotations.Nullable;
 public abstract class SessionControl {
   /** Set while the class {@link Session} is initialized, so before any session exists. */
   private static volatile @Nullable Function<Session, SessionControl> accessor;
+
+  private static volatile @Nullable Keepers keepers;
+
+  private volatile @Nullable Describer describer;
+
+  /** Starts a keeper that prepares each session before anybody else sees it. */
+  public interface Keepers {
+    SessionKeeper start(Client client, Duration ttl, Consumer<Session> prepare);
+  }
+
+  /** Called once, by {@link SessionKeeper}. */
+  public static void registerKeepers(Keepers starter) {
+    keepers = starter;
+  }
+
+  /** Starts a keeper whose sessions write {@linkplain Note notes}. */
+  public static SessionKeeper keepDescribed(Client client, Duration ttl, Identity identity) {
+    try {
+      MethodHandles.lookup().ensureInitialized(SessionKeeper.class);
+    } catch (IllegalAccessException e) {
+      throw new AssertionError("the class is public", e);
+    }
+    Describer describer = new Describer(identity);
+    return requireNonNull(keepers).start(client, ttl, session -> of(session).describer = describer);
+  }
+
+  /** Empty for a session that writes no notes. */
+  final Optional<Describer> describer() {
+    return Optional.ofNullable(describer);
+  }
 
   /** For {@link Session} alone, which so shares a private field with other packages. */
   public static void register(Function<Session, SessionControl> controls) {

@@ -91,7 +91,7 @@ abstract class AfterHold implements JointAcquirer.Entry {
               second = Optional.of(opened);
               Bytes prefix = rule.ownPrefix();
               return List.of(
-                  new JointAcquirer.Part(rule, new ContenderKey(session, prefix, rule.value())),
+                  new JointAcquirer.Part(rule, new ContenderKey(session, rule)),
                   new JointAcquirer.Part(rule, ContenderKey.single(opened, prefix, rule.value())));
             });
   }

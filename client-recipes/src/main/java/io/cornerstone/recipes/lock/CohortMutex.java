@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.contention.Acquirer;
 import io.cornerstone.recipes.internal.contention.Cohort;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
@@ -65,7 +66,7 @@ public final class CohortMutex {
     if (requireNonNull(turn, "turn").isNegative() || turn.isZero()) {
       throw new IllegalArgumentException("turn must be positive: " + turn);
     }
-    QueueRule rule = QueueRule.exclusive(Names.requireName(name), Bytes.EMPTY);
+    QueueRule rule = QueueRule.exclusive(RecipeKind.LOCK, Names.requireName(name), Bytes.EMPTY);
     this.cohort =
         new Cohort(session.client(), name, new Acquirer<>(session, rule, OwnedKey::new), turn);
   }

@@ -1,6 +1,7 @@
 package io.cornerstone.recipes.lock;
 
 import io.cornerstone.client.Bytes;
+import io.cornerstone.recipes.internal.KeyParts;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
 import java.util.concurrent.CompletableFuture;
@@ -8,7 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The key of a writer. Its value records that the writer has become a reader. */
 final class DowngradableKey extends OwnedKey implements WriteHold {
-  static final Bytes DOWNGRADED = Bytes.of("reading");
+  static final Bytes DOWNGRADED = KeyParts.DOWNGRADED;
 
   private final AtomicBoolean isDowngrading = new AtomicBoolean();
   private final CompletableFuture<Void> writersStopped = new CompletableFuture<>();

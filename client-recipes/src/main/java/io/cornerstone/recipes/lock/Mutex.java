@@ -7,6 +7,7 @@ import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.SessionControl;
 import io.cornerstone.recipes.internal.contention.Acquirer;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
@@ -80,7 +81,9 @@ public final class Mutex {
   public Mutex(Session session, String name, String description) {
     this.session = requireNonNull(session, "session");
     this.name = Names.requireName(name);
-    this.rule = QueueRule.exclusive(name, Bytes.of(requireNonNull(description, "description")));
+    this.rule =
+        QueueRule.exclusive(
+            RecipeKind.LOCK, name, Bytes.of(requireNonNull(description, "description")));
     this.contention = new Acquirer<>(session, rule, OwnedKey::new);
   }
 

@@ -3,7 +3,10 @@ package io.cornerstone.recipes.lock;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.internal.KeyParts;
 import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.RecipeKind;
+import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.internal.contention.Acquirer;
 import io.cornerstone.recipes.internal.contention.ContenderNames;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
@@ -48,11 +51,13 @@ public final class ReadWriteLock {
   public ReadWriteLock(Session session, String name) {
     Objects.requireNonNull(session, "session");
     Bytes prefix = Bytes.of(Names.requireName(name) + "/");
-    Bytes reads = prefix.concat(Bytes.of("read/"));
-    Bytes writes = prefix.concat(Bytes.of("write/"));
-    this.readers = new Acquirer<>(session, new ReaderRule(reads, writes), OwnedKey::new);
+    Bytes reads = prefix.concat(Bytes.of(KeyParts.READ));
+    Bytes writes = prefix.concat(Bytes.of(KeyParts.WRITE));
+    Optional<Subject> subject = Optional.of(new Subject(RecipeKind.READ_WRITE_LOCK, name));
+    this.readers = new Acquirer<>(session, new ReaderRule(reads, writes, subject), OwnedKey::new);
     this.writers =
-        new Acquirer<>(session, new WriterRule(prefix, reads, writes), DowngradableKey::new);
+        new Acquirer<>(
+            session, new WriterRule(prefix, reads, writes, subject), DowngradableKey::new);
   }
 
   /** Waits for all earlier writers to release the lock; see {@link Mutex#acquire()}. */
@@ -92,7 +97,8 @@ public final class ReadWriteLock {
   }
 
   /** A reader waits for older writers, except those that have become readers. */
-  private record ReaderRule(Bytes ownPrefix, Bytes rivalPrefix) implements QueueRule {
+  private record ReaderRule(Bytes ownPrefix, Bytes rivalPrefix, Optional<Subject> subject)
+      implements QueueRule {
     @Override
     public boolean isRival(KeyValue kv) {
       return ContenderNames.isContender(rivalPrefix, kv)
@@ -106,7 +112,9 @@ public final class ReadWriteLock {
   }
 
   /** A writer waits for all older contenders. */
-  private record WriterRule(Bytes rivalPrefix, Bytes reads, Bytes ownPrefix) implements QueueRule {
+  private record WriterRule(
+      Bytes rivalPrefix, Bytes reads, Bytes ownPrefix, Optional<Subject> subject)
+      implements QueueRule {
     @Override
     public boolean isRival(KeyValue kv) {
       return ContenderNames.isContender(ownPrefix, kv) || ContenderNames.isContender(reads, kv);

@@ -3,8 +3,11 @@ package io.cornerstone.recipes.lock;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.internal.KeyParts;
 import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.internal.contention.Acquirer;
 import io.cornerstone.recipes.internal.contention.Contention;
 import io.cornerstone.recipes.internal.contention.JointAcquirer;
@@ -70,7 +73,7 @@ public final class Semaphore {
           "permits must be from 1 to " + PERMITS_MAX + ": " + permits);
     }
     Bytes prefix = Bytes.of(Names.requireName(name) + "/");
-    this.rule = new Rule(prefix, permits, 1);
+    this.rule = new Rule(prefix, permits, 1, Optional.of(new Subject(RecipeKind.SEMAPHORE, name)));
     this.acquirer = new Acquirer<>(session, rule, OwnedKey::new);
   }
 
@@ -141,12 +144,14 @@ public final class Semaphore {
       return acquirer;
     }
     List<QueueRule> rules =
-        Collections.nCopies(permits, new Rule(rule.ownPrefix(), rule.permits(), permits));
+        Collections.nCopies(
+            permits, new Rule(rule.ownPrefix(), rule.permits(), permits, rule.subject()));
     return new JointAcquirer(session.client(), () -> new SessionEntry(session, rules));
   }
 
-  private record Rule(Bytes ownPrefix, int permits, int permitsWanted) implements QueueRule {
-    private static final Bytes LABEL = Bytes.of("permits=");
+  private record Rule(Bytes ownPrefix, int permits, int permitsWanted, Optional<Subject> subject)
+      implements QueueRule {
+    private static final Bytes LABEL = KeyParts.PERMITS;
 
     @Override
     public Bytes value() {

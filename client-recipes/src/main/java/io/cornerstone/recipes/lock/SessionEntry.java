@@ -7,20 +7,26 @@ import io.cornerstone.recipes.internal.contention.JointHold;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
 import io.cornerstone.recipes.internal.contention.QueueRule;
 import io.cornerstone.recipes.session.Session;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** A request with one key for each rule, all attached to one session. */
 record SessionEntry(Session session, List<QueueRule> rules) implements JointAcquirer.Entry {
   @Override
   public CompletableFuture<List<JointAcquirer.Part>> open() {
-    return CompletableFuture.completedFuture(
-        rules.stream()
-            .map(
-                rule ->
-                    new JointAcquirer.Part(
-                        rule, new ContenderKey(session, rule.ownPrefix(), rule.value())))
-            .toList());
+    Set<QueueRule> seen = new HashSet<>();
+    List<JointAcquirer.Part> parts = new ArrayList<>();
+    for (QueueRule rule : rules) {
+      ContenderKey place =
+          seen.add(rule) // One key stands for all permits of a request.
+              ? new ContenderKey(session, rule)
+              : new ContenderKey(session, rule.ownPrefix(), rule.value());
+      parts.add(new JointAcquirer.Part(rule, place));
+    }
+    return CompletableFuture.completedFuture(parts);
   }
 
   @Override

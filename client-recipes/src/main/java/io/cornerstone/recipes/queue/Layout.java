@@ -1,10 +1,19 @@
 package io.cornerstone.recipes.queue;
 
+import static io.cornerstone.recipes.internal.KeyParts.BODY;
+import static io.cornerstone.recipes.internal.KeyParts.DEAD;
+import static io.cornerstone.recipes.internal.KeyParts.LATER;
+import static io.cornerstone.recipes.internal.KeyParts.READY;
+import static io.cornerstone.recipes.internal.KeyParts.TAKEN;
+
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Op;
+import io.cornerstone.recipes.internal.KeyParts;
 import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.RecipeKind;
+import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.internal.contention.QueueRule;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -24,15 +33,10 @@ import org.jspecify.annotations.Nullable;
  * all of them as one range.
  */
 final class Layout {
-  private static final String BODY = "body/";
-  private static final String DEAD = "dead/";
-  private static final String LATER = "later/";
-  private static final String READY = "ready/";
-  private static final String TAKEN = "taken/";
 
-  private static final String ID = "[0-9a-f]{8}-[0-9a-f]{16}-[^/]+";
+  private static final String ID = KeyParts.ITEM_ID;
   private static final Pattern READY_KEY = Pattern.compile(READY + ID);
-  private static final Pattern LATER_KEY = Pattern.compile(LATER + "[0-7][0-9a-f]{15}/" + ID);
+  private static final Pattern LATER_KEY = Pattern.compile(LATER + KeyParts.DUE_MILLIS + "/" + ID);
   private static final Pattern ITEM_ID = Pattern.compile(ID);
   private static final Pattern DUE_HINT = Pattern.compile("-t([0-7]?[0-9a-f]{1,15})(-u|$)");
   private static final Pattern HASH_HINT = Pattern.compile("-u([0-9a-f]{32})$");
@@ -42,6 +46,10 @@ final class Layout {
 
   Layout(String name) {
     this.name = Names.requireName(name);
+  }
+
+  Subject subject() {
+    return new Subject(RecipeKind.QUEUE, name);
   }
 
   /**
@@ -146,7 +154,7 @@ final class Layout {
 
   /** Names the item with a deduplication key. It counts only while the body of the item exists. */
   Bytes unique(String hash) {
-    return key("unique/" + hash);
+    return key(KeyParts.UNIQUE + hash);
   }
 
   /**
@@ -220,7 +228,7 @@ final class Layout {
 
   /** Each key below belongs to a consumer's session; see {@link Claims}. */
   Bytes consumers() {
-    return key("consumers/");
+    return key(KeyParts.CONSUMERS);
   }
 
   /** Changed by each put to a queue with a capacity, so that only one concurrent put succeeds. */
@@ -230,16 +238,16 @@ final class Layout {
 
   /** Each key below belongs to a producer's session; see {@link PutBatch}. */
   Bytes writers() {
-    return key("writers/");
+    return key(KeyParts.WRITERS);
   }
 
   /** The processes that wait for an item. */
   Bytes takersInLine() {
-    return key("waiting/takers/");
+    return key(KeyParts.WAITING_TAKERS);
   }
 
   /** The processes that wait for room. */
   QueueRule writersInLine() {
-    return QueueRule.exclusive(name + "/waiting/writers", Bytes.EMPTY);
+    return new QueueRule.Exclusive(key(KeyParts.WAITING_WRITERS), Bytes.EMPTY, Optional.empty());
   }
 }

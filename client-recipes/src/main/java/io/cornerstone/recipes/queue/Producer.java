@@ -1,6 +1,5 @@
 package io.cornerstone.recipes.queue;
 
-import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.IndeterminateException;
@@ -170,7 +169,7 @@ final class Producer {
 
   private void register(Session session) {
     state = State.REGISTERING;
-    ContenderKey key = new ContenderKey(session, spec.layout().writers(), Bytes.EMPTY);
+    ContenderKey key = new ContenderKey(session, spec.layout().writers(), spec.layout().subject());
     owner.whenDone(
         key.enter(List.of(), failure -> session.state().isFinal()),
         entered -> {

@@ -11,6 +11,7 @@ import io.cornerstone.recipes.internal.Blocking;
 import io.cornerstone.recipes.internal.Delays;
 import io.cornerstone.recipes.internal.Listeners;
 import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.SessionControl;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,8 +38,13 @@ public final class SessionKeeper implements AutoCloseable {
   /** The longest time for which a new session waits until the lease of the lost one is revoked. */
   private static final Duration REVOCATION_WAIT = Duration.ofSeconds(10);
 
+  static {
+    SessionControl.registerKeepers(SessionKeeper::start);
+  }
+
   private final Client client;
   private final Duration ttl;
+  private final Consumer<Session> prepare;
   private final Listeners<Boolean> endListeners;
   private final Object lock = new Object();
   // Guarded by the lock.
@@ -49,7 +55,8 @@ public final class SessionKeeper implements AutoCloseable {
   private boolean isClosed;
   private boolean isRecovering; // A session was lost, or could not be opened.
 
-  private SessionKeeper(Client client, Duration ttl) {
+  private SessionKeeper(Client client, Duration ttl, Consumer<Session> prepare) {
+    this.prepare = prepare;
     this.client = client;
     this.ttl = ttl;
     this.endListeners = new Listeners<>(client.callbackExecutor());
@@ -63,8 +70,12 @@ public final class SessionKeeper implements AutoCloseable {
    * @throws IllegalArgumentException if the TTL is not positive
    */
   public static SessionKeeper start(Client client, Duration ttl) {
+    return start(client, ttl, session -> {});
+  }
+
+  private static SessionKeeper start(Client client, Duration ttl, Consumer<Session> prepare) {
     requireNonNull(client, "client");
-    SessionKeeper keeper = new SessionKeeper(client, Session.requireTtl(ttl));
+    SessionKeeper keeper = new SessionKeeper(client, Session.requireTtl(ttl), prepare);
     keeper.open(PAUSE_MILLIS);
     return keeper;
   }
@@ -152,6 +163,7 @@ public final class SessionKeeper implements AutoCloseable {
   }
 
   private void opened(Session session) {
+    prepare.accept(session);
     List<Consumer<? super Session>> informed = List.of();
     boolean isWanted;
     boolean hasRecovered;

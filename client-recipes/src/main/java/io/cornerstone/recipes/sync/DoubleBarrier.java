@@ -13,10 +13,13 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.recipes.internal.KeyParts;
 import io.cornerstone.recipes.internal.Names;
 import io.cornerstone.recipes.internal.RangeFollower;
+import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SessionControl;
+import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.ContenderNames;
 import io.cornerstone.recipes.session.Session;
@@ -45,6 +48,7 @@ public final class DoubleBarrier {
   private final Session session;
   private final Client client;
   private final Bytes prefix;
+  private final Subject subject;
   private final Bytes mark;
   private final int members;
 
@@ -80,7 +84,8 @@ public final class DoubleBarrier {
     this.session = requireNonNull(session, "session");
     this.client = session.client();
     this.prefix = Bytes.of(Names.requireName(name) + "/");
-    this.mark = prefix.concat(Bytes.of("complete"));
+    this.mark = prefix.concat(Bytes.of(KeyParts.COMPLETE));
+    this.subject = new Subject(RecipeKind.DOUBLE_BARRIER, name);
     if (members < 1) {
       throw new IllegalArgumentException("members must be positive: " + members);
     }
@@ -95,7 +100,7 @@ public final class DoubleBarrier {
    * @throws IllegalStateException if this object has entered before and has not left
    */
   public CompletableFuture<Void> enter() {
-    Round next = new Round(new ContenderKey(session, prefix, Bytes.EMPTY));
+    Round next = new Round(new ContenderKey(session, prefix, subject));
     Round earlier = round.get();
     if ((earlier != null && !earlier.hasFailed()) || !round.compareAndSet(earlier, next)) {
       next.place.abandon();

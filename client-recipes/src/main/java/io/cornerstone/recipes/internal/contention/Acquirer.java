@@ -47,7 +47,7 @@ public final class Acquirer<T> implements Contention<T> {
   }
 
   private <R> Contender<R> contender(Function<T, R> whenAdmitted, @Nullable R whenBlocked) {
-    ContenderKey key = new ContenderKey(session, rule.ownPrefix(), rule.value());
+    ContenderKey key = new ContenderKey(session, rule);
     return new Contender<>(
         List.of(new JointAcquirer.Part(rule, key)),
         revision -> whenAdmitted.apply(hold.apply(key, revision)),

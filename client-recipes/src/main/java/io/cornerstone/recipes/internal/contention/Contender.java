@@ -58,8 +58,6 @@ import org.jspecify.annotations.Nullable;
  * @param <T> what the caller gets
  */
 final class Contender<T> {
-  /** The default limit of a server for the operations of a transaction. */
-  private static final int OPERATIONS_MAX = 128;
 
   /** How often a try attempts to create its keys on a condition. */
   private static final int PROBES_MAX = 4;
@@ -182,7 +180,7 @@ final class Contender<T> {
   }
 
   private void enter() {
-    boolean hasPages = queues.size() + keys.size() <= OPERATIONS_MAX;
+    boolean hasPages = queues.size() + keys.size() <= ContenderKey.OPERATIONS_MAX;
     moveTo(State.ENTERING);
     awaitWrite(
         ContenderKey.enter(keys, hasPages ? firstPages() : List.of(), this::shouldAbort),

@@ -17,14 +17,17 @@ import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.internal.Delays;
+import io.cornerstone.recipes.internal.Describer;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.SessionControl;
+import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -55,12 +58,17 @@ public final class ContenderKey {
 
   private static final long LATE_SECONDS_LAST = 4_096;
 
+  /** The default limit of a server for each branch of a transaction. */
+  static final int OPERATIONS_MAX = 128;
+
   private final Session session;
   private final Client client;
   private final String suffix;
   private final Bytes key;
   private final Bytes value;
 
+  private final Optional<Subject> subject;
+  private final Optional<Describer.Draft> note;
   private final SerialExecutor steps;
 
   private enum State {
@@ -76,10 +84,33 @@ public final class ContenderKey {
 
   /** A place whose key, {@code prefix} and a suffix of the session, does not exist yet. */
   public ContenderKey(Session session, Bytes prefix, Bytes value) {
-    this(session, prefix, SessionControl.of(session).takeSuffix(), value);
+    this(session, prefix, SessionControl.of(session).takeSuffix(), value, Optional.empty());
   }
 
-  private ContenderKey(Session session, Bytes prefix, String suffix, Bytes value) {
+  /** The place that stands for a request in its recipe: it has a note, and observers hear of it. */
+  public ContenderKey(Session session, QueueRule rule) {
+    this(
+        session,
+        rule.ownPrefix(),
+        SessionControl.of(session).takeSuffix(),
+        rule.value(),
+        rule.subject());
+  }
+
+  /** A place with an empty value and a note. */
+  public ContenderKey(Session session, Bytes prefix, Subject subject) {
+    this(
+        session,
+        prefix,
+        SessionControl.of(session).takeSuffix(),
+        Bytes.EMPTY,
+        Optional.of(subject));
+  }
+
+  private ContenderKey(
+      Session session, Bytes prefix, String suffix, Bytes value, Optional<Subject> subject) {
+    this.subject = subject;
+    this.note = subject.flatMap(recipe -> Describer.draft(session, recipe, suffix));
     this.session = session;
     this.client = session.client();
     this.suffix = suffix;
@@ -90,7 +121,8 @@ public final class ContenderKey {
 
   /** A place for the only key of a session, which has the lease id alone as its suffix. */
   public static ContenderKey single(Session session, Bytes prefix, Bytes value) {
-    ContenderKey place = new ContenderKey(session, prefix, session.leaseId().hex(), value);
+    ContenderKey place =
+        new ContenderKey(session, prefix, session.leaseId().hex(), value, Optional.empty());
     place.ownsSuffix = false;
     return place;
   }
@@ -98,7 +130,8 @@ public final class ContenderKey {
   /** A place whose key exists and is attached to the lease of the session. */
   public static ContenderKey existing(Session session, Bytes prefix, Bytes key) {
     ContenderKey place =
-        new ContenderKey(session, prefix, key.substring(prefix.size()).utf8(), Bytes.EMPTY);
+        new ContenderKey(
+            session, prefix, key.substring(prefix.size()).utf8(), Bytes.EMPTY, Optional.empty());
     place.state = State.PRESENT;
     place.ownsSuffix = false;
     return place;
@@ -112,6 +145,11 @@ public final class ContenderKey {
   /** The key, which need not exist. */
   public Bytes key() {
     return key;
+  }
+
+  /** The recipe in which this key stands for a request. */
+  Optional<Subject> subject() {
+    return subject;
   }
 
   /** Whether another key under the same prefix belongs to this process and session. */
@@ -143,7 +181,8 @@ public final class ContenderKey {
             .then(before)
             .then(keys.stream().map(ContenderKey::put).toList())
             .otherwise(keys.stream().map(own -> Op.get(own.key)).toList());
-    return send(keys, entry, result -> true, shouldAbort);
+    return withNotes(
+        keys, entry, before.size(), txn -> send(keys, txn, result -> true, shouldAbort));
   }
 
   /**
@@ -165,7 +204,35 @@ public final class ContenderKey {
             .then(keys.stream().map(ContenderKey::put).toList())
             .otherwise(Op.get(first.key))
             .otherwise(otherwise);
-    return send(keys, entry, TxnResult::succeeded, shouldAbort);
+    return withNotes(keys, entry, 0, txn -> send(keys, txn, TxnResult::succeeded, shouldAbort));
+  }
+
+  /** Sends an entry with as many notes as fit, and without them if the user may not write them. */
+  private static CompletableFuture<TxnResult> withNotes(
+      List<ContenderKey> keys,
+      Txn entry,
+      int otherOps,
+      Function<Txn, CompletableFuture<TxnResult>> send) {
+    if (keys.stream().allMatch(own -> own.note.isEmpty())) {
+      return send.apply(entry);
+    }
+    List<Describer.Draft> notes =
+        keys.stream()
+            .flatMap(own -> own.note.filter(Describer.Draft::isWanted).stream())
+            .limit(Math.max(0, OPERATIONS_MAX - keys.size() - otherOps))
+            .toList();
+    return send.apply(entry.then(notes.stream().map(Describer.Draft::put).toList()))
+        .exceptionallyCompose(
+            failure ->
+                !notes.isEmpty() && Describer.isDenied(failure)
+                    ? send.apply(entry)
+                        .whenComplete(
+                            (entered, refusal) -> {
+                              if (refusal == null) {
+                                notes.forEach(Describer.Draft::refused);
+                              }
+                            })
+                    : CompletableFuture.failedFuture(failure));
   }
 
   private static CompletableFuture<TxnResult> send(
@@ -288,15 +355,29 @@ public final class ContenderKey {
   }
 
   private CompletableFuture<DeleteResult> delete() {
-    return client
-        .kv()
-        .delete(key)
+    return deleteWithNote()
         .whenComplete(
             (deleted, failure) -> {
               if (isInDoubt(failure)) {
                 steps.execute(() -> isDeleteInDoubt = true);
               }
             });
+  }
+
+  private CompletableFuture<DeleteResult> deleteWithNote() {
+    if (note.isEmpty() || !note.get().isWanted()) {
+      return client.kv().delete(key);
+    }
+    return client
+        .txn()
+        .then(Op.delete(key), note.get().delete())
+        .commit()
+        .thenApply(deleted -> deleted.delete(0))
+        .exceptionallyCompose(
+            failure ->
+                Describer.isDenied(failure)
+                    ? client.kv().delete(key)
+                    : CompletableFuture.failedFuture(Retry.unwrap(failure)));
   }
 
   private void gone(CompletableFuture<Boolean> removed, boolean hasExisted) {
@@ -335,10 +416,7 @@ public final class ContenderKey {
             isSessionAlive -> {
               sessionEnd.close();
               if (isSessionAlive) {
-                var unusedToo =
-                    client
-                        .kv()
-                        .delete(key); // A failure does not matter: there are further attempts.
+                var unusedToo = deleteWithNote(); // After a failure there are further attempts.
                 if (seconds < LATE_SECONDS_LAST) {
                   removeLater(2 * seconds);
                 }

@@ -16,16 +16,19 @@ import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.internal.Blocking;
+import io.cornerstone.recipes.internal.Describer;
 import io.cornerstone.recipes.internal.KeyWatch;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.SessionControl;
+import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionExpiredException;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -61,6 +64,7 @@ public final class KeptKey implements AutoCloseable {
   private final Client client;
   private final Bytes name;
   private final boolean isPrefix;
+  private final Optional<Subject> subject; // Of a key under a prefix.
   private final SerialExecutor serial;
   private final CompletableFuture<Void> created = new CompletableFuture<>();
   private final CompletableFuture<Void> removed = new CompletableFuture<>();
@@ -81,22 +85,26 @@ public final class KeptKey implements AutoCloseable {
     ENDED
   }
 
-  private KeptKey(Client client, Bytes name, boolean isPrefix, Bytes value) {
+  private KeptKey(Client client, Bytes name, Optional<Subject> subject, Bytes value) {
     this.client = client;
     this.name = name;
-    this.isPrefix = isPrefix;
+    this.isPrefix = subject.isPresent();
+    this.subject = subject;
     this.value = value;
     this.serial = new SerialExecutor(client.callbackExecutor());
   }
 
-  /** Creates the key, with a name of its own under the prefix, and keeps it until it is closed. */
-  public static KeptKey start(SessionKeeper sessions, Bytes prefix, Bytes value) {
-    return new KeptKey(sessions.client(), prefix, true, value).follow(sessions);
+  /**
+   * Creates the key, with a name of its own under the recipe's, and keeps it until it is closed.
+   */
+  public static KeptKey start(SessionKeeper sessions, Subject subject, Bytes value) {
+    Bytes prefix = Bytes.of(subject.name() + "/");
+    return new KeptKey(sessions.client(), prefix, Optional.of(subject), value).follow(sessions);
   }
 
   /** Creates exactly this key as soon as it is free, and keeps it until it is closed. */
   public static KeptKey startExact(SessionKeeper sessions, Bytes key, Bytes value) {
-    return new KeptKey(sessions.client(), key, false, value).follow(sessions);
+    return new KeptKey(sessions.client(), key, Optional.empty(), value).follow(sessions);
   }
 
   private KeptKey follow(SessionKeeper sessions) {
@@ -217,6 +225,7 @@ public final class KeptKey implements AutoCloseable {
     private final Session session;
     private final String suffix;
     private final Bytes key;
+    private Optional<Describer.Draft> note;
     private State state = State.WAITING;
     private Registration wait = () -> {}; // The watch or the timer of the state.
     private long createRevision; // 0 until the key was seen with the right value.
@@ -229,6 +238,7 @@ public final class KeptKey implements AutoCloseable {
       this.session = session;
       this.suffix = isPrefix ? SessionControl.of(session).takeSuffix() : "";
       this.key = name.concat(Bytes.of(suffix));
+      this.note = subject.flatMap(recipe -> Describer.draft(session, recipe, suffix));
     }
 
     void create() {
@@ -253,8 +263,9 @@ public final class KeptKey implements AutoCloseable {
       }
       int covered = updates.size();
       Op put = Op.put(key, value, PutOptions.DEFAULT.withLease(session.leaseId()));
+      List<Op> notes = isCreation ? note.map(Describer.Draft::put).stream().toList() : List.of();
       send(
-          condition.then(put).otherwise(Op.get(key)),
+          condition.then(put).then(notes).otherwise(Op.get(key)),
           stopped::isDone,
           result -> {
             if (state == State.SENDING) {
@@ -262,7 +273,10 @@ public final class KeptKey implements AutoCloseable {
             }
           },
           failure -> {
-            if (state == State.SENDING) {
+            if (state == State.SENDING && !notes.isEmpty() && Describer.isDenied(failure)) {
+              note = Optional.empty();
+              create();
+            } else if (state == State.SENDING) {
               failed(failure, isCreation ? 0 : covered);
             }
           });
@@ -376,7 +390,11 @@ public final class KeptKey implements AutoCloseable {
     }
 
     private Txn deletion() {
-      return client.txn().when(hasOurLease()).then(Op.delete(key));
+      return client
+          .txn()
+          .when(hasOurLease())
+          .then(Op.delete(key))
+          .then(note.map(Describer.Draft::delete).stream().toList());
     }
 
     private void deleted() {

@@ -3,6 +3,8 @@ package io.cornerstone.recipes.internal.contention;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.recipes.internal.RecipeKind;
+import io.cornerstone.recipes.internal.Subject;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,6 +20,11 @@ public interface QueueRule {
   /** The value of the contender's key, such as a description or an address. */
   default Bytes value() {
     return Bytes.EMPTY;
+  }
+
+  /** The recipe, for notes and observers; empty for a queue that only serves another recipe. */
+  default Optional<Subject> subject() {
+    return Optional.empty();
   }
 
   /** All rivals are under this prefix, among other keys. */
@@ -61,9 +68,14 @@ public interface QueueRule {
 
   /** A rule with one permit and the prefix {@code name/}, as in etcd's own lock and election. */
   static QueueRule exclusive(String name, Bytes value) {
-    return new Exclusive(Bytes.of(name + "/"), value);
+    return new Exclusive(Bytes.of(name + "/"), value, Optional.empty());
+  }
+
+  /** As {@link #exclusive(String, Bytes)}, for a lock or an election. */
+  static QueueRule exclusive(RecipeKind kind, String name, Bytes value) {
+    return new Exclusive(Bytes.of(name + "/"), value, Optional.of(new Subject(kind, name)));
   }
 
   /** See {@link #exclusive}. */
-  record Exclusive(Bytes ownPrefix, Bytes value) implements QueueRule {}
+  record Exclusive(Bytes ownPrefix, Bytes value, Optional<Subject> subject) implements QueueRule {}
 }

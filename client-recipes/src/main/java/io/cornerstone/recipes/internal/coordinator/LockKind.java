@@ -8,6 +8,7 @@ import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.internal.Note;
 import io.cornerstone.recipes.internal.contention.ContenderNames;
 import io.cornerstone.recipes.lock.Mutex;
 import io.cornerstone.recipes.lock.ReadWriteLock;
@@ -24,11 +25,13 @@ import java.util.function.Function;
  * How a kind of lock is acquired in the cluster.
  *
  * @param title names the lock in errors
+ * @param name of the recipe
  * @param prefixes where the keys of its contenders are
  * @param hasDescriptions whether the value of such a key describes its process
  */
 public record LockKind(
     String title,
+    String name,
     List<String> prefixes,
     boolean hasDescriptions,
     Function<Session, CompletableFuture<? extends Hold>> acquire,
@@ -42,6 +45,7 @@ public record LockKind(
   static LockKind mutex(String name, String instanceName) {
     return new LockKind(
         "lock " + name,
+        name,
         List.of(name + "/"),
         true,
         session -> new Mutex(session, name, instanceName).acquire(),
@@ -51,6 +55,7 @@ public record LockKind(
   static LockKind read(String name) {
     return new LockKind(
         "read lock " + name,
+        name,
         List.of(name + "/read/", name + "/write/"),
         false,
         session -> new ReadWriteLock(session, name).acquireRead(),
@@ -60,6 +65,7 @@ public record LockKind(
   static LockKind write(String name) {
     return new LockKind(
         "write lock " + name,
+        name,
         List.of(name + "/read/", name + "/write/"),
         false,
         session -> new ReadWriteLock(session, name).acquireWrite(),
@@ -70,6 +76,7 @@ public record LockKind(
   public static LockKind semaphore(String name, int permits, int count) {
     return new LockKind(
         "semaphore " + name,
+        name,
         List.of(name + "/"),
         false,
         session -> new Semaphore(session, name, permits).acquire(count),
@@ -108,7 +115,26 @@ public record LockKind(
     }
     String session = "session " + oldest.lease().hex();
     String description = hasDescriptions ? oldest.value().utf8() : "";
+    if (description.isEmpty()) {
+      description = instance(scope, oldest);
+    }
     return "it is held by "
         + (description.isEmpty() ? session : description + " (" + session + ")");
+  }
+
+  /** What the note of a holder calls it; empty if there is none that this user may read. */
+  private String instance(Scope scope, KeyValue holder) throws InterruptedException {
+    String key = holder.key().utf8();
+    Bytes note = Note.key(name, key.substring(key.lastIndexOf('/') + 1));
+    try {
+      return Futures.get(scope.client().kv().withTimeout(READ_TIMEOUT).get(note))
+          .first()
+          .filter(kv -> kv.modRevision() == holder.createRevision())
+          .flatMap(kv -> Note.decode(kv.value()))
+          .map(found -> found.identity().instance())
+          .orElse("");
+    } catch (EtcdException e) {
+      return "";
+    }
   }
 }

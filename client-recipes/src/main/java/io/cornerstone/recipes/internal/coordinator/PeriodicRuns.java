@@ -9,6 +9,7 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.internal.KeyParts;
 import io.cornerstone.recipes.internal.Retry;
 import java.time.Duration;
 import java.util.Optional;
@@ -40,7 +41,7 @@ public final class PeriodicRuns implements LeaderLoop.Task {
 
   public PeriodicRuns(Client client, String name, Duration period, LeaderLoop.Task job) {
     this.client = client;
-    this.key = Bytes.of(name + "/due");
+    this.key = Bytes.of(name + "/" + KeyParts.DUE);
     this.period = period;
     this.job = job;
   }
