@@ -1,0 +1,194 @@
+package io.cornerstone.spring.shedlock;
+
+import static java.util.Objects.requireNonNull;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.EtcdException;
+import io.cornerstone.client.IndeterminateException;
+import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.kv.PutOptions;
+import io.cornerstone.client.lease.LeaseId;
+import io.cornerstone.client.txn.Compare;
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.client.txn.Relation;
+import io.cornerstone.client.txn.Txn;
+import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.spring.internal.Calls;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import net.javacrumbs.shedlock.core.AbstractSimpleLock;
+import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.SimpleLock;
+import net.javacrumbs.shedlock.support.LockException;
+import net.javacrumbs.shedlock.support.Utils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps ShedLock's locks in the cluster. The starter provides one; create it yourself to wrap it,
+ * for example in a {@code KeepAliveLockProvider}. Thread-safe.
+ *
+ * <p>A lock is a key whose value says how many milliseconds it lasts from its write. Each process
+ * that writes or reads the key measures that time on its monotonic clock and then deletes the key,
+ * so wall clocks have no effect. If no such process is left, the key ends with its lease, whose
+ * time is rounded up to whole seconds. A lock does not depend on a session: as ShedLock specifies,
+ * that of a dead process lasts for {@code lockAtMostFor}.
+ */
+public final class CornerstoneLockProvider implements ExtensibleLockProvider {
+  private static final Logger LOG = LoggerFactory.getLogger(CornerstoneLockProvider.class);
+
+  private static final Pattern VALUE = Pattern.compile("(\\d{1,13})ms .*");
+
+  /** A hundred years, which fit a lease and a count of nanoseconds. */
+  private static final Duration TIME_MAX = Duration.ofDays(36_500);
+
+  private final Client client;
+  private final String prefix;
+  private final Expiries expiries;
+
+  /**
+   * Creates a provider. Sends no request.
+   *
+   * @param prefix precedes the name of a lock in its key; the starter uses {@code shedlock/}
+   */
+  public CornerstoneLockProvider(Client client, String prefix) {
+    this.client = requireNonNull(client, "client");
+    this.prefix = requireNonNull(prefix, "prefix");
+    this.expiries = new Expiries(client);
+  }
+
+  /**
+   * {@inheritDoc}
+   *
+   * @throws LockException if the cluster refuses, or does not answer within the call timeout
+   */
+  @Override
+  public Optional<SimpleLock> lock(LockConfiguration configuration) {
+    Bytes key = Bytes.of(prefix + configuration.getName());
+    try {
+      Optional<KeyValue> present = Calls.join(client.kv().get(key)).first();
+      if (present.isPresent() && !deleteIfOverdue(present.get())) {
+        return Optional.empty();
+      }
+      return acquire(key, Compare.missing(key), configuration).map(SimpleLock.class::cast);
+    } catch (EtcdException e) {
+      throw new LockException("cannot acquire the lock " + configuration.getName(), e);
+    }
+  }
+
+  /** A key that no provider has written blocks the lock until its author deletes it. */
+  private boolean deleteIfOverdue(KeyValue present) {
+    Matcher value = VALUE.matcher(present.value().utf8());
+    if (present.lease().isNone() || !value.matches()) {
+      return false;
+    }
+    Duration time = bounded(Duration.ofMillis(Long.parseLong(value.group(1))));
+    if (!expiries.observe(present, time).isOverdue()) {
+      return false;
+    }
+    Calls.join(expiries.delete(present.key(), Expiries.unchanged(present)));
+    return true;
+  }
+
+  private Optional<Held> acquire(Bytes key, Compare condition, LockConfiguration configuration) {
+    Duration time = bounded(configuration.getLockAtMostFor());
+    return write(key, condition, time)
+        .map(written -> new Held(configuration, written, expiries.observe(written, time)));
+  }
+
+  /** Writes the key with a new lease; empty if the condition does not hold. */
+  private Optional<KeyValue> write(Bytes key, Compare condition, Duration time) {
+    long millis = Math.max(1, time.plusNanos(999_999).toMillis());
+    LeaseId lease = Calls.join(client.leases().grant(Duration.ofMillis(millis))).id();
+    Bytes value = Bytes.of(millis + "ms " + Utils.getHostname());
+    Txn txn =
+        client
+            .txn()
+            .when(condition)
+            .then(Op.put(key, value, PutOptions.DEFAULT.withLease(lease)), Op.get(key))
+            .otherwise(Op.get(key));
+    TxnResult result;
+    try {
+      result = Calls.join(txn.commit());
+    } catch (IndeterminateException e) {
+      result = Calls.join(txn.commit()); // The lease shows whether the first attempt was applied.
+    }
+    Optional<KeyValue> written =
+        result.get(result.succeeded() ? 1 : 0).first().filter(kv -> kv.lease().equals(lease));
+    if (written.isEmpty()) {
+      revoke(lease);
+    }
+    return written;
+  }
+
+  private void revoke(LeaseId lease) {
+    var unused = client.leases().revoke(lease); // If this fails, the lease expires.
+  }
+
+  private static Duration bounded(Duration time) {
+    return time.compareTo(TIME_MAX) > 0 ? TIME_MAX : time;
+  }
+
+  /** A lock from its acquisition or extension on. */
+  private final class Held extends AbstractSimpleLock {
+    private final KeyValue written;
+    private final Expiries.Expiry expiry;
+    private final long sinceNanos = System.nanoTime();
+
+    Held(LockConfiguration configuration, KeyValue written, Expiries.Expiry expiry) {
+      super(configuration);
+      this.written = written;
+      this.expiry = expiry;
+    }
+
+    /** Also holds after an extension with an unknown outcome, but not for a successor's key. */
+    private Compare isOwn() {
+      return Compare.createRevision(written.key(), Relation.EQUAL, written.createRevision());
+    }
+
+    @Override
+    protected Optional<SimpleLock> doExtend(LockConfiguration next) {
+      if (expiry.isOverdue()) {
+        return Optional.empty();
+      }
+      try {
+        Optional<Held> extended = acquire(written.key(), isOwn(), next);
+        revoke(written.lease());
+        return extended.map(SimpleLock.class::cast);
+      } catch (EtcdException e) {
+        throw new LockException("cannot extend the lock " + next.getName(), e);
+      }
+    }
+
+    @Override
+    protected void doUnlock() {
+      Duration rest =
+          bounded(lockConfiguration.getLockAtLeastFor()).minusNanos(System.nanoTime() - sinceNanos);
+      long endNanos = System.nanoTime() + rest.toNanos();
+      try {
+        if (rest.isNegative() || rest.isZero()) {
+          Calls.join(expiries.delete(written.key(), isOwn()));
+          expiries.forget(written);
+        } else {
+          write(written.key(), isOwn(), rest)
+              .ifPresent(shortened -> expiries.observe(shortened, until(endNanos)));
+        }
+        revoke(written.lease());
+      } catch (EtcdException e) {
+        LOG.warn(
+            "the release of the lock {} continues in the background: {}",
+            lockConfiguration.getName(),
+            e.toString());
+        Calls.after(until(endNanos), () -> expiries.deleteEventually(written.key(), isOwn()));
+      }
+    }
+
+    private static Duration until(long endNanos) {
+      return Duration.ofNanos(endNanos - System.nanoTime());
+    }
+  }
+}

@@ -1,0 +1,97 @@
+package io.cornerstone.spring.shedlock;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.EtcdException;
+import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.txn.Compare;
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.client.txn.Relation;
+import io.cornerstone.spring.internal.Calls;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Deletes the keys of locks when their time is over. Leases alone would be late: they count in
+ * whole seconds, have a minimum, and start again when the cluster elects a leader.
+ */
+final class Expiries {
+  private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
+
+  private final Client client;
+
+  /** The last version that was seen of each key, until its time is over. Guarded by this. */
+  private final Map<Bytes, Expiry> pending = new HashMap<>();
+
+  /** The end of one version of a key. */
+  record Expiry(KeyValue version, long endNanos, CompletableFuture<?> timer) {
+    boolean isOverdue() {
+      return System.nanoTime() - endNanos >= 0;
+    }
+  }
+
+  Expiries(Client client) {
+    this.client = client;
+  }
+
+  /** Deletes this version of a key after a time, which counts from the first call for it. */
+  @CanIgnoreReturnValue
+  synchronized Expiry observe(KeyValue version, Duration time) {
+    Expiry known = pending.get(version.key());
+    if (known != null && known.version().equals(version)) {
+      return known;
+    }
+    // Two threads can report two versions in any order, so only the older timer is cancelled.
+    if (known != null && known.version().modRevision() < version.modRevision()) {
+      known.timer().cancel(false);
+    }
+    Expiry next =
+        new Expiry(
+            version, System.nanoTime() + time.toNanos(), Calls.after(time, () -> expire(version)));
+    pending.put(version.key(), next);
+    return next;
+  }
+
+  private void expire(KeyValue version) {
+    var unused = deleteEventually(version.key(), unchanged(version)).thenRun(() -> forget(version));
+  }
+
+  /** Ends the timer of a version that is gone. */
+  synchronized void forget(KeyValue version) {
+    Expiry known = pending.get(version.key());
+    if (known != null && known.version().equals(version)) {
+      known.timer().cancel(false);
+      pending.remove(version.key());
+    }
+  }
+
+  /** Each version has a lease of its own. */
+  static Compare unchanged(KeyValue version) {
+    return Compare.lease(version.key(), Relation.EQUAL, version.lease());
+  }
+
+  CompletableFuture<?> delete(Bytes key, Compare condition) {
+    return client.txn().when(condition).then(Op.delete(key)).commit();
+  }
+
+  /** Repeats the deletion during an outage. After a refusal the key is left to its lease. */
+  @CanIgnoreReturnValue
+  CompletableFuture<?> deleteEventually(Bytes key, Compare condition) {
+    return delete(key, condition)
+        .handle(
+            (result, failure) -> {
+              if (failure != null && isTransient(failure)) {
+                Calls.after(RETRY_PAUSE, () -> deleteEventually(key, condition));
+              }
+              return true;
+            });
+  }
+
+  private static boolean isTransient(Throwable failure) {
+    Throwable cause = failure instanceof EtcdException ? failure : failure.getCause();
+    return cause instanceof EtcdException e && e.isTransient();
+  }
+}

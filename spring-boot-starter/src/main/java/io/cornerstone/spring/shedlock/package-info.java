@@ -1,0 +1,5 @@
+/** ShedLock's locks in the cluster. */
+@NullMarked
+package io.cornerstone.spring.shedlock;
+
+import org.jspecify.annotations.NullMarked;
