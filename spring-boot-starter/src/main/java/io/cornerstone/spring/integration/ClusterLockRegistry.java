@@ -1,0 +1,63 @@
+package io.cornerstone.spring.integration;
+
+import io.cornerstone.recipes.CoordinatedLock;
+import io.cornerstone.recipes.Coordinator;
+import java.lang.ref.WeakReference;
+import java.util.Map;
+import java.util.UUID;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import org.springframework.integration.support.locks.ExpirableLockRegistry;
+
+/**
+ * Hands out the coordinator's locks. The interface is raw in Spring Integration 7, where Spring
+ * therefore injects this registry for any type argument.
+ */
+final class ClusterLockRegistry implements ExpirableLockRegistry {
+  private final Coordinator coordinator;
+  private final String prefix;
+
+  /** The view of each lock of the coordinator that is in use. Guarded by itself. */
+  private final Map<Lock, WeakReference<Lock>> views = new WeakHashMap<>();
+
+  /** Not in the views, since an application need not keep the view of a lock that it holds. */
+  private final Map<String, RegistryLock.TimeLimit> limits = new ConcurrentHashMap<>();
+
+  ClusterLockRegistry(Coordinator coordinator, String prefix) {
+    this.coordinator = coordinator;
+    this.prefix = prefix;
+  }
+
+  @Override
+  public Lock obtain(Object lockKey) {
+    String name = prefix + text(lockKey);
+    CoordinatedLock lock = coordinator.lock(name);
+    synchronized (views) {
+      WeakReference<Lock> known = views.get(lock.asLock());
+      Lock view = known == null ? null : known.get();
+      if (view == null) {
+        view = new RegistryLock(name, lock, limits).asDistributedLock();
+        views.put(lock.asLock(), new WeakReference<>(view));
+      }
+      return view;
+    }
+  }
+
+  /** The text of other objects can differ between processes, which would then share no lock. */
+  private static String text(Object key) {
+    if (key instanceof Enum<?> constant) {
+      return constant.name();
+    }
+    if (key instanceof CharSequence || key instanceof Number || key instanceof UUID) {
+      return key.toString();
+    }
+    throw new IllegalArgumentException(
+        "the key of a lock must be a string, a number, a UUID or an enum constant: " + key);
+  }
+
+  @Override
+  public void expireUnusedOlderThan(long age) {
+    // Locks that are not in use take no memory.
+  }
+}

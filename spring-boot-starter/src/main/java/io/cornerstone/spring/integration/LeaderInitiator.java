@@ -1,0 +1,142 @@
+package io.cornerstone.spring.integration;
+
+import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.LeaderTask;
+import io.cornerstone.spring.internal.Phases;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.integration.leader.Candidate;
+import org.springframework.integration.leader.Context;
+import org.springframework.integration.leader.event.LeaderEventPublisher;
+
+/**
+ * Campaigns for each candidate's role while the context runs. Both events of a leadership are
+ * published within the leader task, so a successor is elected only after the revocation, unless the
+ * session expires first.
+ */
+final class LeaderInitiator implements SmartLifecycle {
+  private static final Logger LOG = LoggerFactory.getLogger(LeaderInitiator.class);
+
+  private static final long RECHECK_MILLIS = 250;
+
+  private final Coordinator coordinator;
+  private final String prefix;
+  private final List<Role> roles;
+  private final LeaderEventPublisher publisher;
+
+  /** Empty while stopped. Only the context's lifecycle calls write it. */
+  private volatile List<LeaderTask> tasks = List.of();
+
+  private volatile boolean isStopping;
+
+  LeaderInitiator(
+      Coordinator coordinator,
+      String prefix,
+      List<Candidate> candidates,
+      LeaderEventPublisher publisher) {
+    this.coordinator = coordinator;
+    this.prefix = prefix;
+    this.publisher = publisher;
+    this.roles = candidates.stream().map(Role::new).toList();
+  }
+
+  @Override
+  public void start() {
+    isStopping = false;
+    tasks =
+        roles.stream().map(role -> coordinator.lead(prefix + role.getRole(), role::lead)).toList();
+  }
+
+  @Override
+  public void stop() {
+    isStopping = true;
+    tasks.forEach(LeaderTask::close);
+    tasks = List.of();
+  }
+
+  @Override
+  public boolean isRunning() {
+    return !tasks.isEmpty();
+  }
+
+  @Override
+  public int getPhase() {
+    return Phases.WORK;
+  }
+
+  /** One leadership, and the thread of its task. */
+  private record Term(Hold hold, Thread thread) {}
+
+  /** The context of a candidate, which stays valid across its leaderships. */
+  private final class Role implements Context {
+    private final Candidate candidate;
+
+    /** Guarded by this, so that a yield never interrupts the revocation. */
+    private @Nullable Term term;
+
+    Role(Candidate candidate) {
+      this.candidate = candidate;
+    }
+
+    void lead(Hold hold) throws InterruptedException {
+      setTerm(new Term(hold, Thread.currentThread()));
+      try {
+        candidate.onGranted(this);
+        if (isLeader() && !isStopping) {
+          notifyOf(
+              "grant", () -> publisher.publishOnGranted(LeaderInitiator.this, this, getRole()));
+        }
+        // A listener may have consumed the interrupt that ends the leadership.
+        while (isLeader() && !isStopping) {
+          TimeUnit.MILLISECONDS.sleep(RECHECK_MILLIS);
+        }
+      } finally {
+        setTerm(null);
+        Thread.interrupted(); // The listeners may have to wait for their work.
+        notifyOf("revocation", () -> candidate.onRevoked(this));
+        notifyOf(
+            "revocation", () -> publisher.publishOnRevoked(LeaderInitiator.this, this, getRole()));
+      }
+    }
+
+    private void notifyOf(String event, Runnable listeners) {
+      try {
+        listeners.run();
+      } catch (Throwable e) {
+        LOG.error("a listener for the {} of the role {} threw", event, getRole(), e);
+      }
+    }
+
+    private synchronized void setTerm(@Nullable Term next) {
+      term = next;
+    }
+
+    @Override
+    public synchronized boolean isLeader() {
+      return term != null && term.hold().isHeld();
+    }
+
+    @Override
+    public synchronized void yield() {
+      if (term != null) {
+        term.thread().interrupt();
+        term = null;
+      }
+    }
+
+    @Override
+    public String getRole() {
+      return candidate.getRole();
+    }
+
+    @Override
+    public String toString() {
+      return "role " + getRole() + (isLeader() ? ", leading" : ", not leading");
+    }
+  }
+}
