@@ -1,0 +1,204 @@
+package io.cornerstone.spring.config;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.ClientConfig;
+import io.cornerstone.client.EtcdException;
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.spring.internal.Calls;
+import io.cornerstone.spring.internal.SetupException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.MutablePropertySources;
+import org.springframework.core.env.PropertySource;
+
+/** The imports of one environment: their keys, and the property sources that stand for them. */
+final class Imports {
+  static final String BEAN_NAME = "cornerstoneConfigImports";
+
+  private static final Logger LOG = LoggerFactory.getLogger(Imports.class);
+
+  /** etcd's default limit of a transaction. */
+  private static final int OPERATIONS_MAX = 128;
+
+  private final ConfigurableEnvironment environment;
+  private final List<Location> locations;
+
+  /** Null until the first load. The starting thread writes it, and then only the refresher. */
+  private volatile @Nullable Loaded loaded;
+
+  private record Location(String name, boolean isOptional, List<Layer> layers) {}
+
+  /** The keys whose values are in the environment, and the cluster that they are from. */
+  record Loaded(ClientConfig cluster, Map<Bytes, KeyValue> keys) {}
+
+  /** The sources of one location. Later ones override earlier ones. */
+  record Sources(String mark, List<EnumerablePropertySource<?>> all) {}
+
+  Imports(ConfigurableEnvironment environment) {
+    this.environment = environment;
+    String[] active = environment.getActiveProfiles();
+    List<String> profiles = List.of(active.length > 0 ? active : environment.getDefaultProfiles());
+    String application = environment.getProperty("spring.application.name", "application");
+    boolean isLenient =
+        "ignore".equalsIgnoreCase(environment.getProperty("spring.config.on-not-found"));
+    List<Location> found = new ArrayList<>();
+    for (PropertySource<?> source : environment.getPropertySources()) {
+      if (source instanceof ImportResolver.Mark mark) {
+        found.add(
+            new Location(
+                mark.getName(),
+                mark.isOptional || isLenient,
+                Layer.of(mark.path, application, profiles)));
+      }
+    }
+    this.locations = List.copyOf(found);
+  }
+
+  /** Whether there are imports that have not been read. */
+  boolean isPending() {
+    return loaded == null && !locations.isEmpty();
+  }
+
+  Optional<Loaded> loaded() {
+    return Optional.ofNullable(loaded);
+  }
+
+  List<KeyRange> ranges() {
+    return locations.stream()
+        .flatMap(location -> location.layers().stream())
+        .map(Layer::range)
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * Reads all imports into the environment.
+   *
+   * @throws SetupException if a document is malformed, or a mandatory import cannot be had
+   */
+  void load(Client client) {
+    Map<Bytes, KeyValue> keys;
+    try {
+      keys = read(client);
+    } catch (EtcdException e) {
+      requireOptional(client, e);
+      keys = Map.of();
+    }
+    install(environment.getPropertySources(), parse(keys));
+    loaded = new Loaded(client.config(), keys);
+  }
+
+  private void requireOptional(Client client, EtcdException failure) {
+    for (Location location : locations) {
+      if (!location.isOptional()) {
+        throw new SetupException(
+            "The import "
+                + location.name()
+                + " cannot be read from "
+                + client.config().endpoints()
+                + ": "
+                + failure.getMessage(),
+            "Check the cluster and the properties cornerstone.*, or import optional:"
+                + location.name()
+                + " to start without it.",
+            failure);
+      }
+    }
+    LOG.warn("the application starts without its optional imports: {}", failure.getMessage());
+  }
+
+  /** Reads the keys of all imports, at one revision if their ranges fit a transaction. */
+  Map<Bytes, KeyValue> read(Client client) {
+    List<Op> reads = ranges().stream().map(Op::get).toList();
+    Map<Bytes, KeyValue> keys = new TreeMap<>();
+    for (int from = 0; from < reads.size(); from += OPERATIONS_MAX) {
+      List<Op> part = reads.subList(from, Math.min(from + OPERATIONS_MAX, reads.size()));
+      TxnResult result = Calls.join(client.txn().then(part).commit());
+      for (int i = 0; i < part.size(); i++) {
+        result.get(i).kvs().forEach(kv -> keys.put(kv.key(), kv));
+      }
+    }
+    return keys;
+  }
+
+  /**
+   * The property sources for these keys.
+   *
+   * @throws SetupException if a document is malformed, or a mandatory import has no key
+   */
+  List<Sources> parse(Map<Bytes, KeyValue> keys) {
+    return locations.stream().map(location -> parse(location, keys)).toList();
+  }
+
+  private Sources parse(Location location, Map<Bytes, KeyValue> keys) {
+    List<EnumerablePropertySource<?>> sources = new ArrayList<>();
+    boolean exists = false;
+    for (Layer layer : location.layers()) {
+      KeyRange range = layer.range();
+      List<KeyValue> own = keys.values().stream().filter(kv -> range.contains(kv.key())).toList();
+      if (!own.isEmpty()) {
+        exists = true;
+        sources.addAll(
+            Values.sources(
+                namePrefix(location.name()) + layer.key(),
+                layer,
+                own,
+                environment::acceptsProfiles));
+      }
+    }
+    if (!exists && !location.isOptional()) {
+      throw new SetupException(
+          "The import "
+              + location.name()
+              + " does not exist: the cluster has nothing at "
+              + String.join(" or ", location.layers().stream().map(Layer::key).toList())
+              + ".",
+          "Put it there, behind cornerstone.key-prefix if that is set, or import optional:"
+              + location.name()
+              + ".");
+    }
+    return new Sources(location.name(), sources);
+  }
+
+  /** Notes the keys whose sources were installed. */
+  void accept(Map<Bytes, KeyValue> keys) {
+    loaded = new Loaded(loaded().orElseThrow().cluster(), keys);
+  }
+
+  /** Puts sources before their marks. Old ones go last, so a reader never misses a property. */
+  static void install(MutablePropertySources target, List<Sources> next) {
+    for (Sources sources : next) {
+      String lower = sources.mark();
+      for (PropertySource<?> source : sources.all()) {
+        if (target.contains(source.getName())) {
+          target.replace(source.getName(), source);
+        } else {
+          target.addBefore(lower, source);
+        }
+        lower = source.getName();
+      }
+      List<String> names = sources.all().stream().map(PropertySource::getName).toList();
+      target.stream()
+          .map(PropertySource::getName)
+          .filter(name -> name.startsWith(namePrefix(sources.mark())) && !names.contains(name))
+          .toList()
+          .forEach(target::remove);
+    }
+  }
+
+  private static String namePrefix(String mark) {
+    return mark + " from ";
+  }
+}

@@ -1,0 +1,221 @@
+package io.cornerstone.spring.config;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.spring.internal.SetupException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
+import org.springframework.cloud.context.scope.refresh.RefreshScope;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.MutablePropertySources;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.PropertySources;
+
+/**
+ * Brings changed keys into the environment and the beans, and leaves out those that are bad. Keys
+ * that one transaction wrote are accepted or refused together. One thread at a time calls it.
+ */
+final class Rebinder {
+  private static final Logger LOG = LoggerFactory.getLogger(Rebinder.class);
+
+  private final ConfigurableApplicationContext context;
+  private final Imports imports;
+  private final RefreshScope scope;
+  private final BindingCheck check;
+
+  /** The changes that are still stored and were refused. */
+  private Map<Change, Refusal> refused = Map.of();
+
+  /** The puts of one revision, or all deletions. */
+  private record Change(List<KeyValue> puts, List<Bytes> deletions) {
+    List<String> keys() {
+      return puts.isEmpty()
+          ? deletions.stream().map(Bytes::utf8).toList()
+          : puts.stream().map(kv -> kv.key().utf8()).toList();
+    }
+  }
+
+  /**
+   * @param wasLive whether the beans saw the change; it is then not tried again
+   */
+  private record Refusal(String reason, boolean wasLive) {}
+
+  Rebinder(ConfigurableApplicationContext context, Imports imports, RefreshScope scope) {
+    this.context = context;
+    this.imports = imports;
+    this.scope = scope;
+    this.check = new BindingCheck(context);
+  }
+
+  /** Tries all changes together, since they may depend on each other, and then one by one. */
+  void update(Map<Bytes, KeyValue> stored) {
+    Map<Change, Refusal> now = new HashMap<>();
+    List<Change> open = new ArrayList<>();
+    for (Change change : changes(accepted(), stored)) {
+      Refusal known = refused.get(change);
+      if (known != null && known.wasLive()) {
+        now.put(change, known);
+      } else {
+        open.add(change);
+      }
+    }
+    if (open.size() == 1 || (open.size() > 1 && apply(open).isPresent())) {
+      open.forEach(change -> apply(List.of(change)).ifPresent(refusal -> now.put(change, refusal)));
+    }
+    now.forEach(
+        (change, refusal) -> {
+          if (!refused.containsKey(change)) {
+            LOG.warn(
+                "the change of {} is refused, and the last good values stay: {}",
+                change.keys(),
+                refusal.reason());
+          }
+        });
+    refused = now;
+  }
+
+  private Map<Bytes, KeyValue> accepted() {
+    return imports.loaded().orElseThrow().keys();
+  }
+
+  private static List<Change> changes(Map<Bytes, KeyValue> accepted, Map<Bytes, KeyValue> stored) {
+    Map<Long, List<KeyValue>> puts = new TreeMap<>();
+    for (KeyValue kv : stored.values()) {
+      if (!kv.equals(accepted.get(kv.key()))) {
+        puts.computeIfAbsent(kv.modRevision(), revision -> new ArrayList<>()).add(kv);
+      }
+    }
+    List<Change> changes = new ArrayList<>();
+    puts.values().forEach(together -> changes.add(new Change(together, List.of())));
+    List<Bytes> deleted =
+        accepted.keySet().stream().filter(key -> !stored.containsKey(key)).toList();
+    if (!deleted.isEmpty()) {
+      changes.add(new Change(List.of(), deleted));
+    }
+    return changes;
+  }
+
+  private Optional<Refusal> apply(List<Change> changes) {
+    Map<Bytes, KeyValue> keys = new TreeMap<>(accepted());
+    for (Change change : changes) {
+      change.puts().forEach(kv -> keys.put(kv.key(), kv));
+      change.deletions().forEach(keys::remove);
+    }
+    List<Imports.Sources> sources;
+    try {
+      sources = imports.parse(keys);
+    } catch (SetupException e) {
+      return Optional.of(new Refusal(String.valueOf(e.getMessage()), false));
+    }
+    MutablePropertySources current = copyOfEnvironment();
+    MutablePropertySources next = copyOfEnvironment();
+    Imports.install(next, sources);
+    Set<String> changed = differences(current, next);
+    Optional<Refusal> refusal =
+        check
+            .refusal(current, next, changed)
+            .map(reason -> new Refusal(reason, false))
+            .or(() -> rebindOrRevert(sources, changed));
+    if (refusal.isEmpty()) {
+      imports.accept(keys);
+    }
+    return refusal;
+  }
+
+  /** Leaves out Boot's view of the live sources. */
+  private MutablePropertySources copyOfEnvironment() {
+    MutablePropertySources copy = new MutablePropertySources();
+    context.getEnvironment().getPropertySources().stream()
+        .filter(
+            source -> !ConfigurationPropertySources.isAttachedConfigurationPropertySource(source))
+        .forEach(copy::addLast);
+    return copy;
+  }
+
+  /** The properties whose value differs, also through a placeholder. */
+  private static Set<String> differences(PropertySources current, PropertySources next) {
+    Set<String> names = new HashSet<>();
+    for (PropertySources sources : List.of(current, next)) {
+      for (PropertySource<?> source : sources) {
+        if (source instanceof EnumerablePropertySource<?> listed) {
+          names.addAll(List.of(listed.getPropertyNames()));
+        }
+      }
+    }
+    Set<String> changed = new TreeSet<>();
+    for (String name : names) {
+      if (!Objects.equals(value(current, name), value(next, name))) {
+        changed.add(name);
+      }
+    }
+    return changed;
+  }
+
+  private static @Nullable Object value(PropertySources sources, String name) {
+    Object raw =
+        sources.stream()
+            .map(source -> source.getProperty(name))
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElse(null);
+    if (!(raw instanceof String text) || text.contains("${random.")) {
+      return raw;
+    }
+    try {
+      return new PropertySourcesPlaceholdersResolver(sources).resolvePlaceholders(text);
+    } catch (IllegalArgumentException circular) {
+      return raw;
+    }
+  }
+
+  private Optional<Refusal> rebindOrRevert(List<Imports.Sources> sources, Set<String> changed) {
+    try {
+      rebind(sources, changed);
+      if (!changed.isEmpty()) {
+        LOG.info("imported properties have changed: {}", changed);
+      }
+      return Optional.empty();
+    } catch (RuntimeException e) {
+      try {
+        rebind(imports.parse(accepted()), changed);
+      } catch (RuntimeException again) {
+        LOG.error("the last good values were refused too", again);
+      }
+      return Optional.of(new Refusal(BindingCheck.describe(e), true));
+    }
+  }
+
+  /** Creates the beans of the refresh scope at once, so that their failure refuses the change. */
+  private void rebind(List<Imports.Sources> sources, Set<String> changed) {
+    Imports.install(context.getEnvironment().getPropertySources(), sources);
+    if (changed.isEmpty()) {
+      return;
+    }
+    context.publishEvent(new EnvironmentChangeEvent(context, changed));
+    scope.refreshAll();
+    ConfigurableListableBeanFactory beans = context.getBeanFactory();
+    for (String name : beans.getBeanDefinitionNames()) {
+      BeanDefinition definition = beans.getBeanDefinition(name);
+      if ("refresh".equals(definition.getScope()) && !definition.isLazyInit()) {
+        var unused = beans.getBean(name);
+      }
+    }
+  }
+}
