@@ -2,6 +2,7 @@ package io.cornerstone.server;
 
 import io.cornerstone.internal.input.Endpoints;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -82,6 +83,32 @@ final class Check {
               }
             });
     return Map.copyOf(checked);
+  }
+
+  /** Checks the addresses of instances: each {@code host:port}, or one {@code srv://name}. */
+  static List<String> joinAddresses(String setting, List<String> addresses) {
+    require(!addresses.isEmpty(), setting + " must contain at least one address");
+    final Set<String> seen = new HashSet<>();
+    for (String address : addresses) {
+      final String shown = Endpoints.printable(address);
+      require(
+          address.matches("srv://[\\w.-]+") ? addresses.size() == 1 : isHostAndPort(address),
+          "%s: %s must have the form host:port, or be a single srv://name"
+              .formatted(setting, shown));
+      require(seen.add(address), "%s contains %s twice".formatted(setting, shown));
+    }
+    return List.copyOf(addresses);
+  }
+
+  private static boolean isHostAndPort(String address) {
+    try {
+      final URI url = new URI("//" + address);
+      return address.equals(Endpoints.host(url) + ":" + Endpoints.port(url))
+          && Endpoints.port(url) > 0
+          && Endpoints.port(url) <= PORT_MAX;
+    } catch (URISyntaxException e) {
+      return false;
+    }
   }
 
   static List<URI> notEmpty(String setting, List<URI> urls) {

@@ -52,6 +52,8 @@ class ArchitectureTest {
       List.of(
           Layer.of(
               "boot",
+              "instance",
+              "autopilot",
               "version",
               "http",
               "rpc",
@@ -65,6 +67,19 @@ class ArchitectureTest {
               "x509",
               "wal",
               "token",
+              "mvcc",
+              "raft"),
+          Layer.of(
+              "instance",
+              "autopilot",
+              "member",
+              "datadir",
+              "backup",
+              "peer",
+              "snapshot",
+              "wal",
+              "apply",
+              "auth",
               "mvcc",
               "raft"),
           Layer.of("http", "metrics", "rpc", "member", "tls", "apply", "auth", "mvcc", "raft"),
@@ -145,6 +160,7 @@ class ArchitectureTest {
           Layer.of("version", "apply", "auth"),
           Layer.of("apply", "auth", "lease", "mvcc", "raft"),
           Layer.of("auth", "mvcc"),
+          Layer.of("autopilot"),
           Layer.of("lease"),
           Layer.of("mvcc", "raft"),
           Layer.of("raft"),
@@ -188,6 +204,7 @@ class ArchitectureTest {
   @Test
   void purePackagesSeeMessagesAndCollectionsOnly() {
     pure("raft", "raft");
+    pure("autopilot", "autopilot");
     pure("lease", "lease");
     pure("mvcc", "mvcc", "raft");
     pure("auth", "auth", "mvcc");
@@ -251,6 +268,8 @@ class ArchitectureTest {
         .resideInAPackage(SERVER)
         .and()
         .doNotHaveSimpleName("EmbeddedServer")
+        .and()
+        .doNotHaveSimpleName("ClusterInstance")
         .and()
         .doNotHaveSimpleName("SnapshotRestore")
         .should()

@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -134,8 +135,10 @@ final class ClientPorts {
    * Creates the services, and accepts connections for metrics and health.
    *
    * @param passwordThreads run the hashing of passwords
+   * @param readiness a further check of {@code /readyz}
    */
-  void serve(RunningMember member, List<Executor> passwordThreads) {
+  void serve(
+      RunningMember member, List<Executor> passwordThreads, Optional<Supplier<String>> readiness) {
     final List<ServerServiceDefinition> services =
         RpcServices.all(
             member,
@@ -157,6 +160,10 @@ final class ClientPorts {
             ? new HttpServices(member, this::localMethod, instruments, rules)
             : HttpServices.withoutGateway(member, instruments, rules));
     metricsHttp.set(HttpServices.metricsAlone(member, instruments, rules));
+    if (readiness.isPresent()) {
+      Objects.requireNonNull(http.get()).addReadiness(member, instruments, readiness.get());
+      Objects.requireNonNull(metricsHttp.get()).addReadiness(member, instruments, readiness.get());
+    }
     metrics.open();
   }
 
@@ -181,7 +188,7 @@ final class ClientPorts {
     httpClients.open();
   }
 
-  private static HttpRules rules(ServerConfig config) {
+  static HttpRules rules(ServerConfig config) {
     // JSON encodes bytes in base64, which is a third longer.
     return new HttpRules(
         config.http().allowedHosts(),

@@ -173,6 +173,11 @@ final class Port {
     awaitEnd();
   }
 
+  /** Ends all connections, and goes on listening. */
+  void dropConnections() {
+    loops.dropConnections(gate);
+  }
+
   /** Cancels all calls. For other members, which retry after any failure. */
   void closeNow() {
     servers.forEach(Server::shutdownNow);

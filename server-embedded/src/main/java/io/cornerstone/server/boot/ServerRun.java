@@ -26,6 +26,7 @@ import io.cornerstone.server.peer.PeerIdentity;
 import io.cornerstone.server.peer.PeerNetwork;
 import io.cornerstone.server.peer.PeerSeams;
 import io.cornerstone.server.rpc.ServerVersion;
+import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -96,7 +97,7 @@ public final class ServerRun {
       clientPorts = new ClientPorts(config, loops, tls.clients(), metrics, opened);
       peerPort =
           Port.bind(
-              config.listeners().peerUrls(),
+              seams.peerPort().isPresent() ? List.of() : config.listeners().peerUrls(),
               loops,
               new PortSecurity(SharedPort.ofGrpc(), tls.peers())::credentials,
               builder ->
@@ -279,7 +280,7 @@ public final class ServerRun {
       return;
     }
     if (failure == null) {
-      clientPorts.serve(member, passwordThreads());
+      clientPorts.serve(member, passwordThreads(), seams.readiness());
       clientPorts.extend(seams, member, scheduler);
     } else {
       final Throwable cause = failure.getCause();
@@ -415,15 +416,17 @@ public final class ServerRun {
             loops,
             new PeerSeams(seams.clock(), scheduler, random, metrics.peers()),
             config.raft().heartbeatInterval(),
-            service -> {
-              peerPort.serve(List.of(service));
-              peerPort.open();
-            }));
+            seams.peerPort().orElse(this::servePeers)));
   }
 
-  private List<URI> advertisedClientUrls() {
+  private void servePeers(ServerServiceDefinition service) {
+    peerPort.serve(List.of(service));
+    peerPort.open();
+  }
+
+  List<URI> advertisedClientUrls() {
     return config.listeners().advertisedClientUrls().isEmpty()
-        ? clientPorts.urls()
+        ? clientPorts.urls().stream().map(seams::advertised).toList()
         : config.listeners().advertisedClientUrls();
   }
 

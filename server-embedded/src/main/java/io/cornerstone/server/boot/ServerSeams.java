@@ -10,7 +10,11 @@ import io.cornerstone.server.peer.EventLoops;
 import io.cornerstone.server.peer.PeerIdentity;
 import io.cornerstone.server.peer.PeerNetwork;
 import io.cornerstone.server.version.Program;
+import io.grpc.ServerServiceDefinition;
+import java.net.URI;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Access of a server to time, threads, files and other members. The test kit replaces parts of it
@@ -50,6 +54,24 @@ public interface ServerSeams {
   /** Returns the network that the member uses instead of {@code network}. */
   default PeerNetwork network(PeerIdentity self, PeerNetwork network) {
     return network;
+  }
+
+  /**
+   * Returns who takes the service for other members, if the caller owns the peer port. The server
+   * then binds no peer URL.
+   */
+  default Optional<Consumer<ServerServiceDefinition>> peerPort() {
+    return Optional.empty();
+  }
+
+  /** Returns the URL to publish for a client URL, if none is configured. */
+  default URI advertised(URI bound) {
+    return bound;
+  }
+
+  /** Returns a further check of {@code /readyz}, which gives a reason or an empty string. */
+  default Optional<Supplier<String>> readiness() {
+    return Optional.empty();
   }
 
   /** Creates further HTTP endpoints for the client ports. The program adds the v2 API here. */

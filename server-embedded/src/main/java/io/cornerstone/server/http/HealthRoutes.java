@@ -28,6 +28,13 @@ final class HealthRoutes {
     addChecks(routes, "readyz", checks.ready());
   }
 
+  /** Replaces {@code /readyz} by one with a further check. */
+  void addReadiness(Routes routes, String name, HealthChecks.Check check) {
+    Map<String, HealthChecks.Check> all = checks.ready();
+    all.put(name, check);
+    addChecks(routes, "readyz", all);
+  }
+
   private RequestBody health(Exchange exchange) {
     List<String> excluded = exchange.query().getOrDefault("exclude", List.of());
     boolean serializable =

@@ -6,12 +6,16 @@ import io.cornerstone.server.metrics.ServerMetrics;
 import io.cornerstone.server.rpc.ServerVersion;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The HTTP/1.1 endpoints of a port. */
 public final class HttpServices {
+  private static final String INSTANCE_CHECK = "instance";
+
   private final Routes routes = new Routes();
   private final HttpRules rules;
   private final HttpLoad load = new HttpLoad();
@@ -51,6 +55,34 @@ public final class HttpServices {
     HttpServices services = new HttpServices(rules);
     services.addMetrics(member, metrics);
     return services;
+  }
+
+  /**
+   * Creates the health endpoints of an instance that has no member. It is always alive.
+   *
+   * @param readiness gives the reason why it is not ready, or an empty string
+   */
+  public static HttpServices withoutMember(Supplier<String> readiness, HttpRules rules) {
+    HttpServices services = new HttpServices(rules);
+    services.routes.add("/livez", Route.get(exchange -> health(exchange, "")));
+    services.routes.add("/readyz", Route.get(exchange -> health(exchange, readiness.get())));
+    return services;
+  }
+
+  private static RequestBody health(Exchange exchange, String wrong) {
+    if (wrong.isEmpty()) {
+      exchange.respond(200, Exchange.TEXT, "ok\n");
+    } else {
+      exchange.respond(503, Exchange.TEXT, "[-]" + INSTANCE_CHECK + " failed: " + wrong + "\n");
+    }
+    return RequestBody.IGNORED;
+  }
+
+  /** Adds the check of a member's instance to {@code /readyz}, before the first connection. */
+  public void addReadiness(MemberApi member, ServerMetrics metrics, Supplier<String> readiness) {
+    new HealthRoutes(new HealthChecks(member), metrics.health())
+        .addReadiness(
+            routes, INSTANCE_CHECK, () -> CompletableFuture.completedFuture(readiness.get()));
   }
 
   private void addMetrics(MemberApi member, ServerMetrics metrics) {

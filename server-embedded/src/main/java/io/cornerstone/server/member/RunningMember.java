@@ -476,7 +476,7 @@ public final class RunningMember implements MemberApi {
     return parts.background();
   }
 
-  /** For the oracles of the simulation. */
+  /** For {@link Leadership}, and the oracles of the simulation. */
   MemberParts parts() {
     return parts;
   }

@@ -185,6 +185,16 @@ public final class EventLoops implements AutoCloseable {
     forEachChannel(channel -> channel.unsafe().close(channel.voidPromise()));
   }
 
+  /** Abruptly closes the connections that were accepted through a gate. Its sockets stay open. */
+  public void dropConnections(AcceptGate gate) {
+    forEachChannel(
+        channel -> {
+          if (gate.isOrigin(channel)) {
+            channel.unsafe().close(channel.voidPromise());
+          }
+        });
+  }
+
   /** Runs one task on each thread, without waiting for it. For the test kit. */
   public void onEachThread(Supplier<Runnable> tasks) {
     for (EventExecutor loop : group) {

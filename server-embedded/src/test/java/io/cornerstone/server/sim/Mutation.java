@@ -29,6 +29,8 @@ record Mutation(String name, List<Tests> tests, List<Edit> edits) {
     ACCESS("access", "io.cornerstone.server.sim.AccessFaultTest"),
     /** Scripted reads at the only voter, in moments too short for random clients. */
     SOLE_VOTER("sole voter", "io.cornerstone.server.sim.SoleVoterReadTest"),
+    /** Clusters that form and heal themselves, with the seeds of a build. */
+    SELF_FORMING("self-forming", "io.cornerstone.server.sim.SelfFormingSimulationTest"),
     /** The recorded Raft scripts. */
     SCRIPTS("script", "io.cornerstone.server.raft.RaftScriptTest");
 
@@ -75,6 +77,14 @@ record Mutation(String name, List<Tests> tests, List<Edit> edits) {
   static Mutation ofAccess(String name, String file, String original, String replacement) {
     return new Mutation(
         name, List.of(Tests.ACCESS), List.of(new Edit(file, original, replacement)));
+  }
+
+  /** Creates a mutation of the decisions of a self-forming cluster. */
+  static Mutation ofAutopilot(String name, String file, String original, String replacement) {
+    return new Mutation(
+        "autopilot: " + name,
+        List.of(Tests.SELF_FORMING),
+        List.of(new Edit(file, original, replacement)));
   }
 
   /** Creates a mutation of the Raft core, for which the faster tests of the core run first. */

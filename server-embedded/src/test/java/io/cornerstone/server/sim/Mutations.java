@@ -184,8 +184,26 @@ final class Mutations {
               " caller.authRevision() < revision,\n",
               " caller.authRevision() < 0,\n"));
 
+  private static final List<Mutation> OF_AUTOPILOT =
+      List.of(
+          Mutation.ofAutopilot(
+              "a wiped member keeps its id",
+              "instance/Pilot.java",
+              "Papers.blank(random)",
+              "Papers.blank(new java.util.Random(self.name().hashCode()))"),
+          Mutation.ofAutopilot(
+              "a removal ignores the quorum",
+              "autopilot/Steward.java",
+              "!isHealthy(voter) && hasQuorumWithout(voter)",
+              "true"),
+          Mutation.ofAutopilot(
+              "two groups form at once",
+              "autopilot/Seeds.java",
+              "> urls.size() / 2",
+              ">= urls.size() / 2"));
+
   static final List<Mutation> ALL =
-      Stream.of(OF_MEMBERS, OF_FILES, OF_MEMBERSHIP, OF_ACCESS, RaftMutations.ALL)
+      Stream.of(OF_MEMBERS, OF_FILES, OF_MEMBERSHIP, OF_ACCESS, OF_AUTOPILOT, RaftMutations.ALL)
           .flatMap(List::stream)
           .toList();
 

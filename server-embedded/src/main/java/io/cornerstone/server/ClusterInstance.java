@@ -1,0 +1,102 @@
+package io.cornerstone.server;
+
+import io.cornerstone.client.Client;
+import io.cornerstone.client.ClientConfig;
+import io.cornerstone.server.boot.InstanceRun;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * One instance of a cluster that forms and heals itself. All instances have the same settings, and
+ * start in any order.
+ *
+ * <pre>{@code
+ * JoinConfig join = JoinConfig.of("my-app-peers:2380").withSecret(secret);
+ * try (ClusterInstance instance = ClusterInstance.start(join);
+ *     Client client = instance.newClient()) {
+ *   instance.ready().join();
+ *   client.kv().put("greeting", "hello").join();
+ * }
+ * }</pre>
+ *
+ * <p>An instance is a voter, a learner or only a client, and changes between these by itself. It
+ * runs until it is closed, also if its member fails or the majority is lost. Thread-safe.
+ */
+public final class ClusterInstance implements AutoCloseable {
+  private final InstanceRun run;
+
+  private ClusterInstance(InstanceRun run) {
+    this.run = run;
+  }
+
+  /**
+   * Starts an instance with {@link ServerConfig#DEFAULT}, whose data is in a temporary directory.
+   * The data of the cluster then lasts as long as a majority of the voters runs.
+   *
+   * @throws ServerStartException if the instance cannot start; the message is one line
+   */
+  public static ClusterInstance start(JoinConfig join) {
+    return start(join, ServerConfig.DEFAULT);
+  }
+
+  /**
+   * Starts an instance. Returns once its ports are bound, without waiting for the others.
+   *
+   * @param server the settings of its member, without initial members. With the default peer URL,
+   *     the instance listens on the first of the addresses that belongs to this machine and is
+   *     free. With the default client URL, it takes a free port on the same host. Without a setting
+   *     for compaction, it keeps five minutes of history.
+   * @throws ServerStartException if the instance cannot start; the message is one line
+   */
+  public static ClusterInstance start(JoinConfig join, ServerConfig server) {
+    return new ClusterInstance(
+        InstanceRun.start(Check.notNull("join", join), Check.notNull("server", server)));
+  }
+
+  /**
+   * Returns a future that completes when the instance is {@linkplain #isReady ready} for the first
+   * time. It fails if the instance stops first. It completes on an internal thread, so dependent
+   * actions must not block; use the {@code Async} methods for those that do.
+   */
+  public CompletableFuture<Void> ready() {
+    return run.ready();
+  }
+
+  /**
+   * Returns whether the instance is ready. A new one becomes ready when the cluster has all its
+   * voters and they are healthy, so that a rolling deployment may stop the next instance. It stays
+   * ready while the cluster has a leader, until it is closed.
+   */
+  public boolean isReady() {
+    return run.obstacle().isEmpty();
+  }
+
+  /** Returns {@linkplain #newClient(ClientConfig) a new client} with the default settings. */
+  public Client newClient() {
+    return newClient(ClientConfig.DEFAULT);
+  }
+
+  /**
+   * Returns a new client, which the caller closes before the instance. It calls this instance's
+   * member without a socket while that is a voter, and otherwise the current voters.
+   *
+   * @param config its endpoints and its member sync are ignored; a shared secret replaces its TLS
+   *     settings
+   */
+  public Client newClient(ClientConfig config) {
+    return run.newClient(Check.notNull("config", config));
+  }
+
+  /**
+   * Passes on the leadership, and the vote if another instance can take it, and stops. Blocks until
+   * that is done: about two election timeouts with a successor, and at most twenty. Idempotent.
+   */
+  @Override
+  public void close() {
+    run.close();
+  }
+
+  /** Stops the instance like a crash of the process. For tests. Idempotent. */
+  public void kill() {
+    run.kill();
+  }
+}

@@ -1,0 +1,65 @@
+package io.cornerstone.server.autopilot;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The last report of each instance that has called or answered, including this one. */
+final class Contacts {
+  /**
+   * @param since when this process of the instance was first heard
+   * @param at when it was last heard
+   */
+  record Contact(Report report, long since, long at) {}
+
+  private final Timing timing;
+  private final Map<Long, Contact> byId = new TreeMap<>();
+
+  Contacts(Timing timing) {
+    this.timing = timing;
+  }
+
+  void heard(Report report, long now) {
+    final Contact before = byId.get(report.id());
+    final boolean isSameRun =
+        before != null && before.report().profile().run() == report.profile().run();
+    if (before == null || !isSameRun) {
+      // One process has one id, and one address has one process.
+      byId.values()
+          .removeIf(old -> old.report().url().equals(report.url()) && !old.report().isLeaving());
+      byId.put(report.id(), new Contact(report, now, now));
+    } else if (report.isLeaving() || !before.report().isLeaving()) { // Else it was overtaken.
+      byId.put(report.id(), new Contact(report, before.since(), now));
+    }
+  }
+
+  void forgetOld(long now) {
+    byId.values().removeIf(contact -> now - contact.at() > 2 * timing.dead());
+  }
+
+  @Nullable Contact of(long id) {
+    return byId.get(id);
+  }
+
+  /** Returns the report of an instance if it is current. */
+  Optional<Report> fresh(long id, long now) {
+    return Optional.ofNullable(byId.get(id))
+        .filter(contact -> now - contact.at() <= timing.fresh())
+        .map(Contact::report);
+  }
+
+  /** Returns the reports that are at most this old, by id. */
+  List<Report> within(long age, long now) {
+    return byId.values().stream()
+        .filter(contact -> now - contact.at() <= age)
+        .map(Contact::report)
+        .toList();
+  }
+
+  boolean isLeaving(long id) {
+    final Contact contact = byId.get(id);
+    return contact != null && contact.report().isLeaving();
+  }
+}

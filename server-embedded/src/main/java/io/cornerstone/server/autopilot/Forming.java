@@ -1,0 +1,159 @@
+package io.cornerstone.server.autopilot;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The proposer of single-decree Paxos, whose value is the {@link Charter}. The acceptors are the
+ * instances at the seeds; {@link Papers#after} has their rule.
+ *
+ * <pre>
+ * idle      → preparing  enough empty instances are there, and no rival was seen lately
+ * preparing → proposing  every address has answered or failed, and a quorum has promised
+ * proposing → chosen     a quorum of those that have promised has accepted
+ * any       → idle       a higher ballot appears, or the attempt takes too long
+ * </pre>
+ *
+ * Preparing waits for all addresses, so that an instance with data is heard if it can be reached.
+ */
+final class Forming {
+  private final Profile self;
+  private final Timing timing;
+  private final RandomGenerator random;
+  private final Set<String> awaited = new TreeSet<>();
+  private final Map<String, Report> promises = new TreeMap<>();
+  private final Map<String, Long> acceptances = new TreeMap<>();
+  private Motion motion = Motion.NONE;
+  private Seeds acceptors = Seeds.NONE;
+  private long highestRound;
+  private long until; // The end of the attempt, or of the pause before the next one.
+
+  Forming(Profile self, Timing timing, RandomGenerator random, long now) {
+    this.self = self;
+    this.timing = timing;
+    this.random = random;
+    this.until = now;
+  }
+
+  /** Returns what the others are asked to vote on. */
+  Motion motion() {
+    return motion;
+  }
+
+  /** Returns the instances that could be founders. */
+  List<Report> candidates(Collection<Report> reports) {
+    final Map<Long, Report> byId = new TreeMap<>();
+    for (Report report : reports) {
+      final Profile other = report.profile();
+      if (other.mayForm() && other.voters() == self.voters() && !report.isLeaving()) {
+        byId.put(report.id(), report);
+      }
+    }
+    return List.copyOf(byId.values());
+  }
+
+  /** Begins an attempt, or gives one up. */
+  void tick(Papers own, Seeds seeds, List<Report> present, long now) {
+    if (now - until < 0) {
+      return;
+    }
+    if (!motion.equals(Motion.NONE)) {
+      pause(now);
+    } else if (self.mayForm() && candidates(present).size() >= self.voters()) {
+      highestRound = Math.max(highestRound, own.promised().round()) + 1;
+      motion = new Motion(new Ballot(highestRound, own.id()), Charter.NONE);
+      acceptors = seeds;
+      awaited.clear();
+      awaited.addAll(seeds.urls());
+      present.forEach(report -> awaited.add(report.url()));
+      promises.clear();
+      acceptances.clear();
+      until = now + timing.attempt();
+    }
+  }
+
+  /** Gives way to a proposer with a higher ballot. */
+  void saw(Ballot ballot, long now) {
+    final boolean isBeaten =
+        motion.equals(Motion.NONE)
+            ? ballot.round() > highestRound
+            : ballot.isAbove(motion.ballot());
+    highestRound = Math.max(highestRound, ballot.round());
+    if (isBeaten) {
+      pause(now);
+      until += timing.attempt();
+    }
+  }
+
+  private void pause(long now) {
+    motion = Motion.NONE;
+    until = now + timing.election() / 2 + random.nextLong(timing.election());
+  }
+
+  /**
+   * Counts a vote.
+   *
+   * @param answer null if the instance did not answer
+   * @return the charter if it is chosen now
+   */
+  Optional<Charter> answered(String url, Motion asked, @Nullable Report answer, long now) {
+    if (motion.equals(Motion.NONE) || !asked.equals(motion)) {
+      return Optional.empty();
+    }
+    if (!motion.charter().exists()) {
+      awaited.remove(url);
+      if (answer != null && answer.papers().promised().equals(motion.ballot())) {
+        promises.put(url, answer);
+      }
+      if (awaited.isEmpty()) {
+        propose(now);
+      }
+      return Optional.empty();
+    }
+    final Report promise = promises.get(url);
+    // Another id means that the promise was lost with a disk.
+    if (answer != null
+        && promise != null
+        && promise.id() == answer.id()
+        && answer.papers().accepted().equals(motion)) {
+      acceptances.put(url, answer.id());
+    }
+    return acceptors.isQuorum(acceptances) ? Optional.of(motion.charter()) : Optional.empty();
+  }
+
+  private void propose(long now) {
+    final Map<String, Long> votes = new TreeMap<>();
+    Motion latest = Motion.NONE;
+    for (Map.Entry<String, Report> promise : promises.entrySet()) {
+      votes.put(promise.getKey(), promise.getValue().id());
+      final Motion accepted = promise.getValue().papers().accepted();
+      if (accepted.ballot().isAbove(latest.ballot())) {
+        latest = accepted;
+      }
+    }
+    final List<Report> candidates = candidates(promises.values());
+    if (!acceptors.isQuorum(votes) || candidates.size() < self.voters()) {
+      pause(now);
+      return;
+    }
+    // An accepted charter may have been chosen already.
+    final Charter charter = latest.charter().exists() ? latest.charter() : charter(candidates);
+    motion = new Motion(motion.ballot(), charter);
+  }
+
+  private Charter charter(List<Report> candidates) {
+    return new Charter(
+        Papers.newId(random),
+        candidates.stream()
+            .limit(self.voters())
+            .map(c -> new Seat(c.id(), c.profile().name(), List.of(c.url()), List.of(), false))
+            .toList());
+  }
+}

@@ -1,0 +1,37 @@
+package io.cornerstone.server.autopilot;
+
+import java.util.List;
+
+/**
+ * What the leader tells one instance.
+ *
+ * @param about the id of that instance
+ * @param founders the members at the start of the log, with which a new member begins
+ * @param clientUrls of the voters that clients should use
+ * @param hasSuccessor whether another instance can take a vote
+ */
+public record Guidance(
+    long about,
+    Standing standing,
+    List<Seat> founders,
+    List<String> clientUrls,
+    boolean hasSuccessor) {
+  public Guidance {
+    founders = List.copyOf(founders);
+    clientUrls = List.copyOf(clientUrls);
+  }
+
+  /** The situation of the instance. The order is part of the wire format. */
+  public enum Standing {
+    /** None of the others. */
+    WAITING,
+    /** It is a healthy voter, but the cluster is not whole. */
+    VOTING,
+    /** All expected voters stay, and have been seen healthy since the instance started. */
+    WHOLE,
+    /** It wants to leave, and waiting would gain nothing. */
+    DISMISSED,
+    /** Its id was removed from the cluster. */
+    REMOVED
+  }
+}

@@ -1,0 +1,19 @@
+package io.cornerstone.server.autopilot;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The cluster as its leader sees it, right after a quorum has confirmed the leadership.
+ *
+ * @param matchIndexes how much of the log the other members have; only those that have answered
+ *     recently
+ */
+public record LeaderView(
+    long term,
+    long commitIndex,
+    List<Seat> members,
+    List<Seat> founders,
+    Set<Long> removed,
+    Map<Long, Long> matchIndexes) {}

@@ -1,0 +1,11 @@
+package io.cornerstone.server.autopilot;
+
+/**
+ * What stays the same while the process of an instance runs.
+ *
+ * @param run distinguishes the processes of one instance
+ * @param url where other instances reach it
+ * @param voters the number of voters that it expects
+ * @param mayForm false if it only joins
+ */
+public record Profile(long run, String name, String url, int voters, boolean mayForm) {}

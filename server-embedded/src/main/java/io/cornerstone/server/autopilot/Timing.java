@@ -1,0 +1,44 @@
+package io.cornerstone.server.autopilot;
+
+/** All periods, in nanoseconds, as multiples of the election timeout. */
+public record Timing(long election) {
+  /** Between two ticks. */
+  public long tick() {
+    return election / 10;
+  }
+
+  /** For the answer of another instance. */
+  public long answer() {
+    return 2 * election;
+  }
+
+  /** For an attempt to form a cluster. */
+  long attempt() {
+    return 3 * answer();
+  }
+
+  /** A report counts as current for this long. */
+  long fresh() {
+    return 2 * election;
+  }
+
+  /** A learner must keep up for this long before it votes. */
+  long trial() {
+    return election;
+  }
+
+  /** A member that is silent for this long is replaced. */
+  long dead() {
+    return 10 * election;
+  }
+
+  /** Longer than an election takes: an instance without a leader for this long is not ready. */
+  long leaderless() {
+    return 5 * election;
+  }
+
+  /** The longest wait for a successor. */
+  public long leave() {
+    return 20 * election;
+  }
+}

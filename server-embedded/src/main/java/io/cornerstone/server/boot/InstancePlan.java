@@ -1,0 +1,245 @@
+package io.cornerstone.server.boot;
+
+import com.google.common.net.InetAddresses;
+import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.server.JoinConfig;
+import io.cornerstone.server.ListenerConfig;
+import io.cornerstone.server.MaintenanceConfig;
+import io.cornerstone.server.ServerConfig;
+import io.cornerstone.server.ServerStartException;
+import io.cornerstone.server.TlsConfig;
+import io.cornerstone.server.instance.SeedLookup;
+import io.cornerstone.server.peer.SocketFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Completes the configuration of an instance: its security, and the addresses that are not set, so
+ * that all instances can have the same settings.
+ */
+final class InstancePlan {
+  private static final Duration HISTORY_KEPT = Duration.ofMinutes(5);
+  private static final int ETCD_PEER_PORT = 2380;
+
+  private final ServerConfig config;
+  private final SeedLookup lookup;
+  private final boolean hasSecret;
+
+  /**
+   * @throws ServerStartException if the settings contradict each other, or admit strangers
+   */
+  InstancePlan(JoinConfig join, ServerConfig given, SeedLookup.Resolver resolver) {
+    this.hasSecret = join.secret().isPresent();
+    this.config = join.secret().map(secret -> secured(given, secret)).orElse(given);
+    final boolean isEncrypted =
+        hasDefaultPeerUrl()
+            ? config.peerTls().identity().isPresent()
+            : isHttps(config.listeners().peerUrls().get(0)) || hasSecret;
+    this.lookup = new SeedLookup(join.addresses(), isEncrypted ? "https" : "http", resolver);
+    check();
+  }
+
+  private static ServerConfig secured(ServerConfig config, String secret) {
+    if (config.peerTls().identity().isPresent() || config.clientTls().identity().isPresent()) {
+      throw new ServerStartException("a shared secret replaces certificates: set only one of them");
+    }
+    return config
+        .withPeerTls(config.peerTls().withSharedSecret(secret))
+        .withClientTls(config.clientTls().withSharedSecret(secret));
+  }
+
+  private void check() {
+    final ListenerConfig listeners = config.listeners();
+    if (!config.cluster().initialMembers().isEmpty()) {
+      throw new ServerStartException("a cluster that forms itself has no initial members");
+    }
+    if (listeners.peerUrls().size() > 1
+        || listeners.advertisedPeerUrls().size() > 1
+        || Stream.concat(listeners.peerUrls().stream(), listeners.advertisedPeerUrls().stream())
+            .anyMatch(SocketFiles::isSocketFile)) {
+      throw new ServerStartException("an instance has one peer URL, with a host and a port");
+    }
+    final TlsConfig tls = config.peerTls();
+    final boolean checksCallers =
+        lookup.scheme().equals("https")
+            && tls.identity().isPresent()
+            && (tls.trustedCaFile().isPresent() || !tls.trustedCas().isEmpty());
+    if (!checksCallers && !(lookup.isLoopback() && isLoopback(listeners.peerUrls().get(0)))) {
+      throw new ServerStartException(
+          "joining needs a shared secret, or an https peer URL with a certificate and a trusted"
+              + " CA, unless all addresses are loopback");
+    }
+  }
+
+  SeedLookup lookup() {
+    return lookup;
+  }
+
+  /** Returns the peer URLs to try to listen on, in order. Blocks. */
+  List<URI> peerUrls() {
+    if (!hasDefaultPeerUrl()) {
+      return encrypted(config.listeners().peerUrls());
+    }
+    final List<URI> urls = new ArrayList<>();
+    for (URI seed : seeds()) {
+      if (address(seed).filter(InstancePlan::isLocal).isPresent()) {
+        urls.add(seed);
+      }
+    }
+    if (!urls.isEmpty()) { // All of them may be taken by other instances on this machine.
+      urls.add(at(urls.get(0).getScheme(), urls.get(0), 0));
+    } else { // A name may list this instance only later.
+      final boolean isSrv = lookup.addresses().get(0).startsWith("srv://");
+      final int srvPort = seeds().stream().findFirst().map(Endpoints::port).orElse(ETCD_PEER_PORT);
+      urls.add(lookup.url(ownAddress(), isSrv ? srvPort : lookup.port()));
+    }
+    return urls;
+  }
+
+  /** Returns the configuration of an instance that listens on this peer URL. */
+  ServerConfig listeningOn(URI peerUrl) {
+    final ListenerConfig given = config.listeners();
+    final URI advertised =
+        given.advertisedPeerUrls().isEmpty()
+            ? reachable(peerUrl)
+            : encrypted(given.advertisedPeerUrls()).get(0);
+    final List<URI> clientUrls =
+        given.clientUrls().equals(ListenerConfig.DEFAULT.clientUrls())
+            ? List.of(clientUrl(peerUrl))
+            : encrypted(given.clientUrls());
+    final MaintenanceConfig maintenance = config.maintenance();
+    final boolean compacts = !maintenance.historyKept().isZero() || maintenance.revisionsKept() > 0;
+    return config
+        .withName(
+            config.name().equals(ServerConfig.DEFAULT.name())
+                ? advertised.getRawAuthority()
+                : config.name())
+        .withListeners(
+            given
+                .withPeerUrls(List.of(peerUrl))
+                .withAdvertisedPeerUrls(List.of(advertised))
+                .withClientUrls(clientUrls)
+                .withAdvertisedClientUrls(encrypted(given.advertisedClientUrls()))
+                .withHttpUrls(encrypted(given.httpUrls())))
+        // A member without data then fails to start, instead of founding a cluster.
+        .withCluster(config.cluster().withJoinsExisting(true))
+        .withMaintenance(compacts ? maintenance : maintenance.withHistoryKept(HISTORY_KEPT));
+  }
+
+  private URI clientUrl(URI peerUrl) {
+    final boolean hasCertificate = config.clientTls().identity().isPresent();
+    if (!hasCertificate && !isLoopback(peerUrl)) {
+      throw new ServerStartException(
+          "the other instances are clients of this one: set a certificate for clients, or the"
+              + " client URLs");
+    }
+    return at(hasCertificate ? "https" : "http", peerUrl, 0);
+  }
+
+  /** Replaces a host that stands for all interfaces by an address of this machine. */
+  private URI reachable(URI url) {
+    return isWildcard(url) ? lookup.url(ownAddress(), Endpoints.port(url)) : url;
+  }
+
+  static boolean isWildcard(URI url) {
+    final String host = Endpoints.host(url);
+    return host != null
+        && InetAddresses.isUriInetAddress(host)
+        && InetAddresses.forUriString(host).isAnyLocalAddress();
+  }
+
+  static URI at(String scheme, URI host, int port) {
+    return URI.create(scheme + "://" + Endpoints.requireHost(host) + ":" + port);
+  }
+
+  /** Returns the address from which this machine reaches the others. Sends nothing. */
+  private InetAddress ownAddress() {
+    for (URI seed : seeds()) {
+      final Optional<InetAddress> address = address(seed);
+      if (address.isPresent()) {
+        try (DatagramSocket route = new DatagramSocket()) {
+          route.connect(new InetSocketAddress(address.get(), Endpoints.port(seed)));
+          if (!route.getLocalAddress().isAnyLocalAddress()) {
+            return route.getLocalAddress();
+          }
+        } catch (SocketException | UncheckedIOException e) {
+          // There is no route to this one.
+        }
+      }
+    }
+    try {
+      final InetAddress own = InetAddress.getLocalHost();
+      if (own.isLoopbackAddress() && !lookup.isLoopback()) {
+        throw new UnknownHostException("its name stands for " + own.getHostAddress());
+      }
+      return own;
+    } catch (UnknownHostException e) {
+      throw new ServerStartException(
+          "cannot find the address of this machine, so set the peer URL: " + e.getMessage(), e);
+    }
+  }
+
+  private List<URI> seeds() {
+    try {
+      return lookup.resolve().urls().stream().map(URI::create).toList();
+    } catch (IOException e) {
+      return List.of(); // The instance reports it when it runs.
+    }
+  }
+
+  private Optional<InetAddress> address(URI url) {
+    try {
+      return lookup.resolver().addresses(Endpoints.requireHost(url)).stream().findFirst();
+    } catch (IOException e) {
+      return Optional.empty(); // The name of an instance that does not run yet.
+    }
+  }
+
+  private static boolean isLocal(InetAddress address) {
+    try {
+      return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+    } catch (SocketException e) {
+      return false;
+    }
+  }
+
+  private boolean hasDefaultPeerUrl() {
+    return config.listeners().peerUrls().equals(ListenerConfig.DEFAULT.peerUrls());
+  }
+
+  /** A secret turns {@code http} into {@code https}, so that it is the only setting needed. */
+  private List<URI> encrypted(List<URI> urls) {
+    return urls.stream()
+        .map(
+            url ->
+                hasSecret && url.getScheme().equals("http")
+                    ? at("https", url, Endpoints.port(url))
+                    : url)
+        .toList();
+  }
+
+  private static boolean isHttps(URI url) {
+    return url.getScheme().equals("https");
+  }
+
+  private static boolean isLoopback(URI url) {
+    return SeedLookup.isLoopback(Endpoints.requireHost(url));
+  }
+
+  /** Returns the given settings with the secret applied, before any address is chosen. */
+  ServerConfig config() {
+    return config;
+  }
+}

@@ -1,0 +1,397 @@
+package io.cornerstone.server.boot;
+
+import io.cornerstone.client.Client;
+import io.cornerstone.client.ClientConfig;
+import io.cornerstone.client.TlsFiles;
+import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.protocol.library.LibraryCheck;
+import io.cornerstone.server.JoinConfig;
+import io.cornerstone.server.ServerConfig;
+import io.cornerstone.server.ServerStartException;
+import io.cornerstone.server.StorageConfig;
+import io.cornerstone.server.autopilot.Profile;
+import io.cornerstone.server.autopilot.Report;
+import io.cornerstone.server.autopilot.Seeds;
+import io.cornerstone.server.autopilot.Timing;
+import io.cornerstone.server.datadir.FileSizes;
+import io.cornerstone.server.env.Disk;
+import io.cornerstone.server.env.FileDisk;
+import io.cornerstone.server.env.Scheduler;
+import io.cornerstone.server.env.SerialExecutor;
+import io.cornerstone.server.env.ServerLog;
+import io.cornerstone.server.env.SystemClock;
+import io.cornerstone.server.env.ThreadScheduler;
+import io.cornerstone.server.http.SharedPort;
+import io.cornerstone.server.instance.Host;
+import io.cornerstone.server.instance.Housekeeping;
+import io.cornerstone.server.instance.InstanceFiles;
+import io.cornerstone.server.instance.Pilot;
+import io.cornerstone.server.instance.SeedLookup;
+import io.cornerstone.server.member.RunningMember;
+import io.cornerstone.server.peer.EventLoops;
+import io.cornerstone.server.peer.GrpcPeerNetwork;
+import io.cornerstone.server.peer.PeerIdentity;
+import io.cornerstone.server.peer.PeerNetwork;
+import io.grpc.ServerServiceDefinition;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A started instance of a self-forming cluster. It owns the data directory and the peer port, and
+ * lends them to a {@link ServerRun} whenever it has a member.
+ */
+public final class InstanceRun {
+  private static final ServerLog log = ServerLog.of(InstanceRun.class);
+
+  private final JoinConfig join;
+  private final CloseableStack opened = new CloseableStack();
+  private final CompletableFuture<Void> ready = new CompletableFuture<>();
+  private final Timing timing;
+  private final ServerConfig config;
+  private final Port peerPort;
+  private final Pilot pilot;
+  private final ServerServiceDefinition reports;
+  private volatile String obstacle = "the instance is starting";
+  private volatile List<String> clientUrls = List.of();
+  private volatile @Nullable Served served;
+  private boolean hasEnded;
+
+  private InstanceRun(JoinConfig join, InstancePlan plan) throws IOException {
+    this.join = join;
+    this.timing = new Timing(plan.config().raft().electionTimeout().toNanos());
+    this.reports = ReportCalls.service(this::called);
+    try {
+      final InstanceFiles files = lock(plan.config().storage());
+      final Scheduler scheduler =
+          new ThreadScheduler((on, cause) -> log.error("a task of {} failed", on, cause));
+      opened.push(scheduler::close);
+      final EventLoops plainLoops = EventLoops.start("instance");
+      opened.push(plainLoops::close);
+      peerPort = bindPeerPort(plan, files.dataDir(), plainLoops, scheduler);
+      opened.push(peerPort::closeNow);
+      peerPort.serve(List.of(reports));
+      final ServerConfig planned = plan.listeningOn(peerPort.urls().get(0));
+      config = planned.withStorage(planned.storage().withDataDir(files.dataDir()));
+      final TlsSetup tls = new TlsSetup(config, files.dataDir(), new SystemClock(), scheduler);
+      final VacantPorts vacant = new VacantPorts(config, plainLoops, tls.clients(), this::obstacle);
+      vacant.open();
+      opened.push(vacant::close);
+      final ReportCalls calls =
+          new ReportCalls(tls.dialing(plainLoops), scheduler.serial("names-" + config.name()));
+      opened.push(calls::close);
+      final SecureRandom random = new SecureRandom();
+      pilot =
+          new Pilot(
+              new Profile(
+                  random.nextLong(), config.name(), peerUrl(), join.voters(), !join.isJoinOnly()),
+              timing,
+              files,
+              new Sockets(plan.lookup(), calls, vacant),
+              new Pilot.Seams(new SystemClock(), scheduler, random));
+      keepHouse(files.disk(), scheduler.serial("upkeep-" + config.name()));
+    } catch (IOException | RuntimeException e) {
+      opened.close();
+      throw e;
+    }
+  }
+
+  /**
+   * Starts an instance and returns once it listens.
+   *
+   * @throws ServerStartException if the libraries or the configuration are inconsistent, a port
+   *     cannot be bound, or the data directory cannot be used
+   */
+  public static InstanceRun start(JoinConfig join, ServerConfig config) {
+    return start(join, config, SeedLookup.Resolver.SYSTEM);
+  }
+
+  static InstanceRun start(JoinConfig join, ServerConfig config, SeedLookup.Resolver resolver) {
+    final Optional<String> problem = LibraryCheck.problem();
+    if (problem.isPresent()) {
+      throw new ServerStartException(problem.get());
+    }
+    try {
+      final InstanceRun run = new InstanceRun(join, new InstancePlan(join, config, resolver));
+      log.info(
+          "instance started: name={} peerUrl={} addresses={} voters={}",
+          run.config.name(),
+          run.peerUrl(),
+          join.addresses(),
+          join.voters());
+      run.peerPort.open();
+      run.pilot.start();
+      return run;
+    } catch (IOException e) {
+      throw new ServerStartException(
+          e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private InstanceFiles lock(StorageConfig storage) throws IOException {
+    final Disk disk = new FileDisk();
+    final boolean isTemporary = storage.dataDir().isEmpty();
+    final Path dataDir =
+        isTemporary ? Files.createTempDirectory("cornerstone-") : storage.dataDir().get();
+    if (isTemporary) {
+      opened.push(() -> disk.delete(dataDir));
+    }
+    final InstanceFiles files =
+        new InstanceFiles(disk, dataDir, storage.walDir().orElse(null), FileSizes.DEFAULT);
+    final AutoCloseable lock = files.lock();
+    opened.push(() -> unlock(lock));
+    return files;
+  }
+
+  private static void unlock(AutoCloseable lock) throws IOException {
+    try {
+      lock.close();
+    } catch (Exception e) {
+      throw new IOException("cannot unlock the data directory", e);
+    }
+  }
+
+  private static Port bindPeerPort(
+      InstancePlan plan, Path dataDir, EventLoops loops, Scheduler scheduler) {
+    final List<URI> urls = plan.peerUrls();
+    final ServerConfig first = plan.listeningOn(urls.get(0));
+    final PortSecurity security =
+        new PortSecurity(
+            SharedPort.ofGrpc(),
+            new TlsSetup(first, dataDir, new SystemClock(), scheduler).peers());
+    for (int i = 0; ; i++) {
+      try {
+        return Port.bind(
+            List.of(urls.get(i)), loops, security::credentials, GrpcPeerNetwork::configure);
+      } catch (ServerStartException e) {
+        if (i == urls.size() - 1) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private void keepHouse(Disk disk, SerialExecutor thread) {
+    final Housekeeping housekeeping =
+        new Housekeeping(pilot::member, disk, new SystemClock(), thread);
+    thread.execute(housekeeping::defragment);
+    join.snapshotDir()
+        .ifPresent(
+            dir -> thread.execute(() -> housekeeping.writeSnapshots(dir, join.snapshotInterval())));
+  }
+
+  private CompletableFuture<Report> called(Report caller) {
+    return pilot.called(caller);
+  }
+
+  private String peerUrl() {
+    return config.listeners().advertisedPeerUrls().get(0).toString();
+  }
+
+  /** Completes when the instance is ready for the first time. */
+  public CompletableFuture<Void> ready() {
+    return ready.copy();
+  }
+
+  /** Returns why the instance is not ready; empty if it is. */
+  public String obstacle() {
+    return obstacle;
+  }
+
+  /** Returns a client that follows the voters. */
+  public Client newClient(ClientConfig settings) {
+    return LocalClients.of(
+        this::localVoter,
+        this::otherVoters,
+        join.secret()
+            .map(secret -> settings.withTls(TlsFiles.DEFAULT.withSharedSecret(secret)))
+            .orElse(settings));
+  }
+
+  /** Returns the server of this instance if clients should use it: not as a learner or leaving. */
+  private @Nullable ServerRun localVoter() {
+    final Served own = served;
+    return own != null && clientUrls.contains(own.clientUrls().get(0)) ? own.run() : null;
+  }
+
+  private List<String> otherVoters() {
+    final Served own = served;
+    return clientUrls.stream()
+        .filter(url -> own == null || !own.clientUrls().contains(url))
+        .toList();
+  }
+
+  /** Passes on leadership and vote, and stops. Idempotent. */
+  public synchronized void close() {
+    if (hasEnded) {
+      return;
+    }
+    try {
+      pilot.leave().get(timing.leave() + timing.answer(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException | TimeoutException e) {
+      log.warn("the vote was not passed on: name={}", config.name());
+    }
+    end(pilot::close);
+  }
+
+  /** Stops like a crash of the process. Idempotent. */
+  public synchronized void kill() {
+    if (!hasEnded) {
+      peerPort.closeNow();
+      end(pilot::kill);
+    }
+  }
+
+  private void end(Runnable stopPilot) {
+    hasEnded = true;
+    try (opened) {
+      stopPilot.run();
+    } finally {
+      served = null;
+      obstacle = "the instance has stopped";
+      ready.completeExceptionally(new RefusedException(EtcdError.STOPPED));
+    }
+  }
+
+  /**
+   * @param clientUrls as the member publishes them
+   */
+  private record Served(ServerRun run, CompletableFuture<Void> ready, List<String> clientUrls)
+      implements Host.Hosted {
+    @Override
+    public RunningMember member() {
+      return run.member();
+    }
+
+    @Override
+    public boolean isServing() {
+      return ready.isDone() && !ready.isCompletedExceptionally();
+    }
+
+    @Override
+    public CompletableFuture<Void> stopped() {
+      return run.stopped();
+    }
+
+    @Override
+    public void close() {
+      run.close();
+    }
+
+    @Override
+    public void kill() {
+      run.kill();
+    }
+  }
+
+  private final class Sockets implements Host {
+    private final SeedLookup lookup;
+    private final ReportCalls calls;
+    private final VacantPorts vacant;
+    private boolean hasStarted;
+
+    Sockets(SeedLookup lookup, ReportCalls calls, VacantPorts vacant) {
+      this.lookup = lookup;
+      this.calls = calls;
+      this.vacant = vacant;
+    }
+
+    @Override
+    public Seeds resolve() throws IOException {
+      return lookup.resolve();
+    }
+
+    @Override
+    public CompletableFuture<Report> ask(String url, Report report, Duration timeout) {
+      return calls.ask(url, report, timeout);
+    }
+
+    @Override
+    public Hosted start(BiFunction<PeerIdentity, PeerNetwork, PeerNetwork> network) {
+      // Only the member that is on disk at the start may drop the others, and only once.
+      final boolean forces = config.cluster().forcesNewCluster() && !hasStarted;
+      hasStarted = true;
+      vacant.close();
+      final ServerRun run =
+          ServerRun.start(
+              config.withCluster(config.cluster().withForcesNewCluster(forces)), new Lent(network));
+      final Served started =
+          new Served(run, run.ready(), FoundingPlan.texts(run.advertisedClientUrls()));
+      served = started;
+      return started;
+    }
+
+    @Override
+    public void vacated() {
+      hasStarted = true;
+      if (served != null) {
+        served = null;
+        peerPort.serve(List.of(reports));
+        peerPort.dropConnections(); // Their streams lead to the member that has stopped.
+      }
+      try {
+        vacant.open();
+      } catch (ServerStartException e) {
+        log.warn("health checks are not answered: name={} {}", config.name(), e.getMessage());
+      }
+    }
+
+    @Override
+    public void changed(String found, List<String> urls) {
+      clientUrls = urls;
+      obstacle = found;
+      if (found.isEmpty()) {
+        ready.complete(null);
+      }
+    }
+  }
+
+  /** What the instance lends to its server. */
+  private final class Lent implements ServerSeams {
+    private final BiFunction<PeerIdentity, PeerNetwork, PeerNetwork> network;
+
+    Lent(BiFunction<PeerIdentity, PeerNetwork, PeerNetwork> network) {
+      this.network = network;
+    }
+
+    @Override
+    public PeerNetwork network(PeerIdentity self, PeerNetwork plain) {
+      return network.apply(self, plain);
+    }
+
+    @Override
+    public Optional<Consumer<ServerServiceDefinition>> peerPort() {
+      return Optional.of(service -> peerPort.serve(List.of(reports, service)));
+    }
+
+    @Override
+    public Optional<Supplier<String>> readiness() {
+      return Optional.of(InstanceRun.this::obstacle);
+    }
+
+    @Override
+    public URI advertised(URI bound) {
+      return InstancePlan.isWildcard(bound)
+          ? InstancePlan.at(bound.getScheme(), URI.create(peerUrl()), Endpoints.port(bound))
+          : bound;
+    }
+  }
+}

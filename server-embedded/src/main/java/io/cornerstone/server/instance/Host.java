@@ -1,0 +1,55 @@
+package io.cornerstone.server.instance;
+
+import io.cornerstone.server.autopilot.Report;
+import io.cornerstone.server.autopilot.Seeds;
+import io.cornerstone.server.member.RunningMember;
+import io.cornerstone.server.peer.PeerIdentity;
+import io.cornerstone.server.peer.PeerNetwork;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+
+/** What a {@link Pilot} needs of its process: the network, and a way to run a member. */
+public interface Host {
+  /** A started member. */
+  interface Hosted {
+    RunningMember member();
+
+    /** Whether it serves clients. Any thread. */
+    boolean isServing();
+
+    /** Completes when it has stopped; exceptionally if it failed. */
+    CompletableFuture<Void> stopped();
+
+    /** Stops it in order. Blocks. Idempotent. */
+    void close();
+
+    /** Stops it like a crash. Blocks. Idempotent. */
+    void kill();
+  }
+
+  /** Resolves the configured addresses. May block. */
+  Seeds resolve() throws IOException;
+
+  /** Calls another instance. The future fails if there is no answer in time. */
+  CompletableFuture<Report> ask(String url, Report report, Duration timeout);
+
+  /**
+   * Starts the member whose data is in the directory. Blocks.
+   *
+   * @param network gives the network that the member must use instead of the second argument
+   */
+  Hosted start(BiFunction<PeerIdentity, PeerNetwork, PeerNetwork> network) throws IOException;
+
+  /** The instance goes on without a member: it has none, or that one has stopped. May block. */
+  void vacated();
+
+  /**
+   * The readiness or the members for clients have changed. Must not block.
+   *
+   * @param obstacle why the instance is not ready; empty if it is
+   */
+  void changed(String obstacle, List<String> clientUrls);
+}

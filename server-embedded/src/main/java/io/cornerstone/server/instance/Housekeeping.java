@@ -1,0 +1,152 @@
+package io.cornerstone.server.instance;
+
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
+import com.google.protobuf.ByteString;
+import io.cornerstone.server.backup.SnapshotContent;
+import io.cornerstone.server.env.Clock;
+import io.cornerstone.server.env.Disk;
+import io.cornerstone.server.env.DiskFile;
+import io.cornerstone.server.env.SerialExecutor;
+import io.cornerstone.server.env.ServerLog;
+import io.cornerstone.server.member.RunningMember;
+import io.cornerstone.server.mvcc.Engine;
+import io.cornerstone.server.raft.Role;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Defragments the store of an instance's member, and writes snapshot files while it leads. */
+public final class Housekeeping {
+  private static final ServerLog log = ServerLog.of(Housekeeping.class);
+  private static final Duration LOOK_PAUSE = Duration.ofMinutes(1);
+  private static final long WASTE_BYTES_MAX = 64L << 20;
+  private static final int FILES_KEPT = 5;
+  private static final DateTimeFormatter NAME =
+      DateTimeFormatter.ofPattern("'snapshot-'uuuuMMdd'T'HHmmss'Z.db'", Locale.ROOT)
+          .withZone(ZoneOffset.UTC);
+  private static final String NAMES = "snapshot-\\d{8}T\\d{6}Z\\.db";
+  private static final String UNFINISHED = ".part";
+
+  private final Supplier<Optional<RunningMember>> member;
+  private final Disk disk;
+  private final Clock clock;
+  private final SerialExecutor thread;
+
+  public Housekeeping(
+      Supplier<Optional<RunningMember>> member, Disk disk, Clock clock, SerialExecutor thread) {
+    this.member = member;
+    this.disk = disk;
+    this.clock = clock;
+    this.thread = thread;
+  }
+
+  /** Starts to defragment the store whenever much of it is unused. */
+  public void defragment() {
+    thread.schedule(LOOK_PAUSE, this::defragment);
+    member
+        .get()
+        .filter(
+            own -> isWasteful(own.storeBytes(), own.storeBytesInUse(), own.limits().quotaBytes()))
+        .ifPresent(own -> own.defragment().exceptionally(failure -> failed("defragment", failure)));
+  }
+
+  static boolean isWasteful(long bytes, long bytesInUse, long quotaBytes) {
+    final long wasteMax =
+        quotaBytes > 0 ? Math.min(WASTE_BYTES_MAX, quotaBytes / 8) : WASTE_BYTES_MAX;
+    return bytes - bytesInUse > Math.max(wasteMax, bytesInUse / 2);
+  }
+
+  /** Starts to write a file whenever the newest one in the folder is older than the interval. */
+  public void writeSnapshots(Path folder, Duration interval) {
+    final Duration pause = interval.compareTo(LOOK_PAUSE) < 0 ? interval : LOOK_PAUSE;
+    final Optional<RunningMember> leader =
+        member.get().filter(own -> own.raftStatus().role() == Role.LEADER);
+    CompletableFuture<Void> written = CompletableFuture.completedFuture(null);
+    try {
+      if (leader.isPresent() && isDue(folder, interval)) {
+        written = leader.get().view().thenAcceptAsync(view -> write(view, folder), thread);
+      }
+    } catch (IOException e) {
+      written = CompletableFuture.failedFuture(e);
+    }
+    var unused =
+        written
+            .exceptionally(failure -> failed("write a snapshot file to " + folder, failure))
+            .thenRun(() -> thread.schedule(pause, () -> writeSnapshots(folder, interval)));
+  }
+
+  /** The names sort by time. Those from the future, written by a wrong clock, do not count. */
+  private boolean isDue(Path folder, Duration interval) throws IOException {
+    final String from = name(clock.wallMillis() - interval.toMillis());
+    final String until = name(clock.wallMillis() + interval.toMillis());
+    return files(folder).stream().noneMatch(n -> n.compareTo(from) > 0 && n.compareTo(until) < 0);
+  }
+
+  private void write(Engine.View view, Path folder) {
+    final String name = name(clock.wallMillis());
+    final Path unfinished = folder.resolve(name + UNFINISHED);
+    try (view) {
+      disk.createDirectories(folder);
+      for (String other : disk.list(folder)) {
+        if (other.matches(NAMES + "\\" + UNFINISHED)) {
+          disk.delete(folder.resolve(other));
+        }
+      }
+      try (DiskFile file = disk.create(unfinished)) {
+        copy(new SnapshotContent(view), file);
+      }
+      disk.rename(unfinished, folder.resolve(name));
+      disk.syncDirectory(folder);
+      final List<String> all = files(folder);
+      for (String old : all.subList(0, Math.max(0, all.size() - FILES_KEPT))) {
+        if (!old.equals(name)) {
+          disk.delete(folder.resolve(old));
+        }
+      }
+      log.info("wrote a snapshot file: file={}", folder.resolve(name));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static void copy(SnapshotContent content, DiskFile file) throws IOException {
+    while (content.measure()) {
+      // Each call measures a part of the store.
+    }
+    final Hasher digest = Hashing.sha256().newHasher();
+    long position = 0;
+    for (ByteString piece = content.next(); !piece.isEmpty(); piece = content.next()) {
+      final byte[] bytes = piece.toByteArray();
+      digest.putBytes(bytes);
+      file.write(ByteBuffer.wrap(bytes), position);
+      position += bytes.length;
+    }
+    file.write(ByteBuffer.wrap(digest.hash().asBytes()), position);
+    file.sync();
+  }
+
+  private List<String> files(Path folder) throws IOException {
+    return disk.list(folder).stream().filter(name -> name.matches(NAMES)).toList();
+  }
+
+  private static String name(long wallMillis) {
+    return NAME.format(Instant.ofEpochMilli(wallMillis));
+  }
+
+  private static @Nullable Void failed(String what, Throwable failure) {
+    log.warn("cannot {}: {}", what, failure.getMessage());
+    return null;
+  }
+}

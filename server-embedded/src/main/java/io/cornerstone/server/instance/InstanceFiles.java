@@ -1,0 +1,109 @@
+package io.cornerstone.server.instance;
+
+import io.cornerstone.server.autopilot.Charter;
+import io.cornerstone.server.autopilot.Papers;
+import io.cornerstone.server.datadir.DataDirectory;
+import io.cornerstone.server.datadir.FileSizes;
+import io.cornerstone.server.datadir.InitialCluster;
+import io.cornerstone.server.env.Disk;
+import io.cornerstone.server.env.DiskFile;
+import io.cornerstone.server.wal.Wal;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The data directory of an instance: its papers in the file {@code instance}, and the data of its
+ * member, if it has one. The file is {@link ReportCodec}'s bytes and their CRC-32C.
+ *
+ * @param walDir the directory of the member's log; null if it is in {@code dataDir}
+ */
+public record InstanceFiles(Disk disk, Path dataDir, @Nullable Path walDir, FileSizes sizes) {
+  /** Creates the directory, and keeps other instances out of it until the result is closed. */
+  public AutoCloseable lock() throws IOException {
+    disk.createDirectories(dataDir);
+    return disk.lock(dataDir.resolve("instance.lock"));
+  }
+
+  /** Returns empty if no papers were saved here. */
+  public Optional<Papers> read() throws IOException {
+    final Path path = dataDir.resolve("instance");
+    if (!disk.exists(path)) {
+      return Optional.empty();
+    }
+    disk.syncDirectory(dataDir); // A killed process may not have synced the name.
+    try (DiskFile file = disk.open(path, false)) {
+      final ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(file.size()));
+      file.read(bytes, 0);
+      final int length = bytes.capacity() - Integer.BYTES;
+      if (length < 0 || bytes.getInt(length) != checksum(bytes.array(), length)) {
+        throw new IOException("it is damaged");
+      }
+      return Optional.of(ReportCodec.papers(bytes.array()));
+    } catch (IOException e) {
+      throw new IOException("cannot read " + path + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Replaces the papers; atomic, and durable on return. */
+  void save(Papers papers) throws IOException {
+    final byte[] content = ReportCodec.encode(papers);
+    final ByteBuffer bytes = ByteBuffer.allocate(content.length + Integer.BYTES);
+    bytes.put(content).putInt(checksum(content, content.length)).flip();
+    final Path unfinished = dataDir.resolve("instance.incoming");
+    disk.delete(unfinished);
+    try (DiskFile file = disk.create(unfinished)) {
+      file.write(bytes, 0);
+      file.sync();
+    }
+    disk.rename(unfinished, dataDir.resolve("instance"));
+    disk.syncDirectory(dataDir);
+  }
+
+  private static int checksum(byte[] bytes, int length) {
+    final CRC32C sum = new CRC32C();
+    sum.update(bytes, 0, length);
+    return (int) sum.getValue();
+  }
+
+  boolean hasMember() throws IOException {
+    try (DataDirectory directory = lockMember()) {
+      return !directory.isFresh();
+    }
+  }
+
+  /** Creates the data of a member, in place of any that an earlier one has left. */
+  void createMember(long memberId, Charter charter) throws IOException {
+    deleteMember();
+    try (DataDirectory directory = lockMember()) {
+      directory.create(
+          new InitialCluster(
+              new Wal.Metadata(charter.clusterId(), memberId),
+              charter.founders().stream().map(Seats::member).toList()));
+    }
+  }
+
+  void deleteMember() throws IOException {
+    final Path log = walDir;
+    if (log != null && disk.exists(log)) {
+      for (String name : disk.list(log)) {
+        if (name.endsWith(".wal")
+            || name.endsWith(".wal.tmp")) { // The directory may have other content.
+          disk.delete(log.resolve(name));
+        }
+      }
+      disk.syncDirectory(log);
+    }
+    disk.delete(dataDir.resolve("member"));
+    disk.syncDirectory(dataDir);
+  }
+
+  private DataDirectory lockMember() throws IOException {
+    return walDir == null
+        ? DataDirectory.lock(disk, dataDir, sizes)
+        : DataDirectory.lock(disk, dataDir, walDir, sizes);
+  }
+}

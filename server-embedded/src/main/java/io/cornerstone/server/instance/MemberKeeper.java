@@ -1,0 +1,180 @@
+package io.cornerstone.server.instance;
+
+import io.cornerstone.server.autopilot.Charter;
+import io.cornerstone.server.autopilot.Profile;
+import io.cornerstone.server.autopilot.Report;
+import io.cornerstone.server.env.SerialExecutor;
+import io.cornerstone.server.env.ServerLog;
+import io.cornerstone.server.member.RunningMember;
+import io.cornerstone.server.peer.PeerIdentity;
+import io.cornerstone.server.peer.PeerNetwork;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates, runs and deletes the member of an instance, on a thread of its own, since all of that
+ * blocks. A member that stops is started again until it is discarded.
+ */
+final class MemberKeeper {
+  private static final ServerLog log = ServerLog.of(MemberKeeper.class);
+
+  private final Host host;
+  private final InstanceFiles files;
+  private final Profile self;
+  private final SerialExecutor thread;
+  private final Duration pause;
+  private volatile Host.@Nullable Hosted hosted;
+  private volatile @Nullable Readdressed network;
+  private volatile boolean hasFailed;
+  private boolean isWanted;
+  private String lastFailure = "";
+
+  /**
+   * @param pause before a member that has stopped is started again
+   */
+  MemberKeeper(
+      Host host, InstanceFiles files, Profile self, SerialExecutor thread, Duration pause) {
+    this.host = host;
+    this.files = files;
+    this.self = self;
+    this.thread = thread;
+    this.pause = pause;
+  }
+
+  /** Returns the running member. Any thread. */
+  Optional<RunningMember> member() {
+    return Optional.ofNullable(hosted).map(Host.Hosted::member);
+  }
+
+  /** Any thread. */
+  Report.Condition condition() {
+    final Host.Hosted current = hosted;
+    if (current != null && current.isServing()) {
+      hasFailed = false;
+      return Report.Condition.SERVING;
+    }
+    return hasFailed ? Report.Condition.BROKEN : Report.Condition.IDLE;
+  }
+
+  /** Passes on where the other members were heard. Any thread. */
+  void heard(Map<Long, String> urls) {
+    final Readdressed current = network;
+    if (current != null && hosted != null) {
+      current.heard(urls);
+    }
+  }
+
+  /** Starts the member on the calling thread, before any other method is called. */
+  RunningMember runNow() throws IOException {
+    isWanted = true;
+    return start();
+  }
+
+  void create(long memberId, Charter charter, Consumer<Boolean> then) {
+    thread.execute(
+        () -> {
+          try {
+            files.createMember(memberId, charter);
+            then.accept(true);
+          } catch (IOException | RuntimeException e) {
+            report("cannot create the data of a member", e);
+            thread.schedule(pause, () -> then.accept(false));
+          }
+        });
+  }
+
+  void run() {
+    thread.execute(
+        () -> {
+          isWanted = true;
+          startIfWanted();
+        });
+  }
+
+  void discard() {
+    thread.execute(
+        () -> {
+          isWanted = false;
+          hasFailed = false;
+          final Host.Hosted ending = hosted;
+          hosted = null;
+          try {
+            if (ending != null) {
+              ending.close();
+            }
+            files.deleteMember();
+          } catch (IOException | RuntimeException e) {
+            report("cannot delete the data of a removed member", e);
+          }
+          host.vacated();
+        });
+  }
+
+  /** Completes when the work that was requested before is done. */
+  CompletableFuture<Void> idle() {
+    return CompletableFuture.runAsync(() -> {}, thread);
+  }
+
+  /** Ends the thread, and then the member. Blocks. */
+  void end(Consumer<Host.Hosted> how) {
+    thread.close();
+    final Host.Hosted ending = hosted;
+    hosted = null;
+    if (ending != null) {
+      how.accept(ending);
+    }
+  }
+
+  private void startIfWanted() {
+    if (isWanted && hosted == null) {
+      try {
+        start();
+      } catch (IOException | RuntimeException e) {
+        report("cannot start the member", e);
+        retry(true);
+      }
+    }
+  }
+
+  private RunningMember start() throws IOException {
+    final Host.Hosted started = host.start(this::readdressed);
+    hosted = started;
+    var unused =
+        started
+            .stopped()
+            .whenCompleteAsync(
+                (done, failure) -> {
+                  if (started.equals(hosted)) {
+                    hosted = null;
+                    retry(failure != null);
+                  }
+                },
+                thread);
+    return started.member();
+  }
+
+  private PeerNetwork readdressed(PeerIdentity identity, PeerNetwork plain) {
+    final Readdressed created = new Readdressed(identity, plain, self.url());
+    network = created;
+    return created;
+  }
+
+  private void retry(boolean isFailure) {
+    hasFailed = isFailure;
+    thread.schedule(pause, this::startIfWanted);
+    host.vacated();
+  }
+
+  private void report(String what, Exception cause) {
+    final String line = what + ": " + cause.getMessage();
+    if (!line.equals(lastFailure)) {
+      lastFailure = line;
+      log.error("{}: name={}", line, self.name());
+    }
+  }
+}

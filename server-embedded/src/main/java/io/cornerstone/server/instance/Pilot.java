@@ -1,0 +1,292 @@
+package io.cornerstone.server.instance;
+
+import io.cornerstone.server.autopilot.Autopilot;
+import io.cornerstone.server.autopilot.Change;
+import io.cornerstone.server.autopilot.Charter;
+import io.cornerstone.server.autopilot.Effects;
+import io.cornerstone.server.autopilot.Papers;
+import io.cornerstone.server.autopilot.Profile;
+import io.cornerstone.server.autopilot.Report;
+import io.cornerstone.server.autopilot.Seeds;
+import io.cornerstone.server.autopilot.Timing;
+import io.cornerstone.server.env.Clock;
+import io.cornerstone.server.env.Scheduler;
+import io.cornerstone.server.env.SerialExecutor;
+import io.cornerstone.server.env.ServerLog;
+import io.cornerstone.server.member.Leadership;
+import io.cornerstone.server.member.RunningMember;
+import io.cornerstone.server.raft.Role;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the {@link Autopilot} of an instance on one thread: gives it ticks, reports and the state of
+ * the member, and carries out its decisions. The public methods may be called on any thread.
+ */
+public final class Pilot {
+  private static final ServerLog log = ServerLog.of(Pilot.class);
+
+  /** Access of an instance to time, threads and randomness. */
+  public record Seams(Clock clock, Scheduler scheduler, RandomGenerator random) {}
+
+  private final Profile self;
+  private final Timing timing;
+  private final InstanceFiles files;
+  private final Host host;
+  private final Clock clock;
+  private final SerialExecutor thread;
+  private final SerialExecutor lookups;
+  private final MemberKeeper keeper;
+  private final Autopilot autopilot;
+  private final CompletableFuture<Void> left = new CompletableFuture<>();
+
+  private @Nullable CompletableFuture<?> leaderWork; // A view or a change in progress.
+  private long leaderWorkTerm;
+  private String obstacle = "";
+  private List<String> clientUrls = List.of();
+  private boolean canSave = true;
+  private boolean canResolve = true; // Used by the thread for lookups.
+
+  /**
+   * Reads the papers. Nothing runs until {@link #start}, except a member whose data has no papers
+   * yet: the instance takes over its ids.
+   *
+   * @throws IOException with a message of one line, if the directory cannot be used
+   */
+  public Pilot(Profile self, Timing timing, InstanceFiles files, Host host, Seams seams)
+      throws IOException {
+    this.self = self;
+    this.timing = timing;
+    this.files = files;
+    this.host = host;
+    this.clock = seams.clock();
+    this.thread = seams.scheduler().serial("pilot-" + self.name());
+    this.lookups = seams.scheduler().serial("lookup-" + self.name());
+    this.keeper =
+        new MemberKeeper(
+            host,
+            files,
+            self,
+            seams.scheduler().serial("keeper-" + self.name()),
+            Duration.ofNanos(timing.answer()));
+    final Papers papers = papers(seams.random());
+    this.autopilot = new Autopilot(self, papers, timing, seams.random(), new Shell(), now());
+    if (papers.isSeated()) {
+      keeper.run();
+    } else {
+      keeper.discard();
+    }
+  }
+
+  private Papers papers(RandomGenerator random) throws IOException {
+    final Optional<Papers> stored = files.read();
+    final boolean hasMember = files.hasMember();
+    if (stored.isPresent() && (hasMember || !stored.get().isSeated())) {
+      return stored.get();
+    }
+    if (!hasMember) {
+      // A member without its data has lost votes and acknowledgements, so it needs a new id.
+      final Papers papers = stored.map(old -> old.renewed(random)).orElse(Papers.blank(random));
+      files.save(papers);
+      return papers;
+    }
+    final RunningMember member = keeper.runNow();
+    try {
+      final Papers papers = Papers.ofMember(member.clusterId(), member.memberId());
+      files.save(papers);
+      return papers;
+    } catch (IOException e) {
+      keeper.end(Host.Hosted::close);
+      throw e;
+    }
+  }
+
+  /** Starts to look for the other instances. */
+  public void start() {
+    lookups.execute(this::lookUp);
+    thread.execute(this::tick);
+  }
+
+  /** Returns the member, if the instance runs one now. */
+  public Optional<RunningMember> member() {
+    return keeper.member();
+  }
+
+  /** Answers the call of another instance. */
+  public CompletableFuture<Report> called(Report caller) {
+    return CompletableFuture.supplyAsync(() -> autopilot.called(caller, now()), thread);
+  }
+
+  /** Passes on leadership and vote, if possible. Completes when the instance may stop. */
+  public CompletableFuture<Void> leave() {
+    thread.execute(() -> step(() -> autopilot.leave(now())));
+    return left.thenCompose(done -> keeper.idle());
+  }
+
+  /** Stops the instance, and its member in order. Blocks. */
+  public void close() {
+    thread.close();
+    keeper.end(Host.Hosted::close);
+  }
+
+  /** Stops the instance and its member like a crash. Blocks. */
+  public void kill() {
+    thread.close();
+    keeper.end(Host.Hosted::kill);
+  }
+
+  private void lookUp() {
+    lookups.schedule(Duration.ofNanos(timing.election()), this::lookUp);
+    try {
+      final Seeds seeds = host.resolve();
+      canResolve = true;
+      thread.execute(() -> autopilot.resolved(seeds));
+    } catch (IOException e) {
+      if (canResolve) {
+        log.warn("cannot resolve the addresses: name={} reason={}", self.name(), e.getMessage());
+      }
+      canResolve = false;
+      thread.execute(() -> autopilot.resolved(Seeds.NONE));
+    }
+  }
+
+  private void tick() {
+    thread.schedule(Duration.ofNanos(timing.tick()), this::tick);
+    final Optional<RunningMember> member = keeper.member();
+    final Optional<RunningMember> leader =
+        member.filter(own -> own.raftStatus().role() == Role.LEADER);
+    autopilot.memberIs(
+        keeper.condition(),
+        leader.isPresent(),
+        member.map(own -> Seats.of(own.members())).orElse(List.of()));
+    step(() -> autopilot.tick(now()));
+    keeper.heard(autopilot.addresses(now()));
+    final CompletableFuture<?> work = leaderWork;
+    if (work == null) {
+      leader.ifPresent(this::lead);
+    } else if (leader.filter(own -> own.raftStatus().term() == leaderWorkTerm).isEmpty()) {
+      work.cancel(false); // The next leader may have decided otherwise.
+    }
+  }
+
+  private void lead(RunningMember member) {
+    leaderWorkTerm = member.raftStatus().term();
+    await(
+        Leadership.of(member),
+        leadership -> {
+          if (leadership.status().role() == Role.LEADER
+              && member.raftStatus().term() == leaderWorkTerm) {
+            autopilot.leads(Seats.view(leadership), now()).ifPresent(next -> make(next, member));
+          }
+        });
+  }
+
+  private void make(Change change, RunningMember member) {
+    log.info(
+        "changing the members: name={} change={} member={} urls={}",
+        self.name(),
+        change.kind(),
+        Long.toHexString(change.memberId()),
+        change.peerUrls());
+    await(Seats.make(change, member, self.voters()), done -> {});
+  }
+
+  /** After a failure, the next tick begins again with a new view. */
+  private <T> void await(CompletableFuture<T> work, Consumer<T> then) {
+    leaderWork = work;
+    var unused =
+        work.whenComplete(
+            (value, failure) ->
+                thread.execute(
+                    () -> {
+                      leaderWork = null;
+                      if (failure == null) {
+                        then.accept(value);
+                      }
+                    }));
+  }
+
+  /** Runs a step of the autopilot, which ends early if the papers cannot be saved. */
+  private void step(Runnable step) {
+    try {
+      step.run();
+    } catch (UncheckedIOException e) {
+      log.debug("step abandoned: name={}", self.name(), e);
+    }
+    final String found = autopilot.obstacle(now());
+    if (!found.equals(obstacle) || !autopilot.clientUrls().equals(clientUrls)) {
+      obstacle = found;
+      clientUrls = autopilot.clientUrls();
+      host.changed(obstacle, clientUrls);
+    }
+    if (autopilot.hasLeft()) {
+      left.complete(null);
+    }
+  }
+
+  private long now() {
+    return clock.monotonicNanos();
+  }
+
+  private final class Shell implements Effects {
+    @Override
+    public void save(Papers papers) {
+      try {
+        files.save(papers);
+        canSave = true;
+      } catch (IOException e) {
+        if (canSave) {
+          log.error(
+              "cannot write to {}: name={} reason={}", files.dataDir(), self.name(), e.toString());
+        }
+        canSave = false;
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    @Override
+    public void ask(String url, Report report) {
+      var unused =
+          host.ask(url, report, Duration.ofNanos(timing.answer()))
+              .whenComplete(
+                  (answer, failure) ->
+                      thread.execute(
+                          () -> step(() -> autopilot.answered(url, report, answer, now()))));
+    }
+
+    @Override
+    public void create(long memberId, Charter charter) {
+      keeper.create(
+          memberId,
+          charter,
+          isDone -> thread.execute(() -> step(() -> autopilot.created(memberId, isDone))));
+    }
+
+    @Override
+    public void run() {
+      keeper.run();
+    }
+
+    @Override
+    public void discard() {
+      keeper.discard();
+    }
+
+    @Override
+    public void inform(String line) {
+      log.info("{}: name={}", line, self.name());
+    }
+
+    @Override
+    public void warn(String line) {
+      log.warn("{}: name={}", line, self.name());
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package io.cornerstone.server.instance;
+
+import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.MemberPromoteRequest;
+import io.cornerstone.protocol.MemberRemoveRequest;
+import io.cornerstone.protocol.MemberUpdateRequest;
+import io.cornerstone.server.apply.AddedLearner;
+import io.cornerstone.server.apply.CommandKind;
+import io.cornerstone.server.auth.Identity;
+import io.cornerstone.server.autopilot.Change;
+import io.cornerstone.server.autopilot.LeaderView;
+import io.cornerstone.server.autopilot.Seat;
+import io.cornerstone.server.member.Leadership;
+import io.cornerstone.server.member.RunningMember;
+import io.cornerstone.server.raft.FollowerStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** Translates between the autopilot's view of the members and the member's own types. */
+final class Seats {
+  private Seats() {}
+
+  static List<Seat> of(List<Member> members) {
+    return members.stream().map(Seats::of).toList();
+  }
+
+  private static Seat of(Member member) {
+    return new Seat(
+        member.getID(),
+        member.getName(),
+        member.getPeerURLsList(),
+        member.getClientURLsList(),
+        member.getIsLearner());
+  }
+
+  static Member member(Seat seat) {
+    return Member.newBuilder()
+        .setID(seat.id())
+        .setName(seat.name())
+        .addAllPeerURLs(seat.peerUrls())
+        .addAllClientURLs(seat.clientUrls())
+        .setIsLearner(seat.isLearner())
+        .build();
+  }
+
+  static LeaderView view(Leadership leadership) {
+    final Map<Long, Long> matchIndexes = new TreeMap<>();
+    for (FollowerStatus follower : leadership.followers()) {
+      if (follower.recentlyActive()) {
+        matchIndexes.put(follower.memberId(), follower.matchIndex());
+      }
+    }
+    return new LeaderView(
+        leadership.status().term(),
+        leadership.status().commitIndex(),
+        of(leadership.members()),
+        of(leadership.founders()),
+        leadership.removed(),
+        matchIndexes);
+  }
+
+  /**
+   * Makes a change with the commands of the membership API, but without its checks, which the
+   * autopilot has made. Cancelling the result withdraws a command that still waits for a leader.
+   */
+  static CompletableFuture<?> make(Change change, RunningMember member, int learnersMax) {
+    final long id = change.memberId();
+    final List<String> urls = change.peerUrls();
+    return switch (change.kind()) {
+      case LEAD -> member.moveLeader(id);
+      case ADD_LEARNER ->
+          member.propose(
+              CommandKind.LEARNER_ADD,
+              new AddedLearner(learnersMax, member(new Seat(id, "", urls, List.of(), true)))
+                  .encode(),
+              Identity.SERVER);
+      case PROMOTE ->
+          member.propose(
+              CommandKind.MEMBER_PROMOTE,
+              MemberPromoteRequest.newBuilder().setID(id).build(),
+              Identity.SERVER);
+      case REMOVE ->
+          member.propose(
+              CommandKind.MEMBER_REMOVE,
+              MemberRemoveRequest.newBuilder().setID(id).build(),
+              Identity.SERVER);
+      case MOVE ->
+          member.propose(
+              CommandKind.MEMBER_UPDATE,
+              MemberUpdateRequest.newBuilder().setID(id).addAllPeerURLs(urls).build(),
+              Identity.SERVER);
+    };
+  }
+}

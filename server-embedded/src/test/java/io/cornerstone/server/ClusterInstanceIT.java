@@ -1,0 +1,184 @@
+package io.cornerstone.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.cornerstone.client.Client;
+import io.cornerstone.client.ClientConfig;
+import io.cornerstone.client.TlsFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Instances of a self-forming cluster in this JVM, on real ports and files. */
+class ClusterInstanceIT {
+  private static final Duration DEADLINE = Duration.ofSeconds(60);
+  private static final String SECRET = "0123456789abcdef-of-a-test";
+  private static final RaftConfig FAST =
+      RaftConfig.DEFAULT.withTiming(Duration.ofMillis(30), Duration.ofMillis(300));
+
+  @TempDir private Path directory;
+  private final List<ClusterInstance> started = new ArrayList<>();
+  private final List<Client> clients = new ArrayList<>();
+
+  @AfterEach
+  void stop() {
+    clients.forEach(Client::close);
+    started.forEach(ClusterInstance::kill);
+  }
+
+  @Test
+  void aSecretIsEnoughAndAnInstanceBeyondTheVotersTakesAFreeVote() {
+    final JoinConfig join = list(FreePorts.some(3)).withSecret(SECRET);
+    final List<ClusterInstance> first = startReady(3, join, i -> config("m" + i));
+    final Client client = client(startReady(1, join, i -> config("spare")).get(0));
+    get(client.kv().put("key", "value"));
+    assertThat(names(client)).containsExactlyInAnyOrder("m0", "m1", "m2");
+
+    first.get(0).close();
+
+    assertThat(names(client)).containsExactlyInAnyOrder("m1", "m2", "spare");
+    final String url = get(client.cluster().memberList()).members().get(0).clientUrls().get(0);
+    assertThat(url).startsWith("https://");
+    final ClientConfig outside = ClientConfig.DEFAULT.withEndpoints(List.of(url));
+    try (Client knowing =
+        Client.connect(outside.withTls(TlsFiles.DEFAULT.withSharedSecret(SECRET)))) {
+      assertThat(count(knowing)).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void allInstancesKeepTheirDataAtNewAddresses() {
+    final List<ClusterInstance> first =
+        startReady(3, list(FreePorts.some(3)), i -> config("m" + i));
+    get(client(first.get(0)).kv().put("key", "value"));
+    first.forEach(ClusterInstance::kill);
+
+    final List<Integer> ports = FreePorts.some(3);
+    final Client client = client(startReady(3, list(ports), i -> config("m" + i)).get(0));
+
+    assertThat(count(client)).isEqualTo(1);
+    final Set<String> urls =
+        ports.stream().map(p -> "http://127.0.0.1:" + p).collect(Collectors.toSet());
+    Waits.until(
+        "the new addresses are registered",
+        () ->
+            get(client.cluster().memberList()).members().stream()
+                .allMatch(
+                    member ->
+                        member.peerUrls().size() == 1 && urls.containsAll(member.peerUrls())));
+  }
+
+  @Test
+  void aSnapshotFileStartsAClusterThatOthersJoin() throws IOException {
+    final Path folder = directory.resolve("snapshots");
+    final JoinConfig alone =
+        list(FreePorts.some(1)).withVoters(1).withSnapshots(folder, Duration.ofSeconds(1));
+    final ClusterInstance source = startReady(1, alone, i -> config("source")).get(0);
+    get(client(source).kv().put("key", "value"));
+    final int before = snapshots(folder).size();
+    Waits.until("a file that began after the put", () -> snapshots(folder).size() > before + 1);
+    source.kill();
+    final List<Integer> ports = FreePorts.some(3);
+    final ServerConfig restored =
+        config("m0")
+            .withListeners(
+                ListenerConfig.DEFAULT.withPeerUrls(
+                    List.of(URI.create("http://127.0.0.1:" + ports.get(0)))));
+    SnapshotRestore.from(Collections.max(snapshots(folder))).run(restored);
+
+    final List<ClusterInstance> all =
+        startReady(3, list(ports).withJoinOnly(true), i -> i == 0 ? restored : config("m" + i));
+
+    assertThat(count(client(all.get(2)))).isEqualTo(1);
+    assertThat(names(client(all.get(2)))).containsExactlyInAnyOrder("m0", "m1", "m2");
+  }
+
+  @Test
+  void aLostMajorityIsRecoveredFromOneVoter() {
+    final JoinConfig join = list(FreePorts.some(3));
+    final List<ClusterInstance> first = startReady(3, join, i -> config("m" + i));
+    get(client(first.get(0)).kv().put("key", "value"));
+    first.get(1).kill();
+    first.get(2).kill();
+    Waits.until("it is not ready", () -> !first.get(0).isReady());
+    first.get(0).close();
+
+    final ServerConfig forced =
+        config("m0").withCluster(ClusterConfig.DEFAULT.withForcesNewCluster(true));
+    final Client client =
+        client(startReady(3, join, i -> i == 0 ? forced : config("new" + i)).get(1));
+
+    assertThat(count(client)).isEqualTo(1);
+    assertThat(names(client)).containsExactlyInAnyOrder("m0", "new1", "new2");
+  }
+
+  @Test
+  void aDirectoryHasOneInstance() {
+    final JoinConfig join = list(FreePorts.some(3));
+    started.add(ClusterInstance.start(join, config("m0")));
+
+    assertThatThrownBy(() -> ClusterInstance.start(join, config("m0")))
+        .isInstanceOf(ServerStartException.class)
+        .hasMessageContaining("instance.lock");
+  }
+
+  private static JoinConfig list(List<Integer> ports) {
+    return JoinConfig.of(ports.stream().map(port -> "127.0.0.1:" + port).toArray(String[]::new));
+  }
+
+  private ServerConfig config(String name) {
+    return ServerConfig.singleMember(directory.resolve(name)).withName(name).withRaft(FAST);
+  }
+
+  private List<ClusterInstance> startReady(
+      int count, JoinConfig join, Function<Integer, ServerConfig> config) {
+    final List<ClusterInstance> some = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      some.add(ClusterInstance.start(join, config.apply(i)));
+      started.add(some.get(i));
+    }
+    some.forEach(instance -> get(instance.ready()));
+    return some;
+  }
+
+  private Client client(ClusterInstance instance) {
+    final Client client = instance.newClient(ClientConfig.DEFAULT.withCallTimeout(DEADLINE));
+    clients.add(client);
+    return client;
+  }
+
+  private static long count(Client client) {
+    return get(client.kv().get("key")).count();
+  }
+
+  private static List<String> names(Client client) {
+    return get(client.cluster().memberList()).members().stream().map(m -> m.name()).toList();
+  }
+
+  private static List<Path> snapshots(Path folder) {
+    try (Stream<Path> files = Files.exists(folder) ? Files.list(folder) : Stream.empty()) {
+      return files.filter(file -> file.toString().endsWith(".db")).toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static <T> T get(CompletableFuture<T> future) {
+    return Waits.get(future, DEADLINE);
+  }
+}

@@ -1,0 +1,207 @@
+package io.cornerstone.server.sim;
+
+import io.cornerstone.protocol.Member;
+import io.cornerstone.server.autopilot.Papers;
+import io.cornerstone.server.env.ServerLog;
+import io.cornerstone.server.member.RunningMember;
+import io.cornerstone.testkit.simulation.internal.env.SimEvents;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+
+/**
+ * One seed of a self-forming cluster: starts under faults, more faults, recovery, and a rolling
+ * replacement of all machines that waits for nothing but readiness.
+ */
+final class FleetRun {
+  private static final long SECOND = SimEvents.SECOND;
+  private static final int FAULTS = 14;
+
+  private final RandomGenerator random;
+  private final Fleet fleet;
+
+  private FleetRun(long seed) {
+    this.random = new SplittableRandom(seed);
+    final int voters = random.nextInt(5) == 0 ? 5 : 3;
+    this.fleet = new Fleet(seed, random, voters, random.nextBoolean());
+    for (int i = voters + List.of(0, 0, 1, 3).get(random.nextInt(4)); i > 0; i--) {
+      fleet.add();
+    }
+  }
+
+  /** Returns the fleet at the end of the run. */
+  static Fleet run(long seed) {
+    final FleetRun run = new FleetRun(seed);
+    final ServerLog.Sink before = ServerLog.copyTo((level, line, cause) -> run.logged(line));
+    try {
+      run.form();
+      for (int i = 0; i < FAULTS; i++) {
+        run.fault();
+        run.fleet.run(run.random.nextLong((run.random.nextInt(6) == 0 ? 15 : 3) * SECOND));
+      }
+      run.heal();
+      run.roll();
+      run.heal();
+      return run.fleet;
+    } finally {
+      ServerLog.copyTo(before);
+    }
+  }
+
+  private void logged(String line) {
+    if (line.contains(": name=")) {
+      fleet.trace(line);
+    }
+  }
+
+  private void form() {
+    if (random.nextBoolean()) {
+      fleet.partition(shuffled().subList(0, fleet.machines().size() / 2));
+    }
+    final long spread = random.nextBoolean() ? 1 : SECOND;
+    for (SimInstance machine : shuffled()) {
+      machine.start();
+      fleet.run(random.nextLong(spread));
+    }
+    for (int i = random.nextInt(4); i > 0; i--) { // In the middle of the agreement.
+      fleet.run(random.nextLong(SECOND / 5));
+      final SimInstance machine = any();
+      machine.kill(true);
+      if (mayLose(machine) && random.nextBoolean()) {
+        machine.wipe();
+      }
+      machine.start();
+    }
+    fleet.run(random.nextLong(10 * SECOND));
+  }
+
+  private void fault() {
+    final SimInstance machine = any();
+    switch (random.nextInt(12)) {
+      case 0 -> machine.kill(random.nextBoolean());
+      case 1 -> machine.leave(() -> {});
+      case 2 -> fleet.partition(shuffled().subList(0, 1 + random.nextInt(fleet.voters() - 1)));
+      case 3 -> fleet.partition(List.of());
+      case 4 -> wipe(machine);
+      case 5 -> {
+        wipe(machine);
+        any().leave(() -> {});
+      }
+      case 6 -> move(shuffled().subList(0, 2));
+      case 7 -> move(shuffled());
+      case 8 -> machine.leave(() -> wipe(machine));
+      case 9 -> fleet.network().setBad(random.nextBoolean());
+      default -> {
+        fleet.partition(List.of());
+        fleet.machines().forEach(SimInstance::start);
+      }
+    }
+  }
+
+  private void wipe(SimInstance machine) {
+    if (mayLose(machine)) {
+      machine.wipe();
+      if (!fleet.isList() && random.nextBoolean()) {
+        machine.moveTo(fleet.newUrl());
+      }
+    }
+    machine.start();
+  }
+
+  /** Gives the machines new addresses, or those of each other. */
+  private void move(List<SimInstance> machines) {
+    final boolean swaps = fleet.isList() || random.nextBoolean();
+    final List<String> urls = machines.stream().map(SimInstance::url).toList();
+    for (int i = 0; i < machines.size(); i++) {
+      machines.get(i).moveTo(swaps ? urls.get((i + 1) % urls.size()) : fleet.newUrl());
+    }
+    machines.forEach(SimInstance::start);
+  }
+
+  /**
+   * Whether the promise still applies without this disk: a majority of the voters keeps its data,
+   * and the empty machines are too few to be a quorum of the addresses.
+   */
+  private boolean mayLose(SimInstance lost) {
+    final List<Papers> all = fleet.machines().stream().flatMap(m -> m.papers().stream()).toList();
+    if (all.stream().noneMatch(p -> p.cluster().exists() || p.accepted().charter().exists())) {
+      return true;
+    }
+    final long informed =
+        fleet.machines().stream()
+            .filter(
+                m -> !m.equals(lost) && m.papers().filter(p -> p.cluster().exists()).isPresent())
+            .count();
+    final Optional<SimInstance> leader = fleet.leader();
+    if (2 * informed < fleet.machines().size() || leader.isEmpty()) {
+      return false;
+    }
+    // While a change is under way, it is open who the voters are.
+    final RunningMember member = leader.get().member().orElseThrow();
+    if (member.appliedIndex() < member.raftStatus().lastIndex() || member.pendingProposals() > 0) {
+      return false;
+    }
+    final List<Member> voters = member.members().stream().filter(m -> !m.getIsLearner()).toList();
+    final long left =
+        voters.stream()
+            .flatMap(voter -> fleet.running(voter.getID()).stream())
+            .filter(m -> !m.equals(lost) && !m.isLeaving() && fleet.areConnected(m, leader.get()))
+            .count();
+    return left > voters.size() / 2;
+  }
+
+  private void heal() {
+    fleet.partition(List.of());
+    fleet.network().setBad(false);
+    fleet.await(
+        "those that leave", () -> fleet.machines().stream().noneMatch(SimInstance::isLeaving));
+    fleet.machines().forEach(SimInstance::start);
+    fleet.await("the full number of voters", fleet::isWhole);
+    fleet.run(3 * SECOND);
+    fleet.await("the full number of voters", fleet::isWhole);
+    fleet.checkWrites();
+  }
+
+  private void roll() {
+    final boolean surges = !fleet.isList() && random.nextBoolean();
+    for (SimInstance old : shuffled()) {
+      if (surges) {
+        startAndAwait(fleet.add());
+      }
+      final boolean isAwaited = !surges || random.nextBoolean();
+      final Runnable gone = surges ? () -> fleet.machines().remove(old) : () -> {};
+      if (random.nextInt(3) == 0) {
+        old.kill(true);
+        gone.run();
+      } else {
+        old.leave(gone);
+        fleet.await("an instance to leave", () -> !isAwaited || !old.isUp());
+        fleet.run(SECOND / 5); // The next process takes longer to start than a report to arrive.
+      }
+      if (!surges) {
+        old.wipe();
+        old.moveTo(fleet.isList() ? old.url() : fleet.newUrl());
+        startAndAwait(old);
+      }
+    }
+  }
+
+  private void startAndAwait(SimInstance machine) {
+    machine.start();
+    fleet.await("readiness", machine::isReady);
+  }
+
+  private SimInstance any() {
+    return fleet.machines().get(random.nextInt(fleet.machines().size()));
+  }
+
+  private List<SimInstance> shuffled() {
+    final List<SimInstance> all = new ArrayList<>(fleet.machines());
+    Collections.shuffle(all, new Random(random.nextLong()));
+    return all;
+  }
+}
