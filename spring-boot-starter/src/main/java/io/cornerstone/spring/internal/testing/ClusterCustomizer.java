@@ -5,8 +5,6 @@ import io.cornerstone.spring.test.AutoConfigureTestCluster;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.MutablePropertySources;
 import org.springframework.test.context.ContextConfigurationAttributes;
 import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.ContextCustomizerFactory;
@@ -15,7 +13,8 @@ import org.springframework.test.context.TestContextAnnotationUtils;
 import org.springframework.util.ClassUtils;
 
 /**
- * Adds a cluster to a context. Spring caches contexts by equal customizers.
+ * Adds a cluster to a context, before its imports are read. Spring caches contexts by equal
+ * customizers.
  *
  * @param settings the annotation of the test
  */
@@ -25,41 +24,22 @@ record ClusterCustomizer(AutoConfigureTestCluster settings) implements ContextCu
     @Override
     public @Nullable ContextCustomizer createContextCustomizer(
         Class<?> testClass, List<ContextConfigurationAttributes> attributes) {
-      return of(testClass);
+      AutoConfigureTestCluster settings =
+          TestContextAnnotationUtils.findMergedAnnotation(
+              testClass, AutoConfigureTestCluster.class);
+      return settings == null ? null : new ClusterCustomizer(settings);
     }
-  }
-
-  static @Nullable ClusterCustomizer of(Class<?> testClass) {
-    AutoConfigureTestCluster settings =
-        TestContextAnnotationUtils.findMergedAnnotation(testClass, AutoConfigureTestCluster.class);
-    if (settings == null) {
-      return null;
-    }
-    if (!ClassUtils.isPresent(
-        "io.cornerstone.testkit.cluster.TestCluster", testClass.getClassLoader())) {
-      throw new SetupException(
-          "@AutoConfigureTestCluster needs the test kit, which is not on the class path.",
-          "Add the test dependency io.cornerstone:cornerstone-client-testkit.");
-    }
-    return new ClusterCustomizer(settings);
-  }
-
-  /**
-   * Opens the cluster, unless the environment has it, and puts its properties before all others.
-   */
-  ContextCluster addTo(ConfigurableEnvironment environment) {
-    MutablePropertySources sources = environment.getPropertySources();
-    ContextCluster cluster =
-        sources.get(ContextCluster.NAME) instanceof ContextCluster early
-            ? early
-            : ContextCluster.open(settings);
-    sources.addFirst(cluster);
-    return cluster;
   }
 
   @Override
   public void customizeContext(
       ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
-    addTo(context.getEnvironment()).addTo(context);
+    if (!ClassUtils.isPresent(
+        "io.cornerstone.testkit.cluster.TestCluster", context.getClassLoader())) {
+      throw new SetupException(
+          "@AutoConfigureTestCluster needs the test kit, which is not on the class path.",
+          "Add the test dependency io.cornerstone:cornerstone-client-testkit.");
+    }
+    ContextCluster.open(settings).addTo(context);
   }
 }

@@ -23,7 +23,7 @@ import org.springframework.test.context.event.AfterTestMethodEvent;
 
 /** The cluster of one context, and the properties that lead the application to it. */
 final class ContextCluster extends MapPropertySource implements DisposableBean {
-  static final String NAME = "cornerstoneTestCluster";
+  private static final String NAME = "cornerstoneTestCluster";
 
   private final @Nullable TestCluster own;
   private final Runnable closer;
@@ -76,6 +76,7 @@ final class ContextCluster extends MapPropertySource implements DisposableBean {
   }
 
   void addTo(ConfigurableApplicationContext context) {
+    context.getEnvironment().getPropertySources().addFirst(this);
     DefaultListableBeanFactory beans = (DefaultListableBeanFactory) context.getBeanFactory();
     beans.registerDisposableBean(NAME, this); // The first to be registered is the last to close.
     RootBeanDefinition details =
