@@ -6,16 +6,20 @@ import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.cache.Cache;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.election.Election;
+import io.cornerstone.recipes.lock.CohortMutex;
 import io.cornerstone.recipes.lock.Mutex;
 import io.cornerstone.recipes.lock.Semaphore;
+import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionKeeper;
 import io.cornerstone.recipes.sync.Counter;
+import io.cornerstone.recipes.sync.ShardedCounter;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,14 +44,20 @@ public final class CornerstoneRecipes implements RecipeClient {
     this.session = Session.open(client, TTL).join();
   }
 
-  /** Runs the load; {@link RecipeComparison} passes the arguments. */
-  public static void main(String[] arguments) throws Exception {
-    RecipeLoad.run(endpoint -> () -> new CornerstoneRecipes(endpoint), arguments);
+  /** Runs the load; {@link RecipeComparison} passes the endpoint. */
+  public static void main(String[] arguments) {
+    RecipeLoad.serve(() -> new CornerstoneRecipes(arguments[0]));
   }
 
   @Override
   public Step lock(String name) {
     Mutex mutex = new Mutex(session, name);
+    return () -> mutex.acquire().join().release().join();
+  }
+
+  @Override
+  public Step lockOfThreads(String name) {
+    CohortMutex mutex = new CohortMutex(session, name);
     return () -> mutex.acquire().join().release().join();
   }
 
@@ -64,13 +74,47 @@ public final class CornerstoneRecipes implements RecipeClient {
   }
 
   @Override
+  public Step shardedCounter(String name, int clients) {
+    ShardedCounter counter = new ShardedCounter(client, name, clients);
+    return () -> counter.increment().join();
+  }
+
+  @Override
   public Step queue(String name) {
-    keeper = SessionKeeper.start(client, TTL);
-    WorkQueue<Bytes> queue = new WorkQueue<>(keeper, name, Codec.BYTES);
+    WorkQueue<Bytes> queue = open(name);
     return () -> {
       queue.put(Bytes.EMPTY).join();
       queue.take().join().ack().join();
     };
+  }
+
+  @Override
+  public Backlog backlog(String name) {
+    WorkQueue<Bytes> queue = open(name);
+    return new Backlog() {
+      @Override
+      public void put(int count) {
+        Stream.generate(() -> queue.put(Bytes.EMPTY))
+            .limit(count)
+            .toList()
+            .forEach(CompletableFuture::join);
+      }
+
+      @Override
+      public void take(int count) {
+        int left = count;
+        while (left > 0) {
+          List<Delivery<Bytes>> batch = queue.takeBatch(left).join();
+          queue.ackAll(batch).join();
+          left -= batch.size();
+        }
+      }
+    };
+  }
+
+  private WorkQueue<Bytes> open(String name) {
+    keeper = SessionKeeper.start(client, TTL);
+    return new WorkQueue<>(keeper, name, Codec.BYTES);
   }
 
   @Override
@@ -84,9 +128,9 @@ public final class CornerstoneRecipes implements RecipeClient {
   }
 
   @Override
-  public void write(String name, int from, int until, byte[] value) {
+  public void write(String name, int count, byte[] value) {
     CompletableFuture.allOf(
-            IntStream.range(from, until)
+            IntStream.range(0, count)
                 .mapToObj(i -> client.kv().put(Bytes.of(name + "/" + i), Bytes.of(value)))
                 .toArray(CompletableFuture<?>[]::new))
         .join();

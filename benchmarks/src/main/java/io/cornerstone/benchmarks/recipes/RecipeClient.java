@@ -11,8 +11,20 @@ public interface RecipeClient extends AutoCloseable {
     void run() throws Exception;
   }
 
-  /** Returns a step that acquires a lock and releases it. */
+  /** A queue whose items are put first and taken later. */
+  interface Backlog {
+    /** Puts items; sends all requests at once. */
+    void put(int count) throws Exception;
+
+    /** Takes and acknowledges items, with as few requests as the recipe allows. */
+    void take(int count) throws Exception;
+  }
+
+  /** Returns a step that acquires a fair lock and releases it. */
   Step lock(String name);
+
+  /** As {@link #lock}, with the best lock for a step that several threads run. */
+  Step lockOfThreads(String name);
 
   /** Returns a step that acquires a permit of a semaphore and releases it. */
   Step semaphore(String name, int permits);
@@ -20,8 +32,13 @@ public interface RecipeClient extends AutoCloseable {
   /** Returns a step that adds 1 to a counter. */
   Step counter(String name);
 
+  /** As {@link #counter}, with the best counter for so many clients. Threads share the step. */
+  Step shardedCounter(String name, int clients);
+
   /** Returns a step that puts an item into a queue, takes one and acknowledges it. */
   Step queue(String name);
+
+  Backlog backlog(String name);
 
   /** Takes part in an election and returns when this client leads. */
   void campaign(String name) throws Exception;
@@ -29,8 +46,8 @@ public interface RecipeClient extends AutoCloseable {
   /** Returns the number of clients that take part in an election. */
   int candidates(String name) throws Exception;
 
-  /** Writes the nodes {@code name/N} with {@code from <= N < until}; sends all requests at once. */
-  void write(String name, int from, int until, byte[] value) throws Exception;
+  /** Writes the nodes {@code name/N} with {@code 0 <= N < count}; sends all requests at once. */
+  void write(String name, int count, byte[] value) throws Exception;
 
   /** Opens a cache of all nodes under a name and returns when it is filled. */
   void follow(String name, Runnable onChange) throws Exception;

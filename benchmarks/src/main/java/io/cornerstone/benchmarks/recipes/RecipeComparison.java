@@ -1,136 +1,110 @@
 package io.cornerstone.benchmarks.recipes;
 
-import io.cornerstone.benchmarks.Peer;
+import io.cornerstone.benchmarks.PeerResult;
 import io.cornerstone.benchmarks.PeerTable;
-import io.cornerstone.testkit.cluster.ServerBinary;
-import io.cornerstone.testkit.cluster.ServerProcess;
+import io.cornerstone.benchmarks.Stopwatch;
+import io.cornerstone.benchmarks.recipes.RecipePlan.Contestant;
 import java.io.IOException;
-import java.net.ServerSocket;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.Callable;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * Compares our server, client and recipes with ZooKeeper and Curator. Each round starts a new
- * server of one system, with one member that syncs its log to disk, and a client process with the
- * load. The systems take turns, and each round starts with the other one; the table shows the
- * medians. Both servers run with the same JVM flags.
+ * Compares our recipes, on our server and on etcd, with Curator on ZooKeeper. Each contestant has a
+ * server with one member that syncs its log to disk, and a process with the load. Both live for the
+ * whole run, so that one warm-up serves all rounds. The contestants take turns at each line, and
+ * each round starts with another one; the tables show the medians.
  *
  * <pre>
  * mvn -q -ntp -Dquick -DskipTests -Pbaselines verify
  * java -cp benchmarks/target/cornerstone-benchmarks.jar \
- *     io.cornerstone.benchmarks.recipes.RecipeComparison [rounds] [seconds per line]
+ *     io.cornerstone.benchmarks.recipes.RecipeComparison --lines queue,drain
  * </pre>
  */
 public final class RecipeComparison {
-  private static final List<String> SERVER_JVM =
-      List.of(
-          Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-          "-Xms512m",
-          "-Xmx512m",
-          "-XX:+UseSerialGC");
+  private final RecipePlan plan;
+  private final List<Entrant> entrants = new ArrayList<>();
 
-  private final Path root;
-  private final Path curatorJar;
-
-  /** A running server. */
-  private record Server(String endpoint, AutoCloseable process) implements AutoCloseable {
-    @Override
-    public void close() throws Exception {
-      process.close();
+  private record Entrant(Contestant who, RecipeProcesses processes, List<PeerResult> results) {
+    PeerResult measure(String phase, RecipeLine line, Duration duration) throws IOException {
+      PeerResult result = processes.measure(line, duration);
+      System.out.println(phase + ", " + who.title() + ": " + result.toLine());
+      return result;
     }
   }
 
-  private record Contestant(Peer peer, Callable<Server> server) {}
-
-  private RecipeComparison(Path root) {
-    this.root = root;
-    this.curatorJar = root.resolve("benchmarks/baselines/curator/target/peer-curator.jar");
+  private RecipeComparison(RecipePlan plan) {
+    this.plan = plan;
   }
 
-  /** Runs three rounds with 5 s per line, unless the arguments set other values. */
-  public static void main(String[] arguments) throws Exception {
-    int rounds = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 3;
-    int seconds = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 5;
-    new RecipeComparison(Path.of("").toAbsolutePath()).run(rounds, seconds);
+  /** Runs the comparison in the root of a checkout; see {@link RecipePlan#USAGE}. */
+  public static void main(String[] arguments) throws IOException {
+    RecipePlan plan;
+    try {
+      plan = RecipePlan.parse(arguments);
+      plan.contestants().forEach(one -> RecipeProcesses.requirePrograms(one, plan.etcd()));
+    } catch (IllegalArgumentException e) {
+      System.err.println(e.getMessage());
+      System.err.println(RecipePlan.USAGE);
+      System.exit(2);
+      return;
+    }
+    new RecipeComparison(plan).run();
   }
 
-  private void run(int rounds, int seconds) throws Exception {
-    List<Contestant> contestants = new ArrayList<>(contestants());
-    PeerTable table =
-        new PeerTable(contestants.stream().map(contestant -> contestant.peer().name()).toList());
-    for (int round = 1; round <= rounds; round++) {
-      for (Contestant contestant : contestants) {
-        Peer peer = contestant.peer();
-        System.out.println(peer.name() + ", round " + round);
-        try (Server server = contestant.server().call()) {
-          peer.run(List.of(server.endpoint(), seconds + "000"), System.out)
-              .forEach(result -> table.add(peer.name(), result));
+  private void run() throws IOException {
+    Stopwatch whole = Stopwatch.start();
+    try {
+      for (Contestant contestant : plan.contestants()) {
+        Entrant entrant =
+            new Entrant(
+                contestant, RecipeProcesses.start(contestant, plan.etcd()), new ArrayList<>());
+        entrants.add(entrant);
+        for (RecipeLine line : plan.lines()) {
+          entrant.measure("warm-up", line, plan.warmUp());
         }
       }
-      Collections.reverse(contestants);
+      runRounds();
+    } finally {
+      entrants.forEach(entrant -> entrant.processes().close());
     }
-    table.print(System.out);
+    printTables();
+    System.out.printf(Locale.ROOT, "%nThe run took %.0f s.%n", whole.seconds());
   }
 
-  private List<Contestant> contestants() {
-    return List.of(
-        new Contestant(
-            new Peer(
-                "Cornerstone",
-                root.resolve("benchmarks/target/cornerstone-benchmarks.jar"),
-                CornerstoneRecipes.class.getName()),
-            this::startCornerstone),
-        new Contestant(
-            new Peer("Curator", curatorJar, "io.cornerstone.benchmarks.curator.CuratorRecipes"),
-            this::startZooKeeper));
-  }
-
-  private Server startCornerstone() {
-    List<String> command = new ArrayList<>(SERVER_JVM);
-    command.addAll(List.of("-jar", root.resolve("cli/target/cornerstone-server.jar").toString()));
-    ServerProcess process = ServerProcess.start(new ServerBinary("cornerstone", command));
-    return new Server(process.clientUrl().toString(), process);
-  }
-
-  /** Does not wait until the server is ready, since Curator does. */
-  private Server startZooKeeper() throws IOException {
-    int port;
-    try (ServerSocket socket = new ServerSocket(0)) {
-      port = socket.getLocalPort();
+  private void runRounds() throws IOException {
+    List<Entrant> order = new ArrayList<>(entrants);
+    for (int round = 1; round <= plan.rounds(); round++) {
+      for (RecipeLine line : plan.lines()) {
+        for (Entrant entrant : order) {
+          entrant.results().add(entrant.measure("round " + round, line, plan.duration()));
+        }
+      }
+      Collections.rotate(order, 1);
     }
-    Path directory = Files.createTempDirectory("zookeeper-");
-    List<String> command = new ArrayList<>(SERVER_JVM);
-    command.addAll(
-        List.of(
-            "-Dzookeeper.admin.enableServer=false",
-            "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",
-            "-cp",
-            curatorJar.toString(),
-            "org.apache.zookeeper.server.ZooKeeperServerMain",
-            Integer.toString(port),
-            directory.toString(),
-            "2000", // The default interval of its clock, in milliseconds.
-            "0")); // Any number of connections.
-    Process process = new ProcessBuilder(command).inheritIO().start();
-    return new Server(
-        "127.0.0.1:" + port,
-        () -> {
-          process.destroyForcibly().waitFor();
-          delete(directory);
-        });
   }
 
-  private static void delete(Path directory) throws IOException {
-    try (Stream<Path> paths = Files.walk(directory)) {
-      for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(path);
+  /** One table for each of our contestants, with the ratios to Curator if it took part. */
+  private void printTables() {
+    List<Entrant> curator =
+        entrants.stream().filter(entrant -> entrant.who() == Contestant.CURATOR).toList();
+    if (curator.size() == entrants.size()) {
+      print(curator);
+    }
+    for (Entrant entrant : entrants) {
+      if (entrant.who() != Contestant.CURATOR) {
+        print(Stream.concat(Stream.of(entrant), curator.stream()).toList());
       }
     }
+  }
+
+  private static void print(List<Entrant> columns) {
+    PeerTable table = new PeerTable(columns.stream().map(one -> one.who().title()).toList());
+    columns.forEach(one -> one.results().forEach(result -> table.add(one.who().title(), result)));
+    System.out.println();
+    table.print(System.out);
   }
 }

@@ -16,6 +16,7 @@ import org.apache.curator.framework.recipes.locks.InterProcessSemaphoreV2;
 import org.apache.curator.framework.recipes.queue.SimpleDistributedQueue;
 import org.apache.curator.retry.ExponentialBackoffRetry;
 import org.apache.curator.retry.RetryNTimes;
+import org.apache.zookeeper.CreateMode;
 import org.jspecify.annotations.Nullable;
 
 /** Curator's recipes with the default settings. */
@@ -36,12 +37,9 @@ public final class CuratorRecipes implements RecipeClient {
     client.blockUntilConnected();
   }
 
-  /**
-   * Runs the load; {@link io.cornerstone.benchmarks.recipes.RecipeComparison} passes the arguments.
-   */
-  public static void main(String[] arguments) throws Exception {
-    RecipeLoad.run(endpoint -> () -> new CuratorRecipes(endpoint), arguments);
-    System.exit(0); // Some threads of Curator are no daemons.
+  /** Runs the load; the comparison passes the endpoint. */
+  public static void main(String[] arguments) {
+    RecipeLoad.serve(() -> new CuratorRecipes(arguments[0]));
   }
 
   @Override
@@ -51,6 +49,12 @@ public final class CuratorRecipes implements RecipeClient {
       mutex.acquire();
       mutex.release();
     };
+  }
+
+  /** Curator has one kind of mutex, in which each thread contends with a node of its own. */
+  @Override
+  public Step lockOfThreads(String name) {
+    return lock(name);
   }
 
   @Override
@@ -70,6 +74,12 @@ public final class CuratorRecipes implements RecipeClient {
     };
   }
 
+  /** Curator has no counter that spreads its writes. */
+  @Override
+  public Step shardedCounter(String name, int clients) {
+    return counter(name);
+  }
+
   /** Curator removes an item when it is taken, and loses it if its consumer dies then. */
   @Override
   public Step queue(String name) {
@@ -77,6 +87,34 @@ public final class CuratorRecipes implements RecipeClient {
     return () -> {
       queue.offer(new byte[0]);
       queue.take();
+    };
+  }
+
+  /** Curator's queue has no calls for batches. The items have the names that it gives them. */
+  @Override
+  public Backlog backlog(String name) {
+    SimpleDistributedQueue queue = new SimpleDistributedQueue(client, name);
+    return new Backlog() {
+      @Override
+      public void put(int count) throws Exception {
+        queue.offer(new byte[0]); // Creates the parent.
+        CountDownLatch missing = new CountDownLatch(count - 1);
+        for (int i = 1; i < count; i++) {
+          client
+              .create()
+              .withMode(CreateMode.PERSISTENT_SEQUENTIAL)
+              .inBackground((source, event) -> missing.countDown())
+              .forPath(name + "/qn-", new byte[0]);
+        }
+        missing.await();
+      }
+
+      @Override
+      public void take(int count) throws Exception {
+        for (int i = 0; i < count; i++) {
+          queue.take();
+        }
+      }
     };
   }
 
@@ -96,11 +134,11 @@ public final class CuratorRecipes implements RecipeClient {
   }
 
   @Override
-  public void write(String name, int from, int until, byte[] value) throws Exception {
-    boolean isNew = client.checkExists().forPath(name + "/" + from) == null;
-    CountDownLatch missing = new CountDownLatch(until - from);
+  public void write(String name, int count, byte[] value) throws Exception {
+    boolean isNew = client.checkExists().forPath(name + "/0") == null;
+    CountDownLatch missing = new CountDownLatch(count);
     BackgroundCallback answered = (source, event) -> missing.countDown();
-    for (int i = from; i < until; i++) {
+    for (int i = 0; i < count; i++) {
       String path = name + "/" + i;
       if (isNew) {
         client.create().creatingParentsIfNeeded().inBackground(answered).forPath(path, value);
