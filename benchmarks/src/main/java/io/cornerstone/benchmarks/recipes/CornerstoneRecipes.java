@@ -44,9 +44,9 @@ public final class CornerstoneRecipes implements RecipeClient {
     this.session = Session.open(client, TTL).join();
   }
 
-  /** Runs the load; {@link RecipeComparison} passes the endpoint. */
+  /** Runs the load for {@link RecipeComparison}. */
   public static void main(String[] arguments) {
-    RecipeLoad.serve(() -> new CornerstoneRecipes(arguments[0]));
+    RecipeLoad.serve(CornerstoneRecipes::new);
   }
 
   @Override

@@ -6,17 +6,19 @@ import io.cornerstone.benchmarks.Stopwatch;
 import io.cornerstone.benchmarks.recipes.RecipePlan.Contestant;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
  * Compares our recipes, on our server and on etcd, with Curator on ZooKeeper. Each contestant has a
- * server with one member that syncs its log to disk, and a process with the load. Both live for the
- * whole run, so that one warm-up serves all rounds. The contestants take turns at each line, and
- * each round starts with another one; the tables show the medians.
+ * server with one member that syncs its log to disk, and each library a process with the load. All
+ * live for the whole run, so that one warm-up serves all rounds. The contestants take turns at each
+ * line, and each round starts with another one; the tables show the medians.
  *
  * <pre>
  * mvn -q -ntp -Dquick -DskipTests -Pbaselines verify
@@ -25,12 +27,17 @@ import java.util.stream.Stream;
  * </pre>
  */
 public final class RecipeComparison {
+  /** A JVM compiles code again after it has seen the other lines. */
+  private static final int WARM_UP_PASSES = 2;
+
   private final RecipePlan plan;
   private final List<Entrant> entrants = new ArrayList<>();
+  private final Deque<Runnable> stops = new ArrayDeque<>();
 
-  private record Entrant(Contestant who, RecipeProcesses processes, List<PeerResult> results) {
+  private record Entrant(
+      Contestant who, RecipeServer server, LoadProcess load, List<PeerResult> results) {
     PeerResult measure(String phase, RecipeLine line, Duration duration) throws IOException {
-      PeerResult result = processes.measure(line, duration);
+      PeerResult result = load.measure(line, server.endpoint(), duration);
       System.out.println(phase + ", " + who.title() + ": " + result.toLine());
       return result;
     }
@@ -45,7 +52,7 @@ public final class RecipeComparison {
     RecipePlan plan;
     try {
       plan = RecipePlan.parse(arguments);
-      plan.contestants().forEach(one -> RecipeProcesses.requirePrograms(one, plan.etcd()));
+      plan.contestants().forEach(one -> RecipeServer.requirePrograms(one, plan.etcd()));
     } catch (IllegalArgumentException e) {
       System.err.println(e.getMessage());
       System.err.println(RecipePlan.USAGE);
@@ -58,21 +65,35 @@ public final class RecipeComparison {
   private void run() throws IOException {
     Stopwatch whole = Stopwatch.start();
     try {
-      for (Contestant contestant : plan.contestants()) {
-        Entrant entrant =
-            new Entrant(
-                contestant, RecipeProcesses.start(contestant, plan.etcd()), new ArrayList<>());
-        entrants.add(entrant);
-        for (RecipeLine line : plan.lines()) {
-          entrant.measure("warm-up", line, plan.warmUp());
-        }
+      for (Contestant contestant : plan.contestants().stream().sorted().toList()) {
+        enter(contestant);
       }
       runRounds();
     } finally {
-      entrants.forEach(entrant -> entrant.processes().close());
+      stops.forEach(Runnable::run);
     }
     printTables();
     System.out.printf(Locale.ROOT, "%nThe run took %.0f s.%n", whole.seconds());
+  }
+
+  /** etcd needs no warm-up, so it gets none if the load has had one with our server. */
+  private void enter(Contestant contestant) throws IOException {
+    RecipeServer server = RecipeServer.start(contestant, plan.etcd());
+    stops.push(server.stop());
+    if (contestant == Contestant.ETCD && !entrants.isEmpty()) {
+      entrants.add(new Entrant(contestant, server, entrants.get(0).load(), new ArrayList<>()));
+      return;
+    }
+    LoadProcess load =
+        contestant == Contestant.CURATOR ? LoadProcess.ofCurator() : LoadProcess.ofCornerstone();
+    stops.push(load::close);
+    Entrant entrant = new Entrant(contestant, server, load, new ArrayList<>());
+    entrants.add(entrant);
+    for (int pass = 0; pass < WARM_UP_PASSES; pass++) {
+      for (RecipeLine line : plan.lines()) {
+        entrant.measure("warm-up", line, plan.warmUp().dividedBy(WARM_UP_PASSES));
+      }
+    }
   }
 
   private void runRounds() throws IOException {

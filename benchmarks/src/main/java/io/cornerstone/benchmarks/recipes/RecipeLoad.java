@@ -37,32 +37,40 @@ public final class RecipeLoad implements AutoCloseable {
   private static final byte[] VALUE = new byte[256];
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  private final Callable<RecipeClient> connector;
+  private final Connector connector;
   private final int clientsMax;
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<RecipeClient> connected = new ArrayList<>();
   private int measurements;
+  private String endpoint = ""; // Of the running measurement.
+
+  /** Connects a client to a server. */
+  @FunctionalInterface
+  public interface Connector {
+    RecipeClient connect(String endpoint) throws Exception;
+  }
 
   /**
    * @param clientsMax limits the clients of a line, for a test of the load itself
    */
-  RecipeLoad(Callable<RecipeClient> connector, int clientsMax) {
+  RecipeLoad(Connector connector, int clientsMax) {
     this.connector = connector;
     this.clientsMax = clientsMax;
   }
 
   /**
-   * Reads the name of a line and a number of milliseconds from each line of the standard input, and
-   * prints a {@link PeerResult} for it. Ends the JVM, since some threads of Curator are no daemons.
+   * Reads the name of a line, an endpoint and a number of milliseconds from each line of the
+   * standard input, and prints a {@link PeerResult} for it. Ends the JVM, since some threads of
+   * Curator are no daemons.
    */
   @SuppressWarnings("CatchAndPrintStackTrace") // The standard error is that of the comparison.
-  public static void serve(Callable<RecipeClient> connector) {
+  public static void serve(Connector connector) {
     BufferedReader orders = new BufferedReader(new InputStreamReader(System.in, UTF_8));
     try (RecipeLoad load = new RecipeLoad(connector, Integer.MAX_VALUE)) {
       for (String order = orders.readLine(); order != null; order = orders.readLine()) {
-        String[] words = order.split(" ", 2);
-        Duration duration = Duration.ofMillis(Long.parseLong(words[1]));
-        System.out.println(load.measure(RecipeLine.valueOf(words[0]), duration).toLine());
+        String[] words = order.split(" ", 3);
+        Duration duration = Duration.ofMillis(Long.parseLong(words[2]));
+        System.out.println(load.measure(RecipeLine.valueOf(words[0]), words[1], duration).toLine());
       }
     } catch (Exception e) {
       e.printStackTrace();
@@ -71,7 +79,8 @@ public final class RecipeLoad implements AutoCloseable {
     System.exit(0);
   }
 
-  PeerResult measure(RecipeLine line, Duration time) throws Exception {
+  PeerResult measure(RecipeLine line, String server, Duration time) throws Exception {
+    endpoint = server;
     String name = "/" + line.argument() + "-" + measurements++;
     Map<Metric, Double> values =
         switch (line) {
@@ -168,11 +177,11 @@ public final class RecipeLoad implements AutoCloseable {
   /** The leader ends its session, and another client that waits for this becomes the leader. */
   private Map<Metric, Double> election(Duration time, String name) throws Exception {
     Histogram latencies = new Histogram(3);
-    RecipeClient leader = connector.call();
+    RecipeClient leader = connector.connect(endpoint);
     leader.campaign(name);
     Stopwatch whole = Stopwatch.start();
     while (whole.nanos() < time.toNanos() || latencies.getTotalCount() == 0) {
-      RecipeClient next = connector.call();
+      RecipeClient next = connector.connect(endpoint);
       Future<Void> elected = start(() -> next.campaign(name));
       while (!elected.isDone() && next.candidates(name) < 2) {
         // The next client has not joined yet.
@@ -220,8 +229,9 @@ public final class RecipeLoad implements AutoCloseable {
 
   /** The clients are closed at the end of the measurement. */
   private List<RecipeClient> connect(int count) throws Exception {
+    Callable<RecipeClient> one = () -> connector.connect(endpoint);
     List<RecipeClient> clients =
-        awaitAll(threads.invokeAll(Collections.nCopies(Math.min(count, clientsMax), connector)));
+        awaitAll(threads.invokeAll(Collections.nCopies(Math.min(count, clientsMax), one)));
     connected.addAll(clients);
     return clients;
   }

@@ -10,7 +10,7 @@ import java.util.function.Function;
 /**
  * The arguments of {@link RecipeComparison}.
  *
- * @param warmUp how long each line runs once before the first round
+ * @param warmUp how long each line runs before the first round
  * @param duration how long each line is measured in each round
  */
 record RecipePlan(
@@ -27,8 +27,8 @@ record RecipePlan(
                                 sharded-threads, queue, drain, election, cache (all)
         --contestants A,B       cornerstone, etcd, curator (all)
         --rounds N              the table shows the medians (3)
-        --warm-up SECONDS       for each line, once before the first round (3)
-        --seconds SECONDS       for each line in each round (1.5)
+        --warm-up SECONDS       for each line, before the first round (6)
+        --seconds SECONDS       for each line in each round (1.2)
         --etcd PATH             the etcd to run on (target/etcd/etcd, from tools/etcd/build)\
       """;
 
@@ -62,8 +62,8 @@ record RecipePlan(
     List<RecipeLine> lines = List.of(RecipeLine.values());
     List<Contestant> contestants = List.of(Contestant.values());
     int rounds = 3;
-    Duration warmUp = Duration.ofSeconds(3);
-    Duration duration = Duration.ofMillis(1_500);
+    Duration warmUp = Duration.ofSeconds(6);
+    Duration duration = Duration.ofMillis(1_200);
     String etcd = "target/etcd/etcd";
     for (int i = 0; i < arguments.length; i += 2) {
       String name = arguments[i];

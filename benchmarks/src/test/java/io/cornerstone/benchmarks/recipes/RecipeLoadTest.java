@@ -13,10 +13,9 @@ class RecipeLoadTest {
   @Test
   void measuresEveryLine() throws Exception {
     try (TestCluster cluster = TestCluster.start(1);
-        RecipeLoad load =
-            new RecipeLoad(() -> new CornerstoneRecipes(cluster.endpoints().get(0)), 3)) {
+        RecipeLoad load = new RecipeLoad(CornerstoneRecipes::new, 3)) {
       for (RecipeLine line : RecipeLine.values()) {
-        PeerResult result = load.measure(line, Duration.ofMillis(50));
+        PeerResult result = load.measure(line, cluster.endpoints().get(0), Duration.ofMillis(50));
 
         assertThat(result.title()).isEqualTo(line.title());
         assertThat(result.values().values()).singleElement().matches(Double::isFinite);

@@ -37,9 +37,9 @@ public final class CuratorRecipes implements RecipeClient {
     client.blockUntilConnected();
   }
 
-  /** Runs the load; the comparison passes the endpoint. */
+  /** Runs the load for the comparison. */
   public static void main(String[] arguments) {
-    RecipeLoad.serve(() -> new CuratorRecipes(arguments[0]));
+    RecipeLoad.serve(CuratorRecipes::new);
   }
 
   @Override
