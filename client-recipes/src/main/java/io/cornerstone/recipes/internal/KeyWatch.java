@@ -12,8 +12,11 @@ import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.protocol.StatusCode;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -24,9 +27,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * the deletions of a compacted revision.
  */
 public final class KeyWatch implements Registration {
+  private static final Duration RECHECK_PAUSE = Duration.ofMillis(200);
+
   private final Client client;
   private final Listener listener;
   private final Slot watcher = new Slot();
+  private final Slot pause = new Slot();
   private final AtomicBoolean isOver = new AtomicBoolean(); // The listener gets no further call.
 
   /** Receives at most one call, on the callback executor. */
@@ -55,6 +61,15 @@ public final class KeyWatch implements Registration {
    * @param key exists at the revision before {@code from}
    */
   public void start(Bytes key, long from) {
+    start(key, from, 0);
+  }
+
+  /**
+   * As {@link #start(Bytes, long)}, for a key that is unlikely to change within some revisions. If
+   * the watcher misses no more than these, the read follows after a pause, and an event before then
+   * saves it.
+   */
+  public void start(Bytes key, long from, long calmRevisions) {
     Watcher started = client.watch().key(key).listen(new Events(from));
     watcher.put(started::close);
     var unused =
@@ -62,10 +77,26 @@ public final class KeyWatch implements Registration {
             .created()
             .thenAccept(
                 revision -> {
-                  if (revision != from - 1 && !isOver.get()) {
+                  long missed = revision - (from - 1);
+                  if (missed > 0 && missed <= calmRevisions) {
+                    recheckLater(key, from);
+                  } else if (missed != 0) {
                     recheck(key, from);
                   }
                 });
+  }
+
+  private void recheckLater(Bytes key, long from) {
+    Executor callbacks = client.callbackExecutor();
+    CompletableFuture<Boolean> timer = Delays.timer(RECHECK_PAUSE, callbacks);
+    pause.put(() -> timer.complete(false));
+    var unused =
+        timer.thenAccept(
+            isDue -> {
+              if (isDue) {
+                callbacks.execute(() -> recheck(key, from));
+              }
+            });
   }
 
   /** The failure that the end of a watcher means; empty if a new read and watcher can follow. */
@@ -78,6 +109,9 @@ public final class KeyWatch implements Registration {
   }
 
   private void recheck(Bytes key, long from) {
+    if (isOver.get()) {
+      return;
+    }
     GetOptions keysOnly = GetOptions.DEFAULT.withKeysOnly();
     var unused =
         Retry.untilAnswered(client, () -> client.kv().get(key, keysOnly), failure -> isOver.get())
@@ -97,7 +131,7 @@ public final class KeyWatch implements Registration {
 
   private void changed(boolean isDeleted) {
     if (isOver.compareAndSet(false, true)) {
-      watcher.close();
+      close();
       listener.onChange(isDeleted);
     }
   }
@@ -105,6 +139,7 @@ public final class KeyWatch implements Registration {
   @Override
   public void close() {
     isOver.set(true);
+    pause.close();
     watcher.close();
   }
 

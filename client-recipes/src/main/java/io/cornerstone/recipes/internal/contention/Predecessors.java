@@ -219,6 +219,14 @@ final class Predecessors {
     found.remove(key);
   }
 
+  /**
+   * For how many revisions the {@link #keysToWatch} are unlikely to change: each rival before them
+   * needs one to leave.
+   */
+  long calmRevisions() {
+    return rule.permits() == 1 ? candidates.size() : 0;
+  }
+
   /** The revision of the first page. */
   long readAt() {
     return readAt;

@@ -196,7 +196,7 @@ final class QueuePosition {
       for (KeyValue kv : watched) {
         KeyWatch watch = new KeyWatch(client, new KeyEvents(predecessors));
         keyWatches.add(watch);
-        watch.start(kv.key(), readAt() + 1);
+        watch.start(kv.key(), readAt() + 1, predecessors.calmRevisions());
       }
     } else if (deletions == null) {
       deletions = new Deletions();
