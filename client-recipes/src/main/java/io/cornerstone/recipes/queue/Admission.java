@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
  * items that have the same deduplication keys.
  *
  * @param revision later than all puts that were confirmed before the read
+ * @param isGuess whether the revision was not read, so that the write has to check it
  * @param room how many items fit; 0 or less if the queue is full
  * @param gateVersion how many transactions have put items into a queue with a capacity
  * @param markers for each hash, the revision of its key under {@code unique}; 0 if there is none
@@ -30,11 +31,17 @@ import java.util.concurrent.CompletableFuture;
  */
 record Admission(
     long revision,
+    boolean isGuess,
     long room,
     long gateVersion,
     Map<String, Long> markers,
     Map<String, String> originals) {
   private static final GetOptions COUNT = GetOptions.DEFAULT.withCountOnly();
+
+  /** For items without deduplication keys in a queue without a capacity. */
+  static Admission guess(long revision) {
+    return new Admission(revision, true, Long.MAX_VALUE, 0, Map.of(), Map.of());
+  }
 
   /** Needs one request, and a second one if a deduplication key names an item. */
   static CompletableFuture<Admission> read(
@@ -68,6 +75,7 @@ record Admission(
     }
     return new Admission(
         seen.revision(),
+        false,
         capacity > 0 ? capacity - seen.get(hashes.size() + 1).count() : Long.MAX_VALUE,
         seen.get(hashes.size()).first().map(KeyValue::version).orElse(0L),
         markers,
@@ -90,7 +98,7 @@ record Admission(
                   existing.put(named.get(i).getKey(), named.get(i).getValue());
                 }
               }
-              return new Admission(revision, room, gateVersion, markers, existing);
+              return new Admission(revision, false, room, gateVersion, markers, existing);
             });
   }
 

@@ -60,6 +60,7 @@ final class Arrivals {
     delayed.addAll(read.delayed());
     horizonMillis =
         read.hasMoreDelayed() && !delayed.isEmpty() ? Layout.dueMillis(delayed.last()) : NEVER;
+    horizonMillis = Math.min(horizonMillis, read.sweepMillis());
   }
 
   /** Follows the line. Each event since this consumer has joined it must be passed once. */

@@ -5,9 +5,10 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.TxnResult;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +34,10 @@ final class Backlog {
   private final long takenCount;
   private final long countBefore;
   private final Set<Bytes> taken;
+  private final List<Bytes> recentItems; // The ready key for each of the recent deliveries.
+  private final List<KeyValue> items; // The ready keys that were read, without foreign ones.
+  private final List<KeyValue> free;
+  private final boolean isReliable;
 
   /** From a response that starts at {@code index} with the results of {@link Cursor#reads}. */
   Backlog(QueueSpec<?> spec, Cursor cursor, TxnResult answer, int index) {
@@ -43,37 +48,41 @@ final class Backlog {
     this.ready = answer.get(index);
     this.recent = answer.get(index + 1).kvs();
     this.later = answer.get(index + 2);
-    this.takenCount = answer.get(index + 3).count();
-    this.countBefore = answer.get(index + 4).count();
-    this.taken = recent.stream().map(this::itemOf).collect(Collectors.toSet());
+    this.takenCount = cursor.isAtStart() ? recent.size() : answer.get(index + 3).count();
+    this.countBefore = cursor.isAtStart() ? 0 : answer.get(index + 4).count();
+    this.recentItems =
+        recent.stream().map(kv -> layout.allReady().key().concat(kv.value())).toList();
+    this.taken = new HashSet<>(recentItems);
+    this.items = ready.kvs().stream().filter(layout::isItem).toList();
+    this.free = items.stream().filter(kv -> !taken.contains(kv.key())).toList();
+    this.isReliable = hidesNothing();
   }
 
   static long deliveries(KeyValue kv) {
     return Codec.DECIMAL.decode(kv.value());
   }
 
-  private Bytes itemOf(KeyValue delivery) {
-    return layout.allReady().key().concat(delivery.value());
-  }
-
   private Stream<KeyValue> deliveriesFrom(Bytes key) {
-    return recent.stream().filter(kv -> itemOf(kv).compareTo(key) >= 0);
-  }
-
-  private boolean isFree(KeyValue kv) {
-    return layout.isItem(kv) && !taken.contains(kv.key());
+    return IntStream.range(0, recent.size())
+        .filter(i -> recentItems.get(i).compareTo(key) >= 0)
+        .mapToObj(recent::get);
   }
 
   private Stream<KeyValue> free() {
-    return ready.kvs().stream().filter(this::isFree);
+    return free.stream();
+  }
+
+  /** Whether the cursor hides nothing. */
+  boolean isReliable() {
+    return isReliable;
   }
 
   /**
-   * Whether the cursor hides nothing. A claim writes the item and its delivery at one revision, so
-   * the delivery of an item that changed after {@link Cursor#since} is among those that were read.
+   * A claim writes the item and its delivery at one revision, so the delivery of an item that
+   * changed after {@link Cursor#since} is among those that were read.
    */
-  boolean isReliable() {
-    return cursor.isAtStart(layout)
+  private boolean hidesNothing() {
+    return cursor.isAtStart()
         || (countBefore == takenCount - deliveriesFrom(cursor.from()).count()
             && recent.stream().allMatch(kv -> Layout.isId(kv.value().utf8()))
             && free().allMatch(kv -> deliveries(kv) == 0 || kv.modRevision() > cursor.since()));
@@ -117,31 +126,31 @@ final class Backlog {
   }
 
   /** What a consumer waits for if there is no free item. */
-  <T> ClaimResult<T> empty() {
+  <T> ClaimResult<T> empty(long sweepMillis) {
     return new ClaimResult.Empty<>(
-        revision, delayed().stream().map(KeyValue::key).toList(), later.more());
+        revision, delayed().stream().map(KeyValue::key).toList(), later.more(), sweepMillis);
   }
 
   /** Where the next read begins and ends, for a consumer that needs {@code count} items. */
   Cursor next(int count) {
     int foreignLater = later.kvs().size() - delayed().size();
-    Bytes start = layout.allReady().key();
+    Bytes start = cursor.floor();
     if (!isReliable()) {
-      return new Cursor(start, cursor.until(), cursor.width(), 0, (int) takenCount, foreignLater);
+      return new Cursor(
+          start, start, cursor.until(), cursor.width(), 0, (int) takenCount, foreignLater);
     }
     Bytes from = takenCount < SKIP_MIN ? start : afterTakenItems();
-    int foreign = (int) ready.kvs().stream().filter(kv -> !layout.isItem(kv)).count();
+    int foreign = ready.kvs().size() - items.size();
     long skipped = foreign + (from.equals(start) ? takenCount : deliveriesFrom(from).count());
     long since = from.equals(start) ? 0 : oldestDelivery(from) - 1;
-    List<KeyValue> items = ready.kvs().stream().filter(layout::isItem).toList();
     boolean isLong = ready.more() || (cursor.until() != null && free().count() >= count);
     if (!isLong || free().findAny().isEmpty()) { // An end would hide the keys to be skipped.
       long width = isRangeUsedUp() ? wider() : cursor.width();
-      return new Cursor(from, null, width, since, (int) skipped, foreignLater);
+      return new Cursor(start, from, null, width, since, (int) skipped, foreignLater);
     }
     long width = width();
     Bytes until = layout.readyAfter(items.get(items.size() - 1).key(), width);
-    return new Cursor(from, until, width, since, (int) skipped, foreignLater);
+    return new Cursor(start, from, until, width, since, (int) skipped, foreignLater);
   }
 
   private long wider() {
@@ -162,8 +171,10 @@ final class Backlog {
   /** Stops at foreign keys and at deliveries without an item, which would falsify the counts. */
   private Bytes afterTakenItems() {
     List<KeyValue> passed =
-        ready.kvs().stream()
-            .takeWhile(kv -> taken.contains(kv.key()) && layout.isItem(kv))
+        IntStream.range(0, items.size())
+            .takeWhile(i -> items.get(i).key().equals(ready.kvs().get(i).key()))
+            .mapToObj(items::get)
+            .takeWhile(kv -> taken.contains(kv.key()))
             .toList();
     if (passed.isEmpty()) {
       return cursor.from();

@@ -30,9 +30,10 @@ record ClaimChain(
     Layout layout, List<KeyValue> candidates, List<Bytes> slots, PutOptions attached) {
   /**
    * The cluster adds up the operations along a chain, and allows 128. The enclosing transaction
-   * needs one per slot and one more, the root one, and the claim at the end three.
+   * needs one per slot and one more, but at least three, the root one, and the claim at the end
+   * three.
    */
-  private static final int OPS_MAX = 123;
+  private static final int OPS_MAX = 122;
 
   /** An item that was taken, with the index of its slot. */
   record Won(int slot, KeyValue entry, long token, @Nullable Bytes body) {

@@ -14,8 +14,10 @@ sealed interface ClaimResult<T> {
    * @param revision at which that was so
    * @param delayed the keys of the first delayed items
    * @param hasMoreDelayed whether others follow them
+   * @param sweepMillis when to look for items below the {@link Floor}; {@link Arrivals#NEVER} if
+   *     the read did
    */
-  record Empty<T>(long revision, List<Bytes> delayed, boolean hasMoreDelayed)
+  record Empty<T>(long revision, List<Bytes> delayed, boolean hasMoreDelayed, long sweepMillis)
       implements ClaimResult<T> {}
 
   /** The cluster has refused a request, or the session has ended. */

@@ -11,11 +11,13 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.recipes.internal.Delays;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.queue.ClaimChain.Won;
 import io.cornerstone.recipes.session.Session;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,15 +42,22 @@ final class Claims<T> {
   static final int BATCH_MAX = 32;
 
   private static final int SPARE_MAX = 96;
+  private static final int PAUSE_ATTEMPTS_MAX = 3;
+  private static final long PAUSE_NANOS_MAX = Duration.ofMillis(20).toNanos();
 
   private final QueueSpec<T> spec;
   private final Layout layout;
   private final SerialExecutor owner;
+  private final Floor floor;
+
   private Cursor cursor;
   private @Nullable Fence fence;
 
   /** How many items other consumers are expected to take between a read and its claim. */
   private int spare = 1;
+
+  /** How many claims in a row were lost although no longer chain fits into a transaction. */
+  private int defeats;
 
   /** The key of this consumer, and when it was written last. */
   private record Fence(ContenderKey place, long modRevision) {}
@@ -57,12 +66,17 @@ final class Claims<T> {
     this.spec = spec;
     this.layout = spec.layout();
     this.owner = owner;
-    this.cursor = Cursor.start(layout);
+    this.floor = new Floor(layout);
+    this.cursor = Cursor.start(floor.key());
   }
 
-  /** Takes up to {@code count} items, and reports the result in a later step. */
-  void take(Session session, int count, Consumer<ClaimResult<T>> onResult) {
-    new Attempt(session, count, onResult).read(List.of());
+  /**
+   * Takes up to {@code count} items, and reports the result in a later step.
+   *
+   * @param isLastTry whether a caller gives up if there is no item, so that none may be overlooked
+   */
+  void take(Session session, int count, boolean isLastTry, Consumer<ClaimResult<T>> onResult) {
+    new Attempt(session, count, isLastTry, onResult).read(List.of());
   }
 
   /** Deletes the key of this consumer. No attempt may be under way. */
@@ -77,12 +91,17 @@ final class Claims<T> {
     private final Client client;
     private final int count;
     private final Consumer<ClaimResult<T>> onResult;
+    private final boolean isLastTry;
+    private final long startNanos;
     private boolean hasPromoted;
+    private boolean mustSweep;
 
-    Attempt(Session session, int count, Consumer<ClaimResult<T>> onResult) {
+    Attempt(Session session, int count, boolean isLastTry, Consumer<ClaimResult<T>> onResult) {
       this.session = session;
       this.client = session.client();
       this.count = count;
+      this.startNanos = Delays.nanos(client.callbackExecutor());
+      this.isLastTry = isLastTry;
       this.onResult = onResult;
     }
 
@@ -111,20 +130,32 @@ final class Claims<T> {
 
     /** Makes the moves that nobody else has made, and reads the queue after them. */
     void read(List<Move> moves) {
-      int wanted = Math.min(count + spare, ClaimChain.candidatesMax(count));
+      int wanted = count + spare;
+      long now = spec.clock().millis();
+      List<Op> writes =
+          Stream.concat(moves.stream().map(Move::op), floor.writes(moves).stream()).toList();
       Txn txn =
           client
               .txn()
-              .then(moves.stream().map(Move::op).toList())
-              .then(cursor.reads(layout, wanted, spec.clock().millis()));
+              .then(writes)
+              .then(cursor.reads(layout, wanted, now))
+              .then(floor.reads(now, mustSweep));
       await(
           Retry.untilAnswered(client, txn::commit, this::isOver),
-          answer -> decide(new Backlog(spec, cursor, answer, moves.size())),
+          answer -> {
+            if (floor.update(answer)) {
+              decide(new Backlog(spec, cursor, answer, writes.size()));
+            } else {
+              cursor = Cursor.start(floor.key());
+              read(List.of());
+            }
+          },
           this::fail);
     }
 
     private void decide(Backlog backlog) {
-      cursor = backlog.next(count);
+      long sweepMillis = floor.nextSweepMillis(cursor.floor());
+      cursor = backlog.next(count).above(floor.key());
       if (!backlog.isReliable()) {
         read(List.of());
         return;
@@ -142,8 +173,11 @@ final class Claims<T> {
         withFence(own -> claim(own, candidates));
       } else if (backlog.isCut()) {
         read(List.of());
+      } else if (isLastTry && sweepMillis != Arrivals.NEVER) {
+        mustSweep = true;
+        read(List.of());
       } else {
-        onResult.accept(backlog.empty());
+        onResult.accept(backlog.empty(sweepMillis));
       }
     }
 
@@ -178,6 +212,7 @@ final class Claims<T> {
               .txn()
               .when(Compare.modRevision(key, Relation.EQUAL, own.modRevision()))
               .then(Op.put(key, Bytes.EMPTY, attached), chain.op())
+              .then(floor.raise())
               .otherwise(Op.get(key))
               .otherwise(slots.stream().map(Op::get).toList());
       AtomicReference<@Nullable IndeterminateException> doubt = new AtomicReference<>();
@@ -190,8 +225,9 @@ final class Claims<T> {
             if (answer.succeeded()) {
               fence = new Fence(own.place(), answer.revision());
               List<Won> won = chain.won(answer.nested(1), answer.revision());
+              spec.recent().note(answer.revision());
               adapt(chain, won);
-              finish(places, won);
+              pauseIfCrowded(chain, won, () -> finish(places, won));
             } else {
               recover(own, chain, places, answer);
             }
@@ -213,6 +249,21 @@ final class Claims<T> {
               ? 2 * chain.candidates().size()
               : chain.candidates().indexOf(won.get(0).entry());
       spare = Math.min(SPARE_MAX, Math.max(2 * lost, Math.max(1, spare - 1)));
+    }
+
+    /**
+     * Only two full batches fit into a chain, so of more consumers that read at the same time some
+     * lose. They pause for about as long as the others need, and do not repeat the collision.
+     */
+    private void pauseIfCrowded(ClaimChain chain, List<Won> won, Runnable next) {
+      boolean isFull = chain.candidates().size() == ClaimChain.candidatesMax(chain.slots().size());
+      defeats = won.isEmpty() && isFull ? Math.min(PAUSE_ATTEMPTS_MAX, defeats + 1) : 0;
+      if (defeats == 0) {
+        next.run();
+        return;
+      }
+      long attemptNanos = Delays.nanos(client.callbackExecutor()) - startNanos;
+      owner.schedule(Duration.ofNanos(Math.min(PAUSE_NANOS_MAX, defeats * attemptNanos)), next);
     }
 
     /** An attempt whose response was lost has changed the fence, or another client has. */
@@ -253,6 +304,7 @@ final class Claims<T> {
       for (Won item : won) {
         ContenderKey place = places.get(item.slot());
         unused.remove(place);
+        floor.taken(item.entry().key());
         String id = Layout.idOf(item.entry().key());
         long deliveries = Backlog.deliveries(item.entry()) + 1;
         items.add(

@@ -4,6 +4,7 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.txn.Op;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The part of a queue that a consumer reads next. It only saves work: {@link Backlog} notices when
  * it is outdated. Pure.
  *
+ * @param floor no item is before this key
  * @param from all items before this key were taken
  * @param until the end of the read, since etcd walks over a whole range whatever the limit; null
  *     for the end of the queue
@@ -20,11 +22,17 @@ import org.jspecify.annotations.Nullable;
  * @param foreignLater how many foreign keys are expected among the delayed items
  */
 record Cursor(
-    Bytes from, @Nullable Bytes until, long width, long since, int skipped, int foreignLater) {
+    Bytes floor,
+    Bytes from,
+    @Nullable Bytes until,
+    long width,
+    long since,
+    int skipped,
+    int foreignLater) {
 
-  /** Assumes nothing about the queue. */
-  static Cursor start(Layout layout) {
-    return new Cursor(layout.allReady().key(), null, 1, 0, 0, 0);
+  /** Assumes nothing about the queue from a key on. */
+  static Cursor start(Bytes floor) {
+    return new Cursor(floor, floor, null, 1, 0, 0, 0);
   }
 
   /** The reads for a {@link Backlog} with about {@code count} free items. */
@@ -35,24 +43,36 @@ record Cursor(
             ? layout.allLater()
             : KeyRange.between(layout.allLater().key(), layout.later(nowMillis + 1, ""));
     GetOptions counted = GetOptions.DEFAULT.withCountOnly();
-    return List.of(
+    List<Op> reads = new ArrayList<>();
+    reads.add(
         Op.get(
             KeyRange.between(from, until == null ? ready.rangeEnd() : until),
-            GetOptions.DEFAULT.withLimit((long) skipped + count)),
-        Op.get(layout.allTaken(), GetOptions.DEFAULT.withModRevision(since + 1, Long.MAX_VALUE)),
-        Op.get(later, GetOptions.DEFAULT.withLimit((long) Move.BATCH_MAX + foreignLater)),
-        Op.get(layout.allTaken(), counted),
-        Op.get(
-            isAtStart(layout) ? KeyRange.single(from) : KeyRange.between(ready.key(), from),
-            counted));
+            GetOptions.DEFAULT.withLimit((long) skipped + count)));
+    reads.add(
+        Op.get(layout.allTaken(), GetOptions.DEFAULT.withModRevision(since + 1, Long.MAX_VALUE)));
+    reads.add(Op.get(later, GetOptions.DEFAULT.withLimit((long) Move.BATCH_MAX + foreignLater)));
+    if (!isAtStart()) {
+      reads.add(Op.get(layout.allTaken(), counted));
+      reads.add(Op.get(KeyRange.between(floor, from), counted));
+    }
+    return reads;
   }
 
   /** Expects that so many more items are taken. */
   Cursor skipping(int more) {
-    return new Cursor(from, until, width, since, skipped + more, foreignLater);
+    return new Cursor(floor, from, until, width, since, skipped + more, foreignLater);
   }
 
-  boolean isAtStart(Layout layout) {
-    return from.equals(layout.allReady().key());
+  /** The cursor for a floor that is the same or higher. */
+  Cursor above(Bytes higher) {
+    if (from.compareTo(higher) > 0) {
+      return new Cursor(higher, from, until, width, since, skipped, foreignLater);
+    }
+    Bytes end = until != null && until.compareTo(higher) > 0 ? until : null;
+    return new Cursor(higher, higher, end, width, 0, skipped, foreignLater);
+  }
+
+  boolean isAtStart() {
+    return from.equals(floor);
   }
 }

@@ -162,7 +162,7 @@ public final class DeadLetters<T> {
         entries.stream()
             .map(kv -> new Move(kv, layout.ready(Layout.idOf(kv.key())), NEVER_DELIVERED))
             .toList();
-    return commit(Move.addAll(moves, client.txn()));
+    return commit(Move.addAll(layout, moves, client.txn()));
   }
 
   /** Deletes a letter permanently. Has no effect if it is no longer a dead letter. */

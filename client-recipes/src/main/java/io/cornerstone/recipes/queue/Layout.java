@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Layout {
 
+  private static final HexFormat HEX = HexFormat.of();
   private static final String ID = KeyParts.ITEM_ID;
   private static final Pattern READY_KEY = Pattern.compile(READY + ID);
   private static final Pattern LATER_KEY = Pattern.compile(LATER + KeyParts.DUE_MILLIS + "/" + ID);
@@ -43,9 +44,13 @@ final class Layout {
   private static final Pattern COUNT = Pattern.compile("[0-9]{1,18}");
 
   private final String name;
+  private final Bytes prefix;
+  private final KeyRange allReady;
 
   Layout(String name) {
     this.name = Names.requireName(name);
+    this.prefix = Bytes.of(name + "/");
+    this.allReady = all(READY);
   }
 
   Subject subject() {
@@ -56,12 +61,17 @@ final class Layout {
    * The id of an item.
    *
    * @param priority items with a greater priority come first
-   * @param revision of the store, read after the put was called and before it was sent
+   * @param revision of the store before the put was sent, and later than those in the ids of all
+   *     items of this priority whose puts had ended when it was called
    * @param writer the name of the producer, which writes once at most per revision that it has read
    * @param index in the transaction of the producer
    */
   static String id(int priority, long revision, String writer, int index) {
-    return "%08x-%016x-%s-%02x".formatted(Integer.MAX_VALUE - priority, revision, writer, index);
+    return position(priority, revision) + "-" + writer + "-" + HEX.toHexDigits((byte) index);
+  }
+
+  private static String position(int priority, long revision) {
+    return HEX.toHexDigits(Integer.MAX_VALUE - priority) + "-" + HEX.toHexDigits(revision);
   }
 
   /**
@@ -92,7 +102,7 @@ final class Layout {
   static String hash(String deduplicationKey) {
     try {
       byte[] text = deduplicationKey.getBytes(StandardCharsets.UTF_8);
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text), 0, 16);
+      return HEX.formatHex(MessageDigest.getInstance("SHA-256").digest(text), 0, 16);
     } catch (NoSuchAlgorithmException e) {
       throw new AssertionError("every JVM has SHA-256", e);
     }
@@ -128,7 +138,7 @@ final class Layout {
 
   /** Whether a key under {@code ready} or {@code later} is an item, and not foreign data. */
   boolean isItem(KeyValue kv) {
-    String part = kv.key().substring(key("").size()).utf8();
+    String part = kv.key().substring(prefix.size()).utf8();
     return (READY_KEY.matcher(part).matches() || LATER_KEY.matcher(part).matches())
         && COUNT.matcher(kv.value().utf8()).matches();
   }
@@ -140,7 +150,7 @@ final class Layout {
   }
 
   private Bytes key(String part) {
-    return Bytes.of(name + "/" + part);
+    return prefix.concat(Bytes.of(part));
   }
 
   private KeyRange all(String part) {
@@ -150,6 +160,12 @@ final class Layout {
   /** The payload of an item, as long as the item exists. */
   Bytes body(String id) {
     return key(BODY + id);
+  }
+
+  /** The payloads of all items of a priority whose ids have this revision or a later one. */
+  KeyRange bodiesSince(int priority, long revision) {
+    return KeyRange.between(
+        body(position(priority, revision)), body(position(priority, Long.MAX_VALUE)));
   }
 
   /** Names the item with a deduplication key. It counts only while the body of the item exists. */
@@ -180,7 +196,16 @@ final class Layout {
   }
 
   KeyRange allReady() {
-    return all(READY);
+    return allReady;
+  }
+
+  boolean isReadyKey(Bytes key) {
+    return key.startsWith(allReady.key());
+  }
+
+  /** See {@link Floor}. */
+  Bytes floor() {
+    return key("floor");
   }
 
   /** Exists while the item is delayed. Its value is the number of deliveries. */

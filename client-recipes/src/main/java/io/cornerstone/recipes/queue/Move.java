@@ -17,10 +17,11 @@ record Move(KeyValue from, Bytes to, Bytes value) {
   static final int BATCH_MAX = 40;
 
   /** Adds the moves to a transaction, which executes all of them or none. */
-  static Txn addAll(List<Move> moves, Txn txn) {
+  static Txn addAll(Layout layout, List<Move> moves, Txn txn) {
     return txn.when(moves.stream().map(Move::compare).toList())
         .then(moves.stream().map(move -> Op.delete(move.from.key())).toList())
-        .then(moves.stream().map(move -> Op.put(move.to, move.value)).toList());
+        .then(moves.stream().map(move -> Op.put(move.to, move.value)).toList())
+        .then(Floor.lower(layout, moves.stream().map(Move::to)));
   }
 
   /** The move alone, whatever becomes of the others in its transaction. */

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -42,9 +43,16 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>(next) is IDLE or CLOSED without pending puts, AWAITING_SESSION without a session, REGISTERING
- * without a key in that session, and otherwise READING. A failure also leads there.
+ * without a key in that session, and otherwise READING, or WRITING if the puts need nothing of a
+ * read but a {@link RecentRevision}. A failure also leads there.
  */
 final class Producer {
+  /** A wrong guess of the revision wastes a write; it counts as this many stored batches. */
+  private static final int DEBT_PER_CONFLICT = 3;
+
+  /** Above this debt the revision is read, so among many producers few batches guess it. */
+  private static final int DEBT_MAX = 9;
+
   private enum State {
     IDLE,
     AWAITING_SESSION,
@@ -69,6 +77,7 @@ final class Producer {
   private final List<Registration> sessionWait = new ArrayList<>();
   private State state = State.IDLE;
   private boolean isClosing;
+  private int debt;
   private @Nullable Writer writer;
   private @Nullable RoomWait line;
 
@@ -187,6 +196,14 @@ final class Producer {
     state = State.READING;
     Session session = own.key().session();
     List<PendingPut> candidates = pending.stream().limit(PutBatch.ITEMS_MAX).toList();
+    OptionalLong recent = spec.recent().get();
+    if (recent.isPresent()
+        && debt <= DEBT_MAX
+        && spec.options().capacity() == 0
+        && candidates.stream().allMatch(put -> put.hash() == null)) {
+      admit(own, Admission.guess(Math.max(recent.getAsLong(), own.modRevision())), candidates);
+      return;
+    }
     owner.whenDone(
         Admission.read(session, spec, candidates),
         seen -> admit(own, seen, candidates),
@@ -264,15 +281,18 @@ final class Producer {
   }
 
   private void written(PutBatch batch, TxnResult answer) {
+    spec.recent().note(answer.revision());
     Outcome outcome = batch.outcome(answer);
     if (outcome instanceof Outcome.Stored stored) {
       writer = stored.next();
+      debt = Math.max(0, debt - 1);
       for (int i = 0; i < sent.size(); i++) {
         complete(sent.get(i), Optional.of(batch.id(i)));
       }
       leaveLine(); // The next room is for another producer.
     } else if (outcome instanceof Outcome.Conflict conflict) {
       writer = conflict.next();
+      debt += batch.seen().isGuess() ? DEBT_PER_CONFLICT : 0;
     } else {
       writer = null;
       if (doubt != null) {

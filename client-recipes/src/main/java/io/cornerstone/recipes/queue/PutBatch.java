@@ -42,7 +42,9 @@ record PutBatch(Writer writer, Admission seen, List<PendingPut> puts) {
     /** The items are in the queue. */
     record Stored(Writer next) implements Outcome {}
 
-    /** Another producer took the room or a deduplication key; nothing was stored. */
+    /**
+     * Another producer took the room, a deduplication key or a later position; nothing was stored.
+     */
     record Conflict(Writer next) implements Outcome {}
 
     /** The key was deleted, or restored from a backup; this attempt stored nothing. */
@@ -80,18 +82,27 @@ record PutBatch(Writer writer, Admission seen, List<PendingPut> puts) {
     List<Compare> conditions = new ArrayList<>();
     List<Op> writes = new ArrayList<>();
     writes.add(Op.put(key, Bytes.EMPTY, attached));
+    List<Bytes> entries = new ArrayList<>();
     for (int i = 0; i < puts.size(); i++) {
       PendingPut put = puts.get(i);
       String id = id(i);
       Bytes entry = put.dueMillis() > 0 ? layout.later(put.dueMillis(), id) : layout.ready(id);
       writes.add(Op.put(layout.body(id), put.body()));
       writes.add(Op.put(entry, NEVER_DELIVERED));
+      entries.add(entry);
       String hash = put.hash();
       if (hash != null) {
         long marked = seen.markers().getOrDefault(hash, 0L);
         conditions.add(Compare.modRevision(layout.unique(hash), Relation.EQUAL, marked));
         writes.add(Op.put(layout.unique(hash), Bytes.of(id)));
       }
+    }
+    writes.addAll(Floor.lower(layout, entries.stream()));
+    if (seen.isGuess()) { // The items must not come before one that is already stored.
+      puts.stream()
+          .map(put -> layout.bodiesSince(put.priority(), seen.revision()))
+          .distinct()
+          .forEach(later -> conditions.add(new Compare.Version(later, Relation.EQUAL, 0)));
     }
     if (spec.options().capacity() > 0) {
       conditions.add(seen.hasRoom(layout.gate(), puts.size()));

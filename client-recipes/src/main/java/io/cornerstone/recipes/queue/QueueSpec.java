@@ -5,7 +5,16 @@ import java.time.Duration;
 import java.time.InstantSource;
 
 /** Settings of a queue object, which all its parts use. */
-record QueueSpec<T>(Layout layout, Codec<T> codec, QueueOptions options, InstantSource clock) {
+record QueueSpec<T>(
+    Layout layout,
+    Codec<T> codec,
+    QueueOptions options,
+    InstantSource clock,
+    RecentRevision recent) {
+  QueueSpec(Layout layout, Codec<T> codec, QueueOptions options, InstantSource clock) {
+    this(layout, codec, options, clock, new RecentRevision(clock));
+  }
+
   /**
    * The time at which a delay from now ends, in milliseconds since 1970, rounded up; 0 for no
    * delay.

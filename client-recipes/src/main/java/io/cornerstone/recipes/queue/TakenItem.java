@@ -345,6 +345,9 @@ final class TakenItem<T> implements Delivery<T> {
                 failure -> session.state().isFinal())
             .whenComplete(
                 (answer, failure) -> {
+                  if (failure == null) {
+                    endings.get(0).item().spec.recent().note(answer.revision());
+                  }
                   for (int i = 0; i < endings.size(); i++) {
                     Ending ending = endings.get(i);
                     if (failure == null) {

@@ -186,7 +186,7 @@ final class Takers<T> implements TakerLine.Listener {
         Math.min(
             Claims.BATCH_MAX,
             callers.stream().limit(Claims.BATCH_MAX).mapToInt(c -> c.count).sum());
-    claims.take(session, count, result -> ended(session, present, result));
+    claims.take(session, count, !present.isEmpty(), result -> ended(session, present, result));
   }
 
   private void ended(Session session, List<Caller<?>> present, ClaimResult<T> result) {

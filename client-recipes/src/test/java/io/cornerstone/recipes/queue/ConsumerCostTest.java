@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -178,6 +179,54 @@ class ConsumerCostTest {
           }
           assertThat(bench.meter.walked).isLessThan(50 * 300);
           assertThat(bench.meter.requests).isEqualTo(50 * 3);
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {300, 3_000})
+  void aTakeDoesNotWalkOverTheItemsThatHavePassed(int passed) {
+    run(
+        bench -> {
+          bench.store(passed, "job", LAYOUT::ready);
+          WorkQueue<String> queue = bench.open();
+          List<Bytes> deleted = new ArrayList<>();
+          while (deleted.size() < passed) {
+            List<Delivery<String>> batch = bench.world.await(queue.takeBatch(32));
+            batch.forEach(item -> deleted.add(LAYOUT.ready(item.itemId())));
+            bench.world.await(queue.ackAll(batch));
+          }
+          bench.store(20, "job", LAYOUT::ready);
+          List<Long> walked = new ArrayList<>();
+
+          for (int i = 0; i < 20; i++) {
+            bench.meter.reset();
+            bench.world.await(bench.world.await(queue.take()).ack());
+            walked.add(
+                bench.meter.ranges.stream()
+                    .mapToLong(range -> deleted.stream().filter(range::contains).count())
+                    .sum());
+          }
+
+          assertThat(walked).as("all but a sweep").filteredOn(n -> n > 250).hasSizeLessThan(2);
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {200, 2_000})
+  void pendingPutsAreDrainedWithAFixedCostEach(int pending) {
+    run(
+        bench -> {
+          WorkQueue<String> queue = bench.open();
+          bench.world.await(queue.put("first"));
+          bench.meter.reset();
+
+          Stream.generate(() -> queue.put("job"))
+              .limit(pending)
+              .toList()
+              .forEach(bench.world::await);
+
+          assertThat(bench.meter.requests).isLessThanOrEqualTo(pending / PutBatch.ITEMS_MAX + 2);
+          assertThat(bench.meter.sentBytes).isBetween(100L * pending, 160L * pending);
         });
   }
 

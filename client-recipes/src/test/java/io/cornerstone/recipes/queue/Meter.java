@@ -1,11 +1,17 @@
 package io.cornerstone.recipes.queue;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.Kv;
+import io.cornerstone.client.txn.Compare;
+import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.OpResult;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Counts what the requests of simulated clients cost. */
@@ -18,7 +24,15 @@ final class Meter {
   /** The keys in the ranges that transactions have read, whatever their limits. */
   long walked;
 
+  /** Of the keys and values that transactions were to write. */
+  long sentBytes;
+
+  /** The ranges that transactions have read or compared. */
+  final List<KeyRange> ranges = new ArrayList<>();
+
   void reset() {
+    ranges.clear();
+    sentBytes = 0;
     requests = 0;
     bytes = 0;
     walked = 0;
@@ -34,6 +48,9 @@ final class Meter {
             type.getClassLoader(),
             new Class<?>[] {type},
             (proxy, method, arguments) -> {
+              if (arguments != null) {
+                note(Arrays.asList(arguments));
+              }
               Object result = method.invoke(target, arguments);
               if (result instanceof CompletableFuture<?> answer) {
                 requests++;
@@ -47,6 +64,22 @@ final class Meter {
               Class<?> part = method.getReturnType();
               return part == Kv.class || part == Txn.class ? wrap(part, result) : result;
             }));
+  }
+
+  private void note(Object argument) {
+    if (argument instanceof List<?> list) {
+      list.forEach(this::note);
+    } else if (argument instanceof Object[] array) {
+      note(Arrays.asList(array));
+    } else if (argument instanceof Op.Get get) {
+      ranges.add(get.range());
+    } else if (argument instanceof Op.Put put) {
+      sentBytes += put.key().size() + put.value().size();
+    } else if (argument instanceof Compare.Version compare) {
+      ranges.add(compare.range());
+    } else if (argument instanceof Op.Nested nested) {
+      note(List.of(nested.compares(), nested.then(), nested.otherwise()));
+    }
   }
 
   private void count(TxnResult txn) {

@@ -197,4 +197,57 @@ class ProducerTest {
           assertThat(rig.await(rig.queue.counts())).isEqualTo(new QueueCounts(1, 0, 0, 0));
         });
   }
+
+  @Test
+  void aPutRightAfterAnotherNeedsNoRead() {
+    QueueRig.run(
+        rig -> {
+          rig.await(rig.queue.put("first"));
+          long before = rig.commits();
+
+          rig.await(rig.queue.put("second"));
+
+          assertThat(rig.commits() - before).isEqualTo(1);
+        });
+  }
+
+  @Test
+  void aPutWithoutAReadStaysBehindThoseOfOtherProducers() {
+    QueueRig.run(
+        rig -> {
+          WorkQueue<String> other = rig.other();
+          rig.await(other.put("0"));
+          rig.await(rig.queue.put("1"));
+          rig.await(other.put("2"));
+          rig.await(other.put("3"));
+          long before = rig.commits();
+
+          rig.await(rig.queue.put("4"));
+
+          assertThat(rig.commits() - before).as("a conflict and a write").isEqualTo(2);
+          assertThat(rig.drain()).containsExactly("0", "1", "2", "3", "4");
+        });
+  }
+
+  @Test
+  void aPutWithoutAReadIsStoredOnceWhateverIsLost() {
+    QueueRig.run(
+        rig -> {
+          WorkQueue<String> other = rig.other();
+          rig.await(rig.queue.put("0"));
+          rig.tapped.loseNextAnswer("commit", QueueRig.lost());
+          rig.await(rig.queue.put("1"));
+          rig.await(other.put("2"));
+          rig.tapped.loseNextAnswer("commit", QueueRig.lost()); // That of a conflict.
+          rig.await(rig.queue.put("3"));
+          CompletableFuture<Void> late = rig.tapped.delayNext("commit", QueueRig.lost());
+          rig.await(rig.queue.put("4"));
+          assertThat(rig.drain()).containsExactly("0", "1", "2", "3", "4");
+
+          late.complete(null);
+          rig.settle();
+
+          assertThat(rig.drain()).isEmpty();
+        });
+  }
 }

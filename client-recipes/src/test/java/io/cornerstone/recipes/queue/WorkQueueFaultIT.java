@@ -77,11 +77,16 @@ class WorkQueueFaultIT {
     return tapped.calls.stream().filter("commit"::equals).count();
   }
 
+  /** Without a deduplication key, it depends on the time whether a put reads first. */
+  private CompletableFuture<Void> putAfterRead(String payload) {
+    return queue.put(payload, ItemOptions.DEFAULT.withDeduplicationKey(payload));
+  }
+
   /** One item through the queue; returns the number of transactions. */
   private long roundTrip(int round) throws Exception {
     long before = commits();
     String payload = "item " + round;
-    get(queue.put(payload));
+    get(putAfterRead(payload));
     Delivery<String> item = get(queue.take());
     assertThat(item.payload()).isEqualTo(payload);
     assertThat(item.deliveries()).isEqualTo(1);
@@ -244,7 +249,7 @@ class WorkQueueFaultIT {
     roundTrip(0);
     CompletableFuture<Void> answered = new CompletableFuture<>();
     CompletableFuture<Void> read = tapped.holdNextAnswer("commit", answered);
-    CompletableFuture<Void> first = queue.put("a");
+    CompletableFuture<Void> first = putAfterRead("a");
     get(answered);
     try (WorkQueue<String> other = new WorkQueue<>(sessions, "jobs", Codec.UTF8)) {
       get(other.put("b"));
