@@ -3,7 +3,7 @@ package io.cornerstone.spring;
 import io.cornerstone.client.Client;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CoordinatorOptions;
-import io.cornerstone.spring.internal.ClientConfigs;
+import io.cornerstone.spring.internal.Clients;
 import io.cornerstone.spring.internal.ClusterProbe;
 import io.cornerstone.spring.internal.CornerstoneProperties;
 import io.cornerstone.spring.internal.EmbeddedMembers;
@@ -13,7 +13,6 @@ import io.cornerstone.spring.internal.PropertyNames;
 import io.cornerstone.spring.internal.SetupException;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.beans.factory.ObjectProvider;
@@ -71,7 +70,7 @@ public final class CornerstoneAutoConfiguration {
       Environment environment,
       ObjectProvider<Instrumentation> instrumentations) {
     PropertyNames.check(environment);
-    Client client = Client.connect(ClientConfigs.of(properties, details));
+    Client client = Clients.connect(properties, details);
     try {
       instrumentations.forEach(instrumentation -> instrumentation.observe(client));
       Duration timeout = properties.awaitCluster();
@@ -89,13 +88,16 @@ public final class CornerstoneAutoConfiguration {
   @ConditionalOnMissingBean
   Coordinator cornerstoneCoordinator(
       Client client, CornerstoneProperties properties, Environment environment) {
-    CoordinatorOptions options = CoordinatorOptions.DEFAULT;
+    CoordinatorOptions options =
+        CoordinatorOptions.DEFAULT.withSelfDescription(properties.selfDescription());
     String application = environment.getProperty("spring.application.name", "");
-    String name =
-        Objects.requireNonNullElse(
-            properties.instanceName(),
-            (application.isEmpty() ? "" : application + ", ") + options.instanceName());
-    options = SetupException.set("instance-name", options::withInstanceName, name);
+    if (!application.isEmpty()) {
+      options = options.withApplicationName(application);
+    }
+    String name = properties.instanceName();
+    if (name != null) {
+      options = SetupException.set("instance-name", options::withInstanceName, name);
+    }
     options = SetupException.set("session-ttl", options::withSessionTtl, properties.sessionTtl());
     options =
         SetupException.set("close-timeout", options::withCloseTimeout, properties.closeTimeout());

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
+import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CoordinatorOptions;
-import io.cornerstone.spring.internal.ClientConfigs;
+import io.cornerstone.spring.internal.Clients;
 import io.cornerstone.spring.internal.CornerstoneProperties;
+import io.cornerstone.testkit.host.Ports;
 import io.cornerstone.testkit.junit.WithCluster;
 import io.cornerstone.testkit.namespace.TestNamespace;
 import java.time.Duration;
@@ -38,8 +40,16 @@ class AutoConfigurationTest {
                       Duration.ofSeconds(30),
                       hold -> {
                         hold.write(Op.put("color", "blue"));
-                        assertThat(other.kv().get(hold.key()).join().kvs().get(0).value().utf8())
-                            .contains("shop, process ");
+                        assertThat(
+                                other
+                                    .kv()
+                                    .get(KeyRange.prefix("a!about/"))
+                                    .join()
+                                    .kvs()
+                                    .get(0)
+                                    .value()
+                                    .utf8())
+                            .contains("shop");
                       });
               assertThat(other.kv().get("color").join().kvs()).hasSize(1);
             });
@@ -137,7 +147,12 @@ class AutoConfigurationTest {
 
   @Test
   void hasTheDefaultsOfTheLibrary() {
-    ClientConfig config = ClientConfigs.from(Binder.get(new MockEnvironment()));
+    MockEnvironment environment =
+        new MockEnvironment().withProperty("cornerstone.endpoints", "127.0.0.1:" + Ports.free());
+    ClientConfig config;
+    try (Client client = Clients.connect(Binder.get(environment))) {
+      config = client.config();
+    }
     assertThat(config)
         .usingRecursiveComparison()
         .ignoringFields("endpoints")

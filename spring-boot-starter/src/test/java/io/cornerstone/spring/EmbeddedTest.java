@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.kv.GetOptions;
-import io.cornerstone.spring.internal.ClientConfigs;
+import io.cornerstone.spring.internal.Clients;
 import io.cornerstone.testkit.host.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -26,7 +26,8 @@ class EmbeddedTest {
   void keepsItsDataAndStopsWithTheContext(@TempDir Path data) {
     ApplicationContextRunner durable =
         runner.withPropertyValues(
-            "cornerstone.embedded.data-dir=" + data, "cornerstone.embedded.port=" + Ports.free());
+            "cornerstone.embedded.data-dir=" + data,
+            "cornerstone.embedded.client-url=http://127.0.0.1:" + Ports.free());
     durable.run(context -> context.getBean(Client.class).kv().put("color", "blue").join());
     // Other settings, so this is another member, which needs the directory and the port.
     durable
@@ -60,7 +61,10 @@ class EmbeddedTest {
   void servesAnImportAndThenTheContext() {
     MockEnvironment early =
         new MockEnvironment().withProperty("cornerstone.embedded.enabled", "true");
-    ClientConfig config = ClientConfigs.from(Binder.get(early));
+    ClientConfig config;
+    try (Client client = Clients.connect(Binder.get(early))) {
+      config = client.config();
+    }
     runner.run(
         context ->
             assertThat(context.getBean(Client.class).config().endpoints())
@@ -71,7 +75,8 @@ class EmbeddedTest {
   void explainsAPortThatIsTaken() throws IOException {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       runner
-          .withPropertyValues("cornerstone.embedded.port=" + taken.getLocalPort())
+          .withPropertyValues(
+              "cornerstone.embedded.client-url=http://127.0.0.1:" + taken.getLocalPort())
           .run(
               context ->
                   assertThat(Contexts.analysisOf(context))

@@ -27,10 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
     matches = "true",
     disabledReason = "tools/spring/test runs it")
 class OptionalLibrariesIT {
-  /**
-   * @param jars the beginning of the names of the library's jars, and of those that it needs
-   * @param bean a part of the name or type of a bean that comes with the library
-   */
+  /** How the names of a library's jars begin, and a part of the name or type of its bean. */
   private enum Library {
     NONE("\\s", "cornerstoneCoordinator"),
     ACTUATOR("spring-boot-(actuator|health)|micrometer-(commons|observation)", "HealthIndicator"),
@@ -42,7 +39,7 @@ class OptionalLibrariesIT {
         "LockRegistry"),
     CLOUD_COMMONS("spring-cloud-commons|spring-security-crypto", "DiscoveryClient"),
     CLOUD_CONTEXT("spring-cloud-context|spring-security-crypto", "cornerstoneCoordinator"),
-    SERVER("cornerstone-server-embedded", "EmbeddedMember");
+    SERVER("cornerstone-server-embedded", "SingleMember");
 
     final String jars;
     final String bean;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.TlsFiles;
 import io.cornerstone.recipes.Coordinator;
-import io.cornerstone.spring.internal.ClientConfigs;
+import io.cornerstone.spring.internal.Clients;
 import io.cornerstone.testkit.cluster.TestCertificates;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestClusterConfig;
@@ -79,7 +79,7 @@ class SslBundleTest {
   void readsTheBundleBeforeAContextExists(TestCluster cluster) {
     MockEnvironment environment = new MockEnvironment();
     TestPropertyValues.of(settings(cluster, TestCertificates.trustedCa())).applyTo(environment);
-    try (Client client = Client.connect(ClientConfigs.from(Binder.get(environment)))) {
+    try (Client client = Clients.connect(Binder.get(environment))) {
       assertThat(client.kv().withTimeout(Duration.ofSeconds(30)).put("a", "b").join().revision())
           .isPositive();
     }

@@ -1,7 +1,7 @@
 package io.cornerstone.spring.config;
 
 import io.cornerstone.client.Client;
-import io.cornerstone.spring.internal.ClientConfigs;
+import io.cornerstone.spring.internal.Clients;
 import java.util.List;
 import java.util.Map;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -38,7 +38,7 @@ final class ImportListener implements ApplicationListener<ApplicationPreparedEve
     if (flag(binder, "cornerstone.embedded.enabled", false)
         || binder.bind("cornerstone.endpoints", Bindable.listOf(String.class)).isBound()) {
       Imports imports = new Imports(environment);
-      try (Client client = Client.connect(ClientConfigs.from(binder))) {
+      try (Client client = Clients.connect(binder)) {
         imports.load(client);
       }
       ConfigurableListableBeanFactory beans = event.getApplicationContext().getBeanFactory();

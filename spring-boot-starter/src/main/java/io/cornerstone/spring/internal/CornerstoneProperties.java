@@ -22,7 +22,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param sessionTtl Time after which the cluster frees what a dead instance has held.
  * @param closeTimeout Bound of closing the coordinator. Running work may use half of it.
  * @param instanceName Name of this instance as a holder or leader. By default it consists of the
- *     application's name, the process id and the host.
+ *     process id and the host.
+ * @param selfDescription Whether others can see the application, host and process behind each hold.
  * @param awaitCluster Time that the start waits for the cluster before it fails. By default the
  *     application starts without the cluster.
  * @param ssl Encryption.
@@ -41,6 +42,7 @@ public record CornerstoneProperties(
     @DefaultValue("10s") Duration sessionTtl,
     @DefaultValue("5s") Duration closeTimeout,
     @Nullable String instanceName,
+    @DefaultValue("true") boolean selfDescription,
     @Nullable Duration awaitCluster,
     @DefaultValue Ssl ssl,
     @DefaultValue Embedded embedded) {
@@ -57,14 +59,38 @@ public record CornerstoneProperties(
    *
    * @param enabled Whether the application runs a member and uses it instead of the endpoints.
    * @param dataDir Directory of the member's data. By default the data is temporary.
-   * @param port Port for clients on the loopback interface. Zero for a free one.
+   * @param clientUrl URL to listen on for other clients. By default a free port.
    * @param historyKept Age above which old revisions are compacted.
+   * @param join Peer addresses of the application's instances, which then form one cluster: a list
+   *     of host:port, one DNS name with a port, or srv://name. Without them, the member is a
+   *     cluster of its own.
+   * @param voters Number of voters in the cluster of the instances.
+   * @param joinOnly Whether this instance only joins a cluster, and never forms one.
+   * @param secret Secret of at least 16 characters that admits an instance, and encrypts all
+   *     connections. Needed unless all addresses are loopback.
+   * @param peerUrl URL to listen on for other instances. By default the address to join that
+   *     belongs to this machine.
+   * @param snapshotDir Directory for periodic snapshot files of the instances' cluster.
+   * @param snapshotInterval Time between two snapshot files.
    */
   public record Embedded(
       @DefaultValue("false") boolean enabled,
       @Nullable String dataDir,
-      @DefaultValue("0") int port,
-      @DefaultValue("1h") Duration historyKept) {}
+      @Nullable String clientUrl,
+      @DefaultValue("5m") Duration historyKept,
+      @Nullable List<String> join,
+      @DefaultValue("3") int voters,
+      @DefaultValue("false") boolean joinOnly,
+      @Nullable String secret,
+      @Nullable String peerUrl,
+      @Nullable String snapshotDir,
+      @DefaultValue("1h") Duration snapshotInterval) {
+    /** Leaves out the secret. */
+    @Override
+    public String toString() {
+      return "Embedded[join=" + join + "]";
+    }
+  }
 
   /** Reads the settings without an application context. */
   public static CornerstoneProperties bind(Binder binder) {

@@ -64,7 +64,7 @@ public final class EmbeddedMembers {
           "cornerstone.embedded.enabled is true, but the server is not on the class path.",
           "Add the dependency io.cornerstone:cornerstone-server-embedded.");
     }
-    return USES.computeIfAbsent(settings, absent -> new Use(EmbeddedMember.start(settings)));
+    return USES.computeIfAbsent(settings, absent -> new Use(EmbeddedStart.start(settings)));
   }
 
   private static synchronized void release(CornerstoneProperties.Embedded settings) {

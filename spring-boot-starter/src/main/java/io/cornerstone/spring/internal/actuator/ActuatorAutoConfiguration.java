@@ -3,18 +3,23 @@ package io.cornerstone.spring.internal.actuator;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.spring.CornerstoneAutoConfiguration;
 import io.cornerstone.spring.internal.CornerstoneProperties;
+import io.cornerstone.spring.internal.EmbeddedMembers;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 
 /** Adds what the application's libraries can use: health, meters and an endpoint. */
-@AutoConfiguration(after = CornerstoneAutoConfiguration.class)
+@AutoConfiguration(
+    after = CornerstoneAutoConfiguration.class,
+    before = ApplicationAvailabilityAutoConfiguration.class)
 @ConditionalOnBean({Coordinator.class, CornerstoneProperties.class})
 final class ActuatorAutoConfiguration {
   @Bean
@@ -24,6 +29,13 @@ final class ActuatorAutoConfiguration {
       ObjectProvider<Coordinator> coordinator) {
     // A factory is created to learn its type, which is too early for its dependencies.
     return new HealthIndicatorFactory(() -> ClusterHealth.check(coordinator.getObject()));
+  }
+
+  @Bean
+  @ConditionalOnBean(EmbeddedMembers.Share.class)
+  @ConditionalOnMissingBean(ApplicationAvailability.class)
+  MemberAvailability applicationAvailability(ObjectProvider<EmbeddedMembers.Share> embedded) {
+    return new MemberAvailability(embedded);
   }
 
   @Configuration(proxyBeanMethods = false)

@@ -1,5 +1,6 @@
 package io.cornerstone.spring.internal;
 
+import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Credentials;
 import io.cornerstone.spring.CornerstoneConnectionDetails;
@@ -15,31 +16,39 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.NoSuchSslBundleException;
 import org.springframework.boot.ssl.SslBundle;
 
-/** Creates the configuration of a client from the application's settings. */
-public final class ClientConfigs {
-  private ClientConfigs() {}
+/** Creates clients from the application's settings. */
+public final class Clients {
+  private Clients() {}
 
   /**
-   * Reads {@code cornerstone.*}; works before an application context exists. Starts the embedded
+   * Connects by {@code cornerstone.*}, before an application context exists. Starts the embedded
    * member if that is enabled, and the context takes it over.
    *
    * @throws SetupException if a setting is invalid
    */
-  public static ClientConfig from(Binder binder) {
+  public static Client connect(Binder binder) {
     CornerstoneProperties properties = CornerstoneProperties.bind(binder);
-    return of(
+    return connect(
         properties,
         properties.embedded().enabled()
             ? EmbeddedMembers.startEarly(properties.embedded())
-            : new PropertiesConnectionDetails(properties, SingletonBundle.of(binder)));
+            : new PropertiesConnectionDetails(properties, EarlyBundles.of(binder)));
   }
 
   /**
-   * Takes the connection from the details, and all else from the properties.
+   * Connects by the details, and takes all else from the properties.
    *
    * @throws SetupException if a setting is invalid
    */
-  public static ClientConfig of(
+  public static Client connect(
+      CornerstoneProperties properties, CornerstoneConnectionDetails details) {
+    ClientConfig config = of(properties, details);
+    return details instanceof EmbeddedMember member
+        ? member.newClient(config)
+        : Client.connect(config);
+  }
+
+  private static ClientConfig of(
       CornerstoneProperties properties, CornerstoneConnectionDetails details) {
     ClientConfig config = ClientConfig.DEFAULT.withKeyPrefix(properties.keyPrefix());
     config = SetupException.set("endpoints", config::withEndpoints, details.getEndpoints());
@@ -79,7 +88,7 @@ public final class ClientConfigs {
   }
 
   /** Reads the one bundle of a client from the properties, since Boot's registry is a bean. */
-  private static final class SingletonBundle {
+  private static final class EarlyBundles {
     static Function<String, SslBundle> of(Binder binder) {
       Map<String, SslBundle> known = new ConcurrentHashMap<>();
       return name -> known.computeIfAbsent(name, absent -> read(binder, name));

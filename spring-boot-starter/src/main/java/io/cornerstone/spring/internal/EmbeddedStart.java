@@ -1,0 +1,83 @@
+package io.cornerstone.spring.internal;
+
+import io.cornerstone.server.JoinConfig;
+import io.cornerstone.server.ListenerConfig;
+import io.cornerstone.server.MaintenanceConfig;
+import io.cornerstone.server.ServerConfig;
+import io.cornerstone.server.ServerStartException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Starts the member that the properties describe. Needs the server's jar. */
+final class EmbeddedStart {
+  private EmbeddedStart() {}
+
+  static EmbeddedMember start(CornerstoneProperties.Embedded settings) {
+    try {
+      return settings.join() == null
+          ? SingleMember.start(server(settings))
+          : new JoiningMember(join(settings, settings.join()), server(settings));
+    } catch (ServerStartException e) {
+      throw new SetupException(
+          "The embedded member cannot start: " + e.getMessage(),
+          "Check the properties cornerstone.embedded.*.",
+          e);
+    }
+  }
+
+  private static ServerConfig server(CornerstoneProperties.Embedded settings) {
+    if (settings.historyKept().isNegative() || settings.historyKept().isZero()) {
+      throw SetupException.invalid("cornerstone.embedded.history-kept", "it must be positive");
+    }
+    ListenerConfig listeners = ListenerConfig.DEFAULT;
+    listeners =
+        withUrl(listeners, "client-url", ListenerConfig::withClientUrls, settings.clientUrl());
+    listeners = withUrl(listeners, "peer-url", ListenerConfig::withPeerUrls, settings.peerUrl());
+    String dataDir = settings.dataDir();
+    return (dataDir == null
+            ? ServerConfig.DEFAULT
+            : ServerConfig.singleMember(SetupException.set("embedded.data-dir", Path::of, dataDir)))
+        .withListeners(listeners)
+        .withMaintenance(
+            SetupException.set(
+                "embedded.history-kept",
+                MaintenanceConfig.DEFAULT::withHistoryKept,
+                settings.historyKept()));
+  }
+
+  private static ListenerConfig withUrl(
+      ListenerConfig listeners,
+      String name,
+      BiFunction<ListenerConfig, List<URI>, ListenerConfig> setter,
+      @Nullable String url) {
+    return url == null
+        ? listeners
+        : SetupException.set(
+            "embedded." + name, text -> setter.apply(listeners, List.of(URI.create(text))), url);
+  }
+
+  private static JoinConfig join(CornerstoneProperties.Embedded settings, List<String> addresses) {
+    JoinConfig join =
+        SetupException.set("embedded.join", JoinConfig::of, addresses.toArray(String[]::new));
+    join =
+        SetupException.set(
+            "embedded.voters",
+            join.withJoinOnly(settings.joinOnly())::withVoters,
+            settings.voters());
+    String secret = settings.secret();
+    JoinConfig secured =
+        secret == null ? join : SetupException.set("embedded.secret", join::withSecret, secret);
+    String snapshotDir = settings.snapshotDir();
+    if (snapshotDir == null) {
+      return secured;
+    }
+    Path directory = SetupException.set("embedded.snapshot-dir", Path::of, snapshotDir);
+    return SetupException.set(
+        "embedded.snapshot-interval",
+        interval -> secured.withSnapshots(directory, interval),
+        settings.snapshotInterval());
+  }
+}

@@ -1,0 +1,43 @@
+package io.cornerstone.spring.internal;
+
+import io.cornerstone.client.Client;
+import io.cornerstone.client.ClientConfig;
+import io.cornerstone.server.EmbeddedServer;
+import io.cornerstone.server.ServerConfig;
+import java.net.URI;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A cluster of one member, for development. */
+record SingleMember(EmbeddedServer server) implements EmbeddedMember {
+  private static final Logger LOG = LoggerFactory.getLogger(SingleMember.class);
+
+  static SingleMember start(ServerConfig config) {
+    EmbeddedServer server = EmbeddedServer.start(config);
+    LOG.warn(
+        "an embedded member serves this application at {}; without cornerstone.embedded.join, other instances do not share its locks",
+        server.clientUrls().get(0));
+    return new SingleMember(server);
+  }
+
+  @Override
+  public List<String> getEndpoints() {
+    return server.clientUrls().stream().map(URI::toString).toList();
+  }
+
+  @Override
+  public Client newClient(ClientConfig config) {
+    return server.newClient(config);
+  }
+
+  @Override
+  public boolean isReady() {
+    return server.ready().isDone() && !server.stopped().isDone();
+  }
+
+  @Override
+  public void stop() {
+    server.close();
+  }
+}
