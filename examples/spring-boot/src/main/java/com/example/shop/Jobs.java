@@ -1,0 +1,34 @@
+package com.example.shop;
+
+import io.cornerstone.spring.CurrentHold;
+import io.cornerstone.spring.LeaderOnly;
+import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+/** Work that only one instance may do. */
+@Component
+public class Jobs {
+  private static final Logger LOG = LoggerFactory.getLogger(Jobs.class);
+
+  /** Runs every two seconds, on whichever instance asks first. */
+  @Scheduled(fixedDelay = 250)
+  @SchedulerLock(name = "report", lockAtLeastFor = "2s")
+  public void report() {
+    LOG.info("report written");
+  }
+
+  /** Runs on one instance, for as long as that lives. */
+  @Scheduled(fixedDelay = 10)
+  @LeaderOnly("stock")
+  public void countStock() throws InterruptedException {
+    LOG.info("count begins with token {}", CurrentHold.get().fencingToken());
+    try {
+      Thread.sleep(500); // The work.
+    } finally {
+      LOG.info("count ends");
+    }
+  }
+}

@@ -1,0 +1,89 @@
+package com.example.shop;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** One process of the executable jar, and what it has logged. */
+final class Instance {
+  private static final HttpClient HTTP =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+  final Process process;
+  private final Path log;
+
+  /** A line of the log, with the first group of the pattern that found it. */
+  record Event(Instance instance, Instant time, String detail) {}
+
+  Instance(String name, List<String> endpoints) throws IOException {
+    log = Path.of("target", name + ".log");
+    process =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Xmx256m",
+                "-jar",
+                "target/shop.jar",
+                "--server.address=127.0.0.1",
+                "--server.port=0",
+                "--cornerstone.endpoints=" + String.join(",", endpoints),
+                "--logging.level.net.javacrumbs.shedlock.core=debug",
+                "--logging.pattern.console=%d{yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z',UTC} %m%n")
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+  }
+
+  /** The lines whose message begins with a pattern, which has one group. */
+  List<Event> events(String pattern) {
+    try {
+      return Pattern.compile("(?m)^(\\d\\S+Z) " + pattern + ".*\\R")
+          .matcher(Files.readString(log))
+          .results()
+          .map(this::event)
+          .toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private Event event(MatchResult line) {
+    return new Event(this, Instant.parse(line.group(1)), line.group(2));
+  }
+
+  /** The body of the answer; empty if the request fails. */
+  Optional<String> ask(String method, String path) throws InterruptedException {
+    List<Event> started = events("Tomcat started on port (\\d+)");
+    if (started.isEmpty()) {
+      return Optional.empty();
+    }
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + started.get(0).detail() + path))
+            .method(method, HttpRequest.BodyPublishers.noBody())
+            .timeout(Duration.ofSeconds(30))
+            .build();
+    try {
+      HttpResponse<String> response = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
+      return Optional.of(response.body()).filter(body -> response.statusCode() == 200);
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public String toString() {
+    return log.toString();
+  }
+}
