@@ -32,13 +32,17 @@ public final class Waits {
   }
 
   public static void until(String what, BooleanSupplier condition) {
-    for (long waited = 0; waited <= DEADLINE.toMillis(); waited += POLL_MILLIS) {
+    until(what, DEADLINE, condition);
+  }
+
+  public static void until(String what, Duration deadline, BooleanSupplier condition) {
+    for (long waited = 0; waited <= deadline.toMillis(); waited += POLL_MILLIS) {
       if (condition.getAsBoolean()) {
         return;
       }
       pause();
     }
-    throw new AssertionError("not within " + DEADLINE + ": " + what);
+    throw new AssertionError("not within " + deadline + ": " + what);
   }
 
   private static void pause() {

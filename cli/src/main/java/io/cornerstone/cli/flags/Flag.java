@@ -19,6 +19,7 @@ public record Flag<T>(
   public enum Group {
     MEMBER("Member"),
     CLUSTERING("Clustering"),
+    SELF_FORMING("Self-forming cluster"),
     DISCOVERY("Discovery"),
     SECURITY("Security"),
     AUTH("Auth"),

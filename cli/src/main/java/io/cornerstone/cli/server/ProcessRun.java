@@ -1,13 +1,17 @@
 package io.cornerstone.cli.server;
 
+import io.cornerstone.cli.flags.BadUsageException;
 import io.cornerstone.cli.flags.ExitCode;
 import io.cornerstone.cli.flags.FlagValues;
 import io.cornerstone.cli.flags.OneLine;
 import io.cornerstone.cli.log.ProcessLog;
 import io.cornerstone.cli.settings.AccessSettings;
 import io.cornerstone.cli.settings.ClusterFlags;
+import io.cornerstone.cli.settings.JoinSettings;
 import io.cornerstone.cli.v2.V2Api;
+import io.cornerstone.server.ClusterInstance;
 import io.cornerstone.server.EmbeddedServer;
+import io.cornerstone.server.JoinConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;
 import java.io.PrintStream;
@@ -16,11 +20,13 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +49,7 @@ final class ProcessRun {
   private final ScheduledExecutorService housekeeping =
       Executors.newSingleThreadScheduledExecutor(ProcessRun::daemon);
   private volatile @Nullable EmbeddedServer server;
+  private volatile @Nullable ClusterInstance instance;
   private volatile int exitCode = ExitCode.OK;
 
   ProcessRun(PrintStream err) {
@@ -60,6 +67,9 @@ final class ProcessRun {
     }
     Runtime.getRuntime()
         .addShutdownHook(Executors.defaultThreadFactory().newThread(this::closeAndHalt));
+    if (JoinSettings.isOn(values)) {
+      return runInstance(config, values);
+    }
     EmbeddedServer started = start(config, values);
     if (started == null) {
       return exitCode;
@@ -74,12 +84,23 @@ final class ProcessRun {
     return exitCode;
   }
 
+  /** Returns only if the start fails: an instance runs until the shutdown hook ends the process. */
+  private int runInstance(ServerConfig config, FlagValues values) {
+    try {
+      JoinConfig join = JoinSettings.of(values);
+      ClusterInstance started = afterPredecessor(config, () -> ClusterInstance.start(join, config));
+      instance = started;
+      started.ready().thenRun(() -> announce(join));
+    } catch (BadUsageException | ServerStartException e) {
+      return fail(OneLine.of(e));
+    }
+    return new CompletableFuture<Integer>().join();
+  }
+
   private @Nullable EmbeddedServer start(ServerConfig configured, FlagValues values) {
     try {
       ServerConfig config = Bootstrap.complete(configured, values);
-      return config.storage().dataDir().map(Predecessor::awaitEnd).orElse(false)
-          ? startAfterAnother(config, values)
-          : startServer(config, values);
+      return afterPredecessor(config, () -> startServer(config, values));
     } catch (ServerStartException e) {
       fail(OneLine.of(e));
     } catch (RuntimeException e) {
@@ -94,11 +115,14 @@ final class ProcessRun {
    * Retries for up to {@link #PORTS_FREE_MAX}: an exiting process releases its ports after its
    * directory lock.
    */
-  private EmbeddedServer startAfterAnother(ServerConfig config, FlagValues values) {
+  private static <T> T afterPredecessor(ServerConfig config, Supplier<T> start) {
+    if (!config.storage().dataDir().map(Predecessor::awaitEnd).orElse(false)) {
+      return start.get();
+    }
     final Future<?> deadline = Predecessor.deadline(PORTS_FREE_MAX);
     while (true) {
       try {
-        return startServer(config, values);
+        return start.get();
       } catch (ServerStartException e) {
         if (deadline.isDone()) {
           throw e;
@@ -123,6 +147,15 @@ final class ProcessRun {
     final String traffic = ready.httpUrls().isEmpty() ? "grpc+http" : "grpc";
     ready.clientUrls().forEach(url -> reportTraffic(traffic, url));
     ready.httpUrls().forEach(url -> reportTraffic("http", url));
+    scheduleHousekeeping();
+  }
+
+  private void announce(JoinConfig join) {
+    ProcessLog.always("instance is ready", Map.of("addresses", join.addresses()));
+    scheduleHousekeeping();
+  }
+
+  private void scheduleHousekeeping() {
     housekeeping.schedule(
         JvmDefaults::returnUnusedHeap, HOUSEKEEPING_DELAY.toMillis(), TimeUnit.MILLISECONDS);
     archive.ifPresent(
@@ -169,12 +202,17 @@ final class ProcessRun {
    */
   private void closeAndHalt() {
     EmbeddedServer running = server;
+    ClusterInstance joined = instance;
     archive.ifPresent(SharedArchive::cancel);
     try {
       if (running != null) {
         log.info("shutting down: name={}", running.name());
         running.close();
         log.info("member closed: name={}", running.name());
+      } else if (joined != null) {
+        log.info("leaving the cluster");
+        joined.close();
+        log.info("instance closed");
       }
     } catch (RuntimeException e) {
       log.error("close failed", e);

@@ -11,6 +11,7 @@ public final class ServerFlags {
       FlagTable.of(
           MemberFlags.table(),
           ClusterFlags.table(),
+          JoinFlags.table(),
           DiscoveryFlags.table(),
           TlsFlags.table(),
           SecurityFlags.table(),

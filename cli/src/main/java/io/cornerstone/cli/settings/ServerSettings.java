@@ -7,6 +7,7 @@ import io.cornerstone.cli.flags.OneLine;
 import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.internal.input.FileNames;
 import io.cornerstone.server.ClusterConfig;
+import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.RaftConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.StorageConfig;
@@ -51,11 +52,14 @@ public final class ServerSettings {
     checkTimes();
     checkClientUrls();
     DiscoverySettings.of(values);
+    JoinSettings.check(values);
     Map<String, List<URI>> members = initialCluster();
+    ListenerConfig listeners = ListenerSettings.of(values, advertisePeerUrls(members));
     return ServerConfig.DEFAULT
         .withName(name)
         .withCluster(cluster(members))
-        .withListeners(ListenerSettings.of(values, advertisePeerUrls(members)))
+        .withListeners(
+            JoinSettings.isOn(values) ? JoinSettings.listeners(values, listeners) : listeners)
         .withClientTls(TlsSettings.clients(values))
         .withPeerTls(TlsSettings.peers(values))
         .withHttp(ListenerSettings.http(values))
@@ -141,6 +145,7 @@ public final class ServerSettings {
   /** As in etcd, a configuration file may set the listen URLs without the advertised ones. */
   private void checkClientUrls() {
     if (!values.isFromFile()
+        && !JoinSettings.isOn(values)
         && values.isGiven(MemberFlags.LISTEN_CLIENT_URLS)
         && !values.isGiven(ClusterFlags.ADVERTISE_CLIENT_URLS)) {
       throw new BadUsageException(

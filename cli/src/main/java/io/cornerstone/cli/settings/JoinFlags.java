@@ -1,0 +1,56 @@
+package io.cornerstone.cli.settings;
+
+import io.cornerstone.cli.flags.Flag;
+import io.cornerstone.cli.flags.FlagGroup;
+import io.cornerstone.cli.flags.FlagTable;
+import io.cornerstone.cli.flags.FlagType;
+import java.time.Duration;
+
+/** Flags for a cluster that forms and heals itself. etcd does not have them. */
+final class JoinFlags {
+  private static final FlagTable TABLE = new FlagTable();
+  private static final FlagGroup GROUP = new FlagGroup(TABLE, Flag.Group.SELF_FORMING);
+
+  static final Flag<String> JOIN =
+      GROUP.works(
+          "join",
+          FlagType.TEXT,
+          "",
+          "Peer addresses of a cluster that forms and heals itself: host:port separated by commas,"
+              + " one name:port with several records, or srv://name.");
+  static final Flag<Long> BOOTSTRAP_EXPECT =
+      GROUP.works(
+          "bootstrap-expect",
+          FlagType.number(1, 7, "voters"),
+          "3",
+          "Number of voters, and of the empty instances that forming needs.");
+  static final Flag<Boolean> JOIN_ONLY =
+      GROUP.works("join-only", FlagType.SWITCH, "false", "Join a cluster, but never form one.");
+  static final Flag<String> SECRET_FILE =
+      GROUP.works(
+          "join-secret-file",
+          FlagType.TEXT,
+          "",
+          "File with the shared secret that encrypts and authenticates instances and clients.");
+  static final Flag<String> SECRET =
+      GROUP.works(
+          "join-secret",
+          FlagType.TEXT,
+          "",
+          "The shared secret itself; only as a variable or in a configuration file.");
+  static final Flag<String> SNAPSHOT_DIR =
+      GROUP.works(
+          "snapshot-dir",
+          FlagType.TEXT,
+          "",
+          "Folder in which the leader keeps the latest five periodic snapshot files.");
+  static final Flag<Duration> SNAPSHOT_INTERVAL =
+      GROUP.works(
+          "snapshot-interval", FlagType.duration(), "1h", "Time between two snapshot files.");
+
+  private JoinFlags() {}
+
+  static FlagTable table() {
+    return TABLE;
+  }
+}

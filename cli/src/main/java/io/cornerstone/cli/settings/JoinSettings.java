@@ -1,0 +1,99 @@
+package io.cornerstone.cli.settings;
+
+import io.cornerstone.cli.flags.BadUsageException;
+import io.cornerstone.cli.flags.Flag;
+import io.cornerstone.cli.flags.FlagValues;
+import io.cornerstone.cli.flags.OneLine;
+import io.cornerstone.internal.input.FileNames;
+import io.cornerstone.internal.input.TextFile;
+import io.cornerstone.server.JoinConfig;
+import io.cornerstone.server.ListenerConfig;
+import java.io.IOException;
+import java.util.List;
+
+/** Converts the flags of a cluster that forms itself. */
+public final class JoinSettings {
+  private JoinSettings() {}
+
+  /** Returns whether the process is an instance of such a cluster. */
+  public static boolean isOn(FlagValues values) {
+    return isSet(values, JoinFlags.JOIN);
+  }
+
+  /**
+   * Returns the settings. Reads the file of the secret.
+   *
+   * @throws BadUsageException if a value or the file cannot be used
+   */
+  public static JoinConfig of(FlagValues values) {
+    final String file = values.get(JoinFlags.SECRET_FILE);
+    try {
+      final JoinConfig join = withoutSecretFile(values);
+      return file.isEmpty() ? join : join.withSecret(TextFile.read(FileNames.path(file)));
+    } catch (IOException e) {
+      throw new BadUsageException(values.source(JoinFlags.SECRET_FILE) + ": " + TextFile.reason(e));
+    } catch (IllegalArgumentException e) {
+      throw new BadUsageException(OneLine.of(e));
+    }
+  }
+
+  private static JoinConfig withoutSecretFile(FlagValues values) {
+    JoinConfig join =
+        JoinConfig.of(values.get(JoinFlags.JOIN))
+            .withVoters(Math.toIntExact(values.get(JoinFlags.BOOTSTRAP_EXPECT)))
+            .withJoinOnly(values.get(JoinFlags.JOIN_ONLY));
+    if (isSet(values, JoinFlags.SNAPSHOT_DIR)) {
+      join =
+          join.withSnapshots(
+              FileNames.path(values.get(JoinFlags.SNAPSHOT_DIR)),
+              values.get(JoinFlags.SNAPSHOT_INTERVAL));
+    }
+    return isSet(values, JoinFlags.SECRET) ? join.withSecret(values.get(JoinFlags.SECRET)) : join;
+  }
+
+  /** Checks the rules that involve several flags. */
+  static void check(FlagValues values) {
+    if (!isOn(values)) {
+      for (Flag<?> flag : JoinFlags.table().all()) {
+        if (isSet(values, flag)) {
+          throw new BadUsageException(values.source(flag) + " needs --join");
+        }
+      }
+      return;
+    }
+    for (Flag<?> flag : List.of(ClusterFlags.INITIAL_CLUSTER, ClusterFlags.ENABLE_V2)) {
+      if (isSet(values, flag)) {
+        throw new BadUsageException(values.source(flag) + " cannot be used with --join");
+      }
+    }
+    if (DiscoverySettings.of(values).isOn()) {
+      throw new BadUsageException("discovery cannot be used with --join");
+    }
+    if (isSet(values, JoinFlags.SECRET) && values.source(JoinFlags.SECRET).startsWith("flag ")) {
+      throw new BadUsageException(
+          "other users can read a command line: use --join-secret-file or ETCD_JOIN_SECRET");
+    }
+    if (isSet(values, JoinFlags.SECRET) && isSet(values, JoinFlags.SECRET_FILE)) {
+      throw new BadUsageException("set only one of join-secret and join-secret-file");
+    }
+    var unused = withoutSecretFile(values);
+  }
+
+  /** Leaves the URLs that are not set to the instance, since etcd's defaults are on localhost. */
+  static ListenerConfig listeners(FlagValues values, ListenerConfig all) {
+    final ListenerConfig open = ListenerConfig.DEFAULT;
+    return all.withPeerUrls((values.isGiven(MemberFlags.LISTEN_PEER_URLS) ? all : open).peerUrls())
+        .withAdvertisedPeerUrls(
+            (values.isGiven(ClusterFlags.INITIAL_ADVERTISE_PEER_URLS) ? all : open)
+                .advertisedPeerUrls())
+        .withClientUrls((values.isGiven(MemberFlags.LISTEN_CLIENT_URLS) ? all : open).clientUrls())
+        .withAdvertisedClientUrls(
+            (values.isGiven(ClusterFlags.ADVERTISE_CLIENT_URLS) ? all : open)
+                .advertisedClientUrls());
+  }
+
+  private static boolean isSet(FlagValues values, Flag<?> flag) {
+    final FlagValues.Given given = values.given().get(flag.name());
+    return given != null && !flag.isDefault(given.text(), given.source());
+  }
+}

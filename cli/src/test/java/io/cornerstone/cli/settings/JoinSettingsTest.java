@@ -1,0 +1,82 @@
+package io.cornerstone.cli.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.cornerstone.cli.flags.BadUsageException;
+import io.cornerstone.cli.flags.CommandLine;
+import io.cornerstone.cli.flags.FlagValues;
+import io.cornerstone.server.JoinConfig;
+import io.cornerstone.server.ListenerConfig;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class JoinSettingsTest {
+  private static final String SECRET = "0123456789abcdef";
+
+  private static FlagValues read(String line, Map<String, String> environment) {
+    return CommandLine.read(ServerFlags.table(), List.of(line.split(" ")), environment);
+  }
+
+  @Test
+  void theFlagsBecomeSettings() {
+    FlagValues values =
+        read(
+            "--join a:1,b:1 --bootstrap-expect 5 --join-only --snapshot-dir s --snapshot-interval 5m",
+            Map.of("ETCD_JOIN_SECRET", SECRET));
+
+    JoinConfig join = JoinSettings.of(values);
+
+    assertThat(join.addresses()).containsExactly("a:1", "b:1");
+    assertThat(join.voters()).isEqualTo(5);
+    assertThat(join.isJoinOnly()).isTrue();
+    assertThat(join.secret()).contains(SECRET);
+    assertThat(join.snapshotDir()).contains(Path.of("s"));
+    assertThat(join.snapshotInterval()).hasMinutes(5);
+    assertThat(values.warnings()).isEmpty();
+  }
+
+  @Test
+  void urlsThatAreNotSetAreLeftToTheInstance() {
+    ListenerConfig listeners =
+        ServerSettings.toConfig(read("--join a:1 --listen-client-urls http://0.0.0.0:7", Map.of()))
+            .listeners();
+
+    assertThat(listeners.peerUrls()).isEqualTo(ListenerConfig.DEFAULT.peerUrls());
+    assertThat(listeners.clientUrls()).containsExactly(URI.create("http://0.0.0.0:7"));
+    assertThat(listeners.advertisedPeerUrls()).isEmpty();
+    assertThat(listeners.advertisedClientUrls()).isEmpty();
+  }
+
+  @Test
+  void aMissingSecretFileIsNamed() {
+    assertThatThrownBy(
+            () -> JoinSettings.of(read("--join a:1 --join-secret-file absent", Map.of())))
+        .isInstanceOf(BadUsageException.class)
+        .hasMessageContainingAll("--join-secret-file", "absent");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--bootstrap-expect 5 | --bootstrap-expect needs --join",
+        "--join a | a must have the form host:port",
+        "--join a:1 --initial-cluster default=http://a:1 | cannot be used with --join",
+        "--join a:1 --enable-v2 | cannot be used with --join",
+        "--join a:1 --discovery-srv example.invalid | cannot be used with --join",
+        "--join a:1 --join-secret 0123456789abcdef | use --join-secret-file or ETCD_JOIN_SECRET",
+        "--join a:1 --snapshot-dir s --snapshot-interval 0s | snapshotInterval must be from"
+      })
+  void contradictionsAreRefused(String line, String message) {
+    assertThatThrownBy(() -> ServerSettings.toConfig(read(line, Map.of())))
+        .isInstanceOf(BadUsageException.class)
+        .hasMessageContaining(message)
+        .hasMessageNotContaining(SECRET);
+  }
+}
