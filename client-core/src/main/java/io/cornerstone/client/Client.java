@@ -9,7 +9,9 @@ import io.cornerstone.client.internal.GrpcClient;
 import io.cornerstone.client.lock.LockService;
 import io.cornerstone.client.maintenance.Maintenance;
 import io.cornerstone.client.observe.ClientObserver;
+import io.cornerstone.client.observe.RecipeObserver;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -87,11 +89,20 @@ public interface Client extends Keyspace, AutoCloseable {
 
   /**
    * Adds an observer, for metrics, traces or alerts. JDK Flight Recorder events ({@code
-   * io.cornerstone.client.*}) need no observer.
+   * io.cornerstone.client.*}) need no observer. A {@link RecipeObserver} also hears of the recipes.
    *
    * @return removes the observer when closed
    */
   Registration observe(ClientObserver observer);
+
+  /**
+   * Where a recipe reports its events, which then reach each {@link RecipeObserver} of this client
+   * and JDK Flight Recorder. Its methods neither block nor throw. Empty while nobody listens, so
+   * that a recipe need not measure.
+   */
+  default Optional<RecipeObserver> recipeObserver() {
+    return Optional.empty();
+  }
 
   /** The configuration that the client was created with. */
   ClientConfig config();

@@ -10,6 +10,7 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.recipes.internal.KeyParts;
 import io.cornerstone.recipes.internal.Note;
+import io.cornerstone.recipes.internal.OldestItem;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,10 +22,6 @@ import java.util.regex.Pattern;
 
 /** Reads a queue, without the payloads of its items. */
 final class Queues {
-  /** The oldest item is sought among the first items of so many priorities. */
-  private static final int PRIORITIES_MAX = 8;
-
-  private static final int PRIORITY_DIGITS = 8;
   private static final Pattern COUNT = Pattern.compile("[0-9]{1,18}");
 
   private Queues() {}
@@ -51,8 +48,8 @@ final class Queues {
                       Op.get(items(id, KeyParts.DEAD), count))
                   .commit()
                   .thenCombine(
-                      oldest(client, items(id, KeyParts.READY), keys.revision(), PRIORITIES_MAX),
-                      (counts, oldest) -> describe(id, keys, counts, oldest));
+                      OldestItem.in(client, items(id, KeyParts.READY), keys.revision()),
+                      (counts, oldest) -> describe(id, keys, counts, oldest.flatMap(Queues::item)));
             });
   }
 
@@ -64,41 +61,6 @@ final class Queues {
   static KeyRange items(RecipeId id, String part) {
     String folder = id.name() + "/" + part;
     return KeyRange.between(folder + "00000000", folder + "ffffffff.");
-  }
-
-  /** Items are ordered by priority and then by age, so the oldest is the first of a priority. */
-  private static CompletableFuture<Optional<Recipe.Item>> oldest(
-      Client client, KeyRange range, long revision, int prioritiesLeft) {
-    return client
-        .kv()
-        .get(range, GetOptions.DEFAULT.withRevision(revision).withLimit(1))
-        .thenCompose(
-            found -> {
-              Optional<Recipe.Item> first = found.first().flatMap(Queues::item);
-              if (!found.more() || prioritiesLeft == 1) {
-                return CompletableFuture.completedFuture(first);
-              }
-              Bytes key = found.kvs().get(0).key();
-              Bytes from =
-                  first
-                      .map(item -> item.id().substring(0, PRIORITY_DIGITS))
-                      .map(priority -> Bytes.of(RecipeKeys.folder(key) + priority + "."))
-                      .orElse(RecipeKeys.after(key));
-              if (from.compareTo(range.rangeEnd()) >= 0) {
-                return CompletableFuture.completedFuture(first);
-              }
-              KeyRange rest = KeyRange.between(from, range.rangeEnd());
-              return oldest(client, rest, revision, prioritiesLeft - 1)
-                  .thenApply(other -> isOlder(other, first) ? other : first);
-            });
-  }
-
-  private static boolean isOlder(Optional<Recipe.Item> one, Optional<Recipe.Item> other) {
-    return other.isEmpty() || (one.isPresent() && age(one.get()).compareTo(age(other.get())) < 0);
-  }
-
-  private static String age(Recipe.Item item) {
-    return item.id().substring(PRIORITY_DIGITS);
   }
 
   /** The item that a key under {@code ready} or {@code dead} stands for; empty for foreign data. */

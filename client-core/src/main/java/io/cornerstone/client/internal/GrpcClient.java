@@ -38,6 +38,7 @@ import io.cornerstone.client.lease.Leases;
 import io.cornerstone.client.lock.LockService;
 import io.cornerstone.client.maintenance.Maintenance;
 import io.cornerstone.client.observe.ClientObserver;
+import io.cornerstone.client.observe.RecipeObserver;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.view.Namespace;
@@ -262,6 +263,11 @@ public final class GrpcClient implements Client {
         keeper.diagnose(),
         watches.diagnoseWatchers(),
         keeper.diagnoseLeases());
+  }
+
+  @Override
+  public Optional<RecipeObserver> recipeObserver() {
+    return transport.observers().ofRecipes();
   }
 
   @Override

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An item that is not stored yet. Each has a future of its own, so no two are equal.
  *
+ * @param putMillis when the put was called
  * @param dueMillis the time from which it can be taken; 0 for immediately
  * @param hash of its deduplication key; null if it has none
  * @param canWait whether to wait while the queue is full; otherwise the item is refused
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 record PendingPut(
     Bytes body,
     int priority,
+    long putMillis,
     long dueMillis,
     @Nullable String hash,
     boolean canWait,

@@ -9,6 +9,7 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.recipes.internal.KeyParts;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -72,7 +73,7 @@ record PutBatch(Writer writer, Admission seen, List<PendingPut> puts) {
   String id(int index) {
     PendingPut put = puts.get(index);
     String id = Layout.id(put.priority(), seen.revision(), Layout.idOf(writer.key().key()), index);
-    return Layout.withHints(id, put.dueMillis(), put.hash());
+    return Layout.withHints(id + KeyParts.putHint(put.putMillis()), put.dueMillis(), put.hash());
   }
 
   Txn transaction(QueueSpec<?> spec) {

@@ -72,6 +72,7 @@ public final class WorkQueue<T> implements AutoCloseable {
   private final QueueSpec<T> spec;
   private final Producer producer;
   private final Takers<T> takers;
+  private final DepthSampler sampler;
   private volatile boolean isClosed;
 
   /** Creates a queue object with {@link QueueOptions#DEFAULT}. Sends no request. */
@@ -96,6 +97,7 @@ public final class WorkQueue<T> implements AutoCloseable {
             Delays.clock(sessions.client().callbackExecutor()));
     this.producer = new Producer(sessions, spec);
     this.takers = new Takers<>(sessions, spec);
+    this.sampler = new DepthSampler(spec.layout());
   }
 
   /** As {@link #put(Object, ItemOptions)}, with {@link ItemOptions#DEFAULT}. */
@@ -140,7 +142,7 @@ public final class WorkQueue<T> implements AutoCloseable {
 
   private <R> CompletableFuture<R> put(
       T payload, ItemOptions options, boolean canWait, Function<Optional<String>, R> toResult) {
-    requireOpen();
+    beginUse();
     CompletableFuture<Optional<String>> stored = new CompletableFuture<>();
     CompletableFuture<R> result = new CompletableFuture<>();
     var unusedCancel = result.whenComplete((done, failure) -> stored.cancel(false));
@@ -157,6 +159,7 @@ public final class WorkQueue<T> implements AutoCloseable {
         new PendingPut(
             requireNonNull(spec.codec().encode(payload), "the codec returned null"),
             options.priority(),
+            spec.clock().millis(),
             spec.dueMillis(options.delay()),
             options.deduplicationKey().map(Layout::hash).orElse(null),
             canWait,
@@ -183,15 +186,16 @@ public final class WorkQueue<T> implements AutoCloseable {
    * @throws IllegalStateException if the queue object is closed
    */
   public CompletableFuture<Boolean> cancel(String itemId) {
-    requireOpen();
+    beginUse();
     Layout.requireId(requireNonNull(itemId, "itemId"));
     return new Cancellation(sessions.client(), spec.layout(), itemId).run();
   }
 
-  private void requireOpen() {
+  private void beginUse() {
     if (isClosed) {
       throw new IllegalStateException("the queue is closed");
     }
+    sampler.used(this);
   }
 
   /**
@@ -204,7 +208,7 @@ public final class WorkQueue<T> implements AutoCloseable {
    * @throws IllegalStateException if the queue object is closed
    */
   public CompletableFuture<Delivery<T>> take() {
-    requireOpen();
+    beginUse();
     return pending(takers.take());
   }
 
@@ -233,7 +237,7 @@ public final class WorkQueue<T> implements AutoCloseable {
     if (countMax < 1) {
       throw new IllegalArgumentException("countMax must be positive: " + countMax);
     }
-    requireOpen();
+    beginUse();
     return takers.takeBatch(countMax);
   }
 
@@ -263,8 +267,16 @@ public final class WorkQueue<T> implements AutoCloseable {
    * @throws IllegalStateException if the queue object is closed
    */
   public CompletableFuture<Optional<Delivery<T>>> tryTake() {
-    requireOpen();
+    beginUse();
     return limited(takers.tryTake(), sessions.client().config().callTimeout());
+  }
+
+  String name() {
+    return spec.layout().subject().name();
+  }
+
+  boolean isClosed() {
+    return isClosed;
   }
 
   Client client() {

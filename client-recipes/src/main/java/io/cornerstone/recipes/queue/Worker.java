@@ -8,6 +8,8 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.Blocking;
 import io.cornerstone.recipes.internal.Delays;
+import io.cornerstone.recipes.internal.Meters;
+import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.Retry;
 import java.time.Duration;
 import java.util.List;
@@ -202,14 +204,17 @@ public final class Worker<T> implements AutoCloseable {
 
     private void handle(Delivery<T> item) {
       List<Op> results;
+      Meters.Run run = Meters.handler(client, RecipeKind.QUEUE.label(), queue.name());
       try {
         results =
             List.copyOf(
                 requireNonNull(item.call(() -> handler.handle(item)), "the handler returned null"));
       } catch (Throwable e) {
+        run.ended(true);
         giveBack(item, e);
         return;
       }
+      run.ended(false);
       var unused =
           item.ack(results)
               .whenCompleteAsync(

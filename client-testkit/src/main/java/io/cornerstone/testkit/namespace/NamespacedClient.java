@@ -13,9 +13,11 @@ import io.cornerstone.client.lease.Leases;
 import io.cornerstone.client.lock.LockService;
 import io.cornerstone.client.maintenance.Maintenance;
 import io.cornerstone.client.observe.ClientObserver;
+import io.cornerstone.client.observe.RecipeObserver;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.view.Namespace;
 import io.cornerstone.client.watch.Watch;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -89,6 +91,11 @@ final class NamespacedClient implements Client {
   @Override
   public CompletableFuture<Diagnosis> diagnose() {
     return client.diagnose();
+  }
+
+  @Override
+  public Optional<RecipeObserver> recipeObserver() {
+    return client.recipeObserver();
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.cornerstone.compatibility;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.client.observe.CallOutcome;
+import io.cornerstone.client.observe.QueueDepth;
 import io.cornerstone.client.observe.micrometer.MicrometerObserver;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.server.env.Meter;
@@ -12,6 +13,7 @@ import io.cornerstone.server.env.SystemClock;
 import io.cornerstone.server.metrics.ServerMetrics;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -76,6 +78,11 @@ final class Metrics {
     observer.watcherResynced(1, 1);
     observer.watcherEnded(new WatchEnd.Closed());
     observer.leaseEnded(new LeaseId(1), new LeaseState.Lost(LeaseState.LostCause.GONE_AT_SERVER));
+    observer.waitEnded("lock", "name", Duration.ZERO, "acquired");
+    observer.holdEnded("lock", "name", Duration.ZERO, Optional.of("SESSION_ENDED"));
+    observer.leaderChanged("name");
+    observer.handlerEnded("queue", "name", Duration.ZERO, false);
+    observer.queueMeasured("name", new QueueDepth(0, 0, 0, 0, Optional.empty()));
     registry.forEachMeter(
         meter -> {
           String name = meter.getId().getName();

@@ -5,8 +5,12 @@ import io.cornerstone.client.internal.callback.SerialTasks;
 import io.cornerstone.client.observe.CallObserver;
 import io.cornerstone.client.observe.CallOutcome;
 import io.cornerstone.client.observe.ClientObserver;
+import io.cornerstone.client.observe.QueueDepth;
+import io.cornerstone.client.observe.RecipeObserver;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -27,6 +31,9 @@ public final class Observers {
 
   private final ClientObserver recorder = HAS_RECORDER ? new Recorder() : new ClientObserver() {};
   private final List<ClientObserver> users = new CopyOnWriteArrayList<>();
+  private final RecipeRecording recipeRecorder = HAS_RECORDER ? new RecipeRecorder() : () -> false;
+  private final List<RecipeObserver> recipeUsers = new CopyOnWriteArrayList<>();
+  private final Optional<RecipeObserver> ofRecipes = Optional.of(new OfRecipes());
   private final SerialTasks tasks;
 
   public Observers(Executor callbacks) {
@@ -36,7 +43,14 @@ public final class Observers {
   /** Adds an observer. Closing the result removes it. */
   public Registration add(ClientObserver observer) {
     users.add(observer);
-    return () -> users.remove(observer);
+    if (!(observer instanceof RecipeObserver alsoOfRecipes)) {
+      return () -> users.remove(observer);
+    }
+    recipeUsers.add(alsoOfRecipes);
+    return () -> {
+      users.remove(observer);
+      recipeUsers.remove(alsoOfRecipes);
+    };
   }
 
   /**
@@ -72,6 +86,58 @@ public final class Observers {
     what.accept(recorder);
     for (ClientObserver user : users) {
       tasks.execute(() -> what.accept(user));
+    }
+  }
+
+  /** The observers of recipes as one; empty while there is none, and no recording. */
+  public Optional<RecipeObserver> ofRecipes() {
+    return recipeUsers.isEmpty() && !recipeRecorder.isOn() ? Optional.empty() : ofRecipes;
+  }
+
+  /** Stands between this class and the module {@code jdk.jfr}. */
+  interface RecipeRecording extends RecipeObserver {
+    boolean isOn();
+  }
+
+  private final class OfRecipes implements RecipeObserver {
+    @Override
+    public void waitEnded(String kind, String name, Duration waited, String outcome) {
+      tell(one -> one.waitEnded(kind, name, waited, outcome));
+    }
+
+    @Override
+    public void holdEnded(String kind, String name, Duration held, Optional<String> lossCause) {
+      tell(one -> one.holdEnded(kind, name, held, lossCause));
+    }
+
+    @Override
+    public void leaderChanged(String election) {
+      tell(one -> one.leaderChanged(election));
+    }
+
+    @Override
+    public void handlerEnded(String kind, String name, Duration took, boolean hasFailed) {
+      tell(one -> one.handlerEnded(kind, name, took, hasFailed));
+    }
+
+    @Override
+    public void queueMeasured(String name, QueueDepth depth) {
+      tell(one -> one.queueMeasured(name, depth));
+    }
+
+    private void tell(Consumer<RecipeObserver> what) {
+      what.accept(recipeRecorder);
+      for (RecipeObserver user : recipeUsers) {
+        tasks.execute(() -> tellOne(what, user));
+      }
+    }
+
+    private static void tellOne(Consumer<RecipeObserver> what, RecipeObserver user) {
+      try {
+        what.accept(user);
+      } catch (Throwable e) { // Other JVM languages throw checked exceptions too.
+        LOG.error("an observer of recipes threw an exception", e);
+      }
     }
   }
 }

@@ -6,11 +6,15 @@ import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.client.observe.CallObserver;
 import io.cornerstone.client.observe.ClientObserver;
+import io.cornerstone.client.observe.QueueDepth;
+import io.cornerstone.client.observe.RecipeObserver;
 import io.cornerstone.client.watch.WatchEnd;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -30,16 +34,27 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <tr><td>{@code etcd.client.watchers.ended}<td>counter by {@code reason}
  * <tr><td>{@code etcd.client.watchers.resynced}<td>counter
  * <tr><td>{@code etcd.client.leases.lost}<td>counter by {@code cause}
+ * <tr><td>{@code etcd.recipes.waits}<td>timer by {@code kind}, {@code name} and {@code outcome}
+ * <tr><td>{@code etcd.recipes.holds}<td>timer by {@code kind} and {@code name}
+ * <tr><td>{@code etcd.recipes.losses}<td>counter by {@code kind}, {@code name} and {@code cause}
+ * <tr><td>{@code etcd.recipes.leader.changes}<td>counter by {@code name}
+ * <tr><td>{@code etcd.recipes.handlers}<td>timer by {@code kind}, {@code name} and {@code outcome}
+ * <tr><td>{@code etcd.recipes.queue.items}<td>gauge by {@code name} and {@code state}
+ * <tr><td>{@code etcd.recipes.queue.oldest.age}<td>gauge by {@code name}
  * </table>
+ *
+ * <p>A registry gets at most 50 names for each kind; the others count as {@code (other)}. Except
+ * for queues, ids in a name become {@code *}.
  *
  * <p>Use one observer per client. Gauges count from when the observer was added. Observers with the
  * same registry and tags share their meters: a gauge is then the sum over their clients.
  */
-public final class MicrometerObserver implements ClientObserver {
+public final class MicrometerObserver implements ClientObserver, RecipeObserver {
   private final MeterRegistry registry;
   private final Tags tags;
   private final AtomicInteger watchers;
   private final AtomicInteger leases;
+  private final NameLabels names;
 
   /** Creates an observer whose meters all have these tags. */
   public MicrometerObserver(MeterRegistry registry, Tag... tags) {
@@ -47,6 +62,7 @@ public final class MicrometerObserver implements ClientObserver {
     this.tags = Tags.of(requireNonNull(tags, "tags"));
     this.watchers = SummedGauges.newPart(registry, "etcd.client.watchers", this.tags);
     this.leases = SummedGauges.newPart(registry, "etcd.client.leases", this.tags);
+    this.names = NameLabels.of(registry);
   }
 
   @Override
@@ -96,6 +112,42 @@ public final class MicrometerObserver implements ClientObserver {
     if (last instanceof LeaseState.Lost lost) {
       count("etcd.client.leases.lost", "cause", lost.cause().name());
     }
+  }
+
+  @Override
+  public void waitEnded(String kind, String name, Duration waited, String outcome) {
+    registry.timer("etcd.recipes.waits", of(kind, name).and("outcome", outcome)).record(waited);
+  }
+
+  @Override
+  public void holdEnded(String kind, String name, Duration held, Optional<String> lossCause) {
+    Tags recipe = of(kind, name);
+    registry.timer("etcd.recipes.holds", recipe).record(held);
+    lossCause.ifPresent(
+        cause -> registry.counter("etcd.recipes.losses", recipe.and("cause", cause)).increment());
+  }
+
+  @Override
+  public void leaderChanged(String election) {
+    count("etcd.recipes.leader.changes", "name", names.label("election", election));
+  }
+
+  @Override
+  public void handlerEnded(String kind, String name, Duration took, boolean hasFailed) {
+    Tags run = of(kind, name).and("outcome", hasFailed ? "failed" : "ok");
+    registry.timer("etcd.recipes.handlers", run).record(took);
+  }
+
+  @Override
+  public void queueMeasured(String name, QueueDepth depth) {
+    String label = names.label("queue", name);
+    if (!label.equals(NameLabels.OTHER)) { // The last depth of any queue would mislead.
+      QueueGauges.record(registry, tags.and("name", label), depth);
+    }
+  }
+
+  private Tags of(String kind, String name) {
+    return tags.and("kind", kind, "name", names.label(kind, name));
   }
 
   /** What has ended may have started before the observer was added. */

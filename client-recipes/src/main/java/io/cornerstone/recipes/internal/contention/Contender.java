@@ -11,9 +11,11 @@ import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.Delays;
+import io.cornerstone.recipes.internal.Meters;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.SessionControl;
+import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.internal.contention.JointAcquirer.Part;
 import io.cornerstone.recipes.session.Session;
@@ -110,6 +112,7 @@ final class Contender<T> {
    */
   @CanIgnoreReturnValue
   CompletableFuture<T> start() {
+    Meters.request(client, this::subjects, result, whenBlocked);
     steps.execute(this::begin);
     steps.whenDone(result, value -> withdraw(), failure -> withdraw());
     return result;
@@ -125,6 +128,10 @@ final class Contender<T> {
   /** Passes the error for a wait that has timed out to a step. */
   void describeTimeout(Duration timeout, Consumer<TimeoutException> step) {
     steps.execute(() -> step.accept(Timeouts.notAcquired(timeout, subject(), lastFailure)));
+  }
+
+  private List<Subject> subjects() {
+    return keys.stream().flatMap(key -> key.subject().stream()).toList();
   }
 
   /** The name of each queue, with its holder where that is known without a request. */

@@ -23,6 +23,7 @@ import io.cornerstone.recipes.internal.Blocking;
 import io.cornerstone.recipes.internal.Delays;
 import io.cornerstone.recipes.internal.KeyWatch;
 import io.cornerstone.recipes.internal.Listeners;
+import io.cornerstone.recipes.internal.Meters;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.Slot;
 import io.cornerstone.recipes.session.Session;
@@ -88,6 +89,7 @@ public class OwnedKey implements Hold {
     this.lossListeners = new Listeners<>(session.client().callbackExecutor());
     this.guarantee = new Guarantee(session);
     this.work = new WorkGroup(session.client());
+    place.subject().ifPresent(subject -> Meters.hold(session.client(), subject, over, lost));
     watchSoon(); // Last: the timer uses the fields above, and calls no method of a subclass.
   }
 

@@ -10,6 +10,7 @@ import io.cornerstone.client.txn.Txn;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.KeyParts;
+import io.cornerstone.recipes.internal.Meters;
 import io.cornerstone.recipes.internal.Retry;
 import java.time.Duration;
 import java.util.Optional;
@@ -30,6 +31,7 @@ public final class PeriodicRuns implements LeaderLoop.Task {
   private static final Duration MARK_INTERVAL = Duration.ofMinutes(10);
 
   private final Client client;
+  private final String name;
   private final Bytes key;
   private final Duration period;
   private final LeaderLoop.Task job;
@@ -41,6 +43,7 @@ public final class PeriodicRuns implements LeaderLoop.Task {
 
   public PeriodicRuns(Client client, String name, Duration period, LeaderLoop.Task job) {
     this.client = client;
+    this.name = name;
     this.key = Bytes.of(name + "/" + KeyParts.DUE);
     this.period = period;
     this.job = job;
@@ -57,7 +60,18 @@ public final class PeriodicRuns implements LeaderLoop.Task {
       loop.sleep(Duration.ofNanos(due.leftNanos()));
       markRun(leadership);
       due = Deadline.after(period);
+      runJob(loop, leadership);
+    }
+  }
+
+  private void runJob(LeaderLoop loop, Hold leadership) throws Exception {
+    Meters.Run run = Meters.handler(client, "job", name);
+    boolean hasFailed = true;
+    try {
       job.run(loop, leadership);
+      hasFailed = false;
+    } finally {
+      run.ended(hasFailed);
     }
   }
 

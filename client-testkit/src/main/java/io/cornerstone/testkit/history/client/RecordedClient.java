@@ -13,8 +13,10 @@ import io.cornerstone.client.lease.Leases;
 import io.cornerstone.client.lock.LockService;
 import io.cornerstone.client.maintenance.Maintenance;
 import io.cornerstone.client.observe.ClientObserver;
+import io.cornerstone.client.observe.RecipeObserver;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.watch.Watch;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -77,6 +79,11 @@ record RecordedClient(Client client, Keyspace recorded) implements Client {
   @Override
   public CompletableFuture<Diagnosis> diagnose() {
     return client.diagnose();
+  }
+
+  @Override
+  public Optional<RecipeObserver> recipeObserver() {
+    return client.recipeObserver();
   }
 
   @Override

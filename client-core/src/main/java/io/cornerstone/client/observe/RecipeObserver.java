@@ -1,0 +1,41 @@
+package io.cornerstone.client.observe;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Also observes the recipes that run on a client; see {@link io.cornerstone.client.Client#observe}.
+ * The methods run on the callback executor, one at a time, and their exceptions are logged.
+ *
+ * <p>A kind is {@code lock}, {@code read-write-lock}, {@code semaphore}, {@code election}, {@code
+ * queue} or {@code job}. Later versions can add kinds, outcomes and causes. A name is that of the
+ * recipe, and an application can have any number of them.
+ */
+public interface RecipeObserver extends ClientObserver {
+  /**
+   * Called when a request for a lock, a permit or a leadership has ended.
+   *
+   * @param outcome {@code acquired}; {@code busy} for an attempt that does not wait; {@code
+   *     abandoned} after a timeout or a cancellation; or {@code failed}
+   */
+  default void waitEnded(String kind, String name, Duration waited, String outcome) {}
+
+  /**
+   * Called when a hold has ended.
+   *
+   * @param lossCause such as {@code SESSION_ENDED}; empty if the hold was released
+   */
+  default void holdEnded(String kind, String name, Duration held, Optional<String> lossCause) {}
+
+  /** Called when a candidate on this client has become the leader: in one process per change. */
+  default void leaderChanged(String election) {}
+
+  /** Called when the handler of a queue's worker, or a periodic job, has returned or thrown. */
+  default void handlerEnded(String kind, String name, Duration took, boolean hasFailed) {}
+
+  /**
+   * Called every ten seconds for each open queue object that has put or taken an item. Each
+   * measurement costs a few reads.
+   */
+  default void queueMeasured(String name, QueueDepth depth) {}
+}

@@ -1,0 +1,72 @@
+package io.cornerstone.client.observe.micrometer;
+
+import io.cornerstone.client.observe.QueueDepth;
+import io.micrometer.core.instrument.Clock;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * The gauges of one queue. Observers with the same registry and tags share them, since a registry
+ * keeps the first gauge of a name. They show the last measurement, and NaN when that is too old.
+ */
+final class QueueGauges {
+  private static final Duration AGE_MAX = Duration.ofMinutes(1);
+  private static final Map<MeterRegistry, Map<Tags, QueueGauges>> REGISTERED = new WeakHashMap<>();
+
+  private record Measurement(QueueDepth depth, long atNanos) {}
+
+  private final Clock clock;
+  private volatile Measurement last;
+
+  private QueueGauges(Clock clock, Measurement first) {
+    this.clock = clock;
+    this.last = first;
+  }
+
+  static void record(MeterRegistry registry, Tags tags, QueueDepth depth) {
+    Clock clock = registry.config().clock();
+    Measurement now = new Measurement(depth, clock.monotonicTime());
+    QueueGauges gauges;
+    synchronized (REGISTERED) {
+      gauges =
+          REGISTERED
+              .computeIfAbsent(registry, unused -> new HashMap<>())
+              .computeIfAbsent(tags, unused -> new QueueGauges(clock, now));
+    }
+    gauges.last = now;
+    gauges.register(registry, tags); // No effect, unless they are new or were removed.
+  }
+
+  private void register(MeterRegistry registry, Tags tags) {
+    Map.<String, ToDoubleFunction<QueueDepth>>of(
+            "waiting", QueueDepth::waiting,
+            "taken", QueueDepth::taken,
+            "delayed", QueueDepth::delayed,
+            "dead", QueueDepth::dead)
+        .forEach(
+            (state, count) ->
+                Gauge.builder("etcd.recipes.queue.items", () -> read(count))
+                    .tags(tags.and("state", state))
+                    .register(registry));
+    Gauge.builder("etcd.recipes.queue.oldest.age", () -> read(QueueGauges::ageSeconds))
+        .baseUnit("seconds")
+        .tags(tags)
+        .register(registry);
+  }
+
+  private static double ageSeconds(QueueDepth depth) {
+    return depth.oldestAge().map(age -> age.toMillis() / 1000.0).orElse(Double.NaN);
+  }
+
+  private double read(ToDoubleFunction<QueueDepth> value) {
+    Measurement known = last;
+    boolean isFresh = clock.monotonicTime() - known.atNanos() <= AGE_MAX.toNanos();
+    return isFresh ? value.applyAsDouble(known.depth()) : Double.NaN;
+  }
+}

@@ -1,0 +1,95 @@
+package io.cornerstone.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.client.internal.observe.Observers;
+import io.cornerstone.client.observe.QueueDepth;
+import io.cornerstone.client.observe.RecipeObserver;
+import io.cornerstone.client.observe.micrometer.MicrometerObserver;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MockClock;
+import io.micrometer.core.instrument.simple.SimpleConfig;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordingFile;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The events of recipes in Micrometer and in JDK Flight Recorder. */
+class RecipeMetersTest {
+  private static final Duration SECOND = Duration.ofSeconds(1);
+
+  private final MockClock clock = new MockClock();
+  private final SimpleMeterRegistry registry = new SimpleMeterRegistry(SimpleConfig.DEFAULT, clock);
+
+  private static void reportAll(RecipeObserver observer, String name) {
+    observer.waitEnded("lock", name, SECOND, "acquired");
+    observer.holdEnded("lock", name, SECOND, Optional.of("KEY_DELETED"));
+    observer.leaderChanged(name);
+    observer.handlerEnded("queue", name, SECOND, true);
+    observer.queueMeasured(name, new QueueDepth(1, 2, 3, 4, Optional.of(SECOND)));
+  }
+
+  @Test
+  void idsInNamesShareALabel() {
+    MicrometerObserver observer = new MicrometerObserver(registry);
+
+    reportAll(observer, "s3/orders/17");
+    reportAll(observer, "s3/orders/0b9e6a52-7c1d-4a0e-9f3b-5d2c8e1f4a67");
+
+    assertThat(registry.get("etcd.recipes.holds").tag("name", "s3/orders/*").timer().count())
+        .isEqualTo(2);
+    assertThat(registry.get("etcd.recipes.losses").tag("cause", "KEY_DELETED").counter().count())
+        .isEqualTo(2);
+  }
+
+  @Test
+  void furtherNamesAndObserversAddNoSeries() {
+    for (int i = 0; i < 60; i++) {
+      reportAll(new MicrometerObserver(registry), "user" + i);
+    }
+    int series = registry.getMeters().size();
+
+    for (int i = 60; i < 200; i++) {
+      reportAll(new MicrometerObserver(registry), "user" + i);
+    }
+
+    assertThat(registry.getMeters()).hasSize(series);
+    assertThat(registry.get("etcd.recipes.waits").tag("name", "(other)").timer().count())
+        .isEqualTo(150);
+  }
+
+  @Test
+  void aGaugeShowsTheLastDepthFromAnyObserverUntilThatIsOld() {
+    reportAll(new MicrometerObserver(registry), "jobs");
+    new MicrometerObserver(registry)
+        .queueMeasured("jobs", new QueueDepth(7, 0, 0, 0, Optional.of(SECOND)));
+    Gauge waiting = registry.get("etcd.recipes.queue.items").tag("state", "waiting").gauge();
+
+    assertThat(waiting.value()).isEqualTo(7);
+    assertThat(registry.get("etcd.recipes.queue.oldest.age").gauge().value()).isEqualTo(1);
+    clock.add(Duration.ofMinutes(2));
+    assertThat(waiting.value()).isNaN();
+  }
+
+  @Test
+  void aRecordingNeedsNoObserver(@TempDir Path folder) throws IOException {
+    Observers observers = new Observers(Runnable::run);
+    Path file = folder.resolve("recipes.jfr");
+    try (Recording recording = new Recording()) {
+      recording.start();
+      reportAll(observers.ofRecipes().orElseThrow(), "recorded");
+      recording.stop();
+      recording.dump(file);
+    }
+
+    assertThat(RecordingFile.readAllEvents(file))
+        .filteredOn(event -> event.getEventType().getName().startsWith("io.cornerstone.recipes."))
+        .hasSize(5)
+        .allMatch(event -> event.getString("name").equals("recorded"));
+  }
+}
