@@ -186,7 +186,7 @@ final class Claims<T> {
         next.accept(fence);
         return;
       }
-      ContenderKey place = new ContenderKey(session, layout.consumers(), Bytes.EMPTY);
+      ContenderKey place = new ContenderKey(session, layout.consumers(), layout.subject());
       await(
           place.enter(List.of(), this::isOver),
           entered -> {
