@@ -113,9 +113,12 @@ public final class CornerstoneLockProvider implements ExtensibleLockProvider {
             .otherwise(Op.get(key));
     TxnResult result;
     try {
-      result = Calls.join(txn.commit());
-    } catch (IndeterminateException e) {
-      result = Calls.join(txn.commit()); // The lease shows whether the first attempt was applied.
+      result = commit(txn);
+    } catch (EtcdException e) {
+      if (condition.equals(Compare.missing(key))) { // Otherwise the lease may carry a running job.
+        expiries.revokeEventually(lease);
+      }
+      throw e;
     }
     Optional<KeyValue> written =
         result.get(result.succeeded() ? 1 : 0).first().filter(kv -> kv.lease().equals(lease));
@@ -123,6 +126,15 @@ public final class CornerstoneLockProvider implements ExtensibleLockProvider {
       revoke(lease);
     }
     return written;
+  }
+
+  /** After an unknown outcome, the lease of the key shows whether the first attempt was applied. */
+  private static TxnResult commit(Txn txn) {
+    try {
+      return Calls.join(txn.commit());
+    } catch (IndeterminateException e) {
+      return Calls.join(txn.commit());
+    }
   }
 
   private void revoke(LeaseId lease) {

@@ -4,7 +4,9 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
+import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
@@ -13,6 +15,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Deletes the keys of locks when their time is over. Leases alone would be late: they count in
@@ -77,21 +80,33 @@ final class Expiries {
     return client.txn().when(condition).then(Op.delete(key)).commit();
   }
 
-  /** Repeats the deletion during an outage. After a refusal the key is left to its lease. */
   @CanIgnoreReturnValue
   CompletableFuture<?> deleteEventually(Bytes key, Compare condition) {
-    return delete(key, condition)
+    return repeatInOutage(() -> delete(key, condition));
+  }
+
+  /** Also makes a write with this lease fail that is still on its way. */
+  void revokeEventually(LeaseId lease) {
+    repeatInOutage(() -> client.leases().revoke(lease));
+  }
+
+  /** Completes after the first attempt. After a refusal the key is left to its lease. */
+  @CanIgnoreReturnValue
+  private static CompletableFuture<?> repeatInOutage(Supplier<CompletableFuture<?>> request) {
+    return request
+        .get()
         .handle(
             (result, failure) -> {
-              if (failure != null && isTransient(failure)) {
-                Calls.after(RETRY_PAUSE, () -> deleteEventually(key, condition));
+              if (failure != null && isOutage(failure)) {
+                Calls.after(RETRY_PAUSE, () -> repeatInOutage(request));
               }
               return true;
             });
   }
 
-  private static boolean isTransient(Throwable failure) {
+  private static boolean isOutage(Throwable failure) {
     Throwable cause = failure instanceof EtcdException ? failure : failure.getCause();
-    return cause instanceof EtcdException e && e.isTransient();
+    return cause instanceof EtcdException e
+        && (e.isTransient() || e instanceof IndeterminateException);
   }
 }

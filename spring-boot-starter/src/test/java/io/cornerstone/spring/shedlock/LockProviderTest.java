@@ -6,10 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
+import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.lease.LeaseId;
+import io.cornerstone.client.txn.Txn;
+import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.spring.AdapterCluster;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -202,6 +207,39 @@ class LockProviderTest {
     } catch (LockException e) {
       return false;
     }
+  }
+
+  @Test
+  void learnsTheOutcomeOfAWriteWhoseReplyWasLost() {
+    assertThat(losingReplies(1).lock(job())).isPresent();
+    assertThat(other.lock(job())).isEmpty();
+  }
+
+  @Test
+  void leavesNoLockBehindThatItCouldNotConfirm() {
+    assertThatThrownBy(() -> losingReplies(2).lock(job())).isInstanceOf(LockException.class);
+
+    eventually(() -> other.lock(job()).isPresent());
+  }
+
+  /** A provider whose first transactions are applied, and then fail with an unknown outcome. */
+  private LockProvider losingReplies(int count) {
+    Client client = losing(Client.class, cluster.client(), new AtomicInteger(count));
+    return new CornerstoneLockProvider(client, "shedlock/");
+  }
+
+  private static <T> T losing(Class<T> type, T real, AtomicInteger left) {
+    InvocationHandler calls =
+        (proxy, method, arguments) -> {
+          Object result = method.invoke(real, arguments);
+          if (method.getName().equals("commit") && left.getAndDecrement() > 0) {
+            ((CompletableFuture<?>) result).join();
+            return CompletableFuture.failedFuture(
+                new IndeterminateException(StatusCode.UNAVAILABLE, null, "lost"));
+          }
+          return result instanceof Txn txn ? losing(Txn.class, txn, left) : result;
+        };
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
   }
 
   @Test
