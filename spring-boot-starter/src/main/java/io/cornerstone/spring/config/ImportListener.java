@@ -2,6 +2,9 @@ package io.cornerstone.spring.config;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.spring.internal.Clients;
+import io.cornerstone.spring.internal.ClusterProbe;
+import io.cornerstone.spring.internal.CornerstoneProperties;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -39,6 +42,10 @@ final class ImportListener implements ApplicationListener<ApplicationPreparedEve
         || binder.bind("cornerstone.endpoints", Bindable.listOf(String.class)).isBound()) {
       Imports imports = new Imports(environment);
       try (Client client = Clients.connect(binder)) {
+        Duration patience = CornerstoneProperties.bind(binder).awaitCluster();
+        if (patience != null) {
+          ClusterProbe.awaitCluster(client, patience);
+        }
         imports.load(client);
       }
       ConfigurableListableBeanFactory beans = event.getApplicationContext().getBeanFactory();

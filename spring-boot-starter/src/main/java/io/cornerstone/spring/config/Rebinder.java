@@ -43,7 +43,7 @@ final class Rebinder {
   /** The changes that are still stored and were refused. */
   private Map<Change, Refusal> refused = Map.of();
 
-  /** The puts of one revision, or all deletions. */
+  /** The puts of one revision, or the deletions that one read has found. */
   private record Change(List<KeyValue> puts, List<Bytes> deletions) {
     List<String> keys() {
       return puts.isEmpty()
@@ -95,7 +95,7 @@ final class Rebinder {
     return imports.loaded().orElseThrow().keys();
   }
 
-  private static List<Change> changes(Map<Bytes, KeyValue> accepted, Map<Bytes, KeyValue> stored) {
+  private List<Change> changes(Map<Bytes, KeyValue> accepted, Map<Bytes, KeyValue> stored) {
     Map<Long, List<KeyValue>> puts = new TreeMap<>();
     for (KeyValue kv : stored.values()) {
       if (!kv.equals(accepted.get(kv.key()))) {
@@ -104,8 +104,14 @@ final class Rebinder {
     }
     List<Change> changes = new ArrayList<>();
     puts.values().forEach(together -> changes.add(new Change(together, List.of())));
-    List<Bytes> deleted =
-        accepted.keySet().stream().filter(key -> !stored.containsKey(key)).toList();
+    List<Bytes> deleted = new ArrayList<>(accepted.keySet());
+    deleted.removeIf(stored::containsKey);
+    for (Change earlier : refused.keySet()) { // A refused deletion must not hold up later ones.
+      if (earlier.puts().isEmpty() && deleted.containsAll(earlier.deletions())) {
+        deleted.removeAll(earlier.deletions());
+        changes.add(earlier);
+      }
+    }
     if (!deleted.isEmpty()) {
       changes.add(new Change(List.of(), deleted));
     }
@@ -186,6 +192,7 @@ final class Rebinder {
   }
 
   private Optional<Refusal> rebindOrRevert(List<Imports.Sources> sources, Set<String> changed) {
+    BeanValues before = BeanValues.save(context, changed);
     try {
       rebind(sources, changed);
       if (!changed.isEmpty()) {
@@ -193,6 +200,7 @@ final class Rebinder {
       }
       return Optional.empty();
     } catch (RuntimeException e) {
+      before.restore();
       try {
         rebind(imports.parse(accepted()), changed);
       } catch (RuntimeException again) {

@@ -4,6 +4,7 @@ import static io.cornerstone.spring.AdapterCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.client.Client;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.spring.AdapterCluster;
 import io.cornerstone.spring.CornerstoneAutoConfiguration;
@@ -23,8 +24,11 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.logging.LoggingApplicationListener;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cloud.autoconfigure.ConfigurationPropertiesRebinderAutoConfiguration;
@@ -138,6 +142,9 @@ class ImportTest {
         .hasMessageContainingAll("config/shop.yaml cannot be read", "line 2")
         .hasMessageNotContaining("secret");
     cluster.beginOutage();
+    assertThatThrownBy(() -> start("cornerstone:config/shop/", "cornerstone.await-cluster=100ms"))
+        .isInstanceOf(SetupException.class)
+        .hasMessageNotContaining("The import");
     assertThatThrownBy(() -> start("cornerstone:config/shop/", "cornerstone.call-timeout=100ms"))
         .hasMessageContaining("cornerstone:config/shop/ cannot be read from");
   }
@@ -203,8 +210,21 @@ class ImportTest {
   }
 
   @Test
+  void takesBackAValueThatReplacedADefault() {
+    ConfigurableApplicationContext context = start("optional:cornerstone:config/shop/");
+
+    cluster.put("config/shop/shop/limit", "13");
+    cluster.put("config/shop/greeting", "hello");
+    awaitRefresh(context);
+
+    assertThat(context.getBean(Shop.class).getLimit()).isEqualTo(1);
+    assertThat(context.getBean(Greeter.class).greeting()).isEqualTo("hello");
+  }
+
+  @Test
   void keepsTheLastGoodDocument() {
     cluster.put("config/shop.yaml", "shop.limit: 7");
+    cluster.put("config/shop/greeting", "hello");
     ConfigurableApplicationContext context =
         start("cornerstone:config/shop.yaml,optional:cornerstone:config/shop/");
 
@@ -217,10 +237,54 @@ class ImportTest {
     awaitRefresh(context);
     assertThat(context.getEnvironment().getProperty("shop.limit")).isEqualTo("7");
 
+    cluster.client().kv().delete("config/shop/greeting").join();
+    awaitRefresh(context);
+    assertThat(context.getEnvironment().getProperty("greeting")).isNull();
+
     cluster.put("config/shop.yaml", "shop.limit: 8\n---\nshop.limit: 9");
     eventually(() -> context.getBean(Shop.class).getLimit() == 9);
     cluster.put("config/shop.yaml", "shop.limit: 8");
     eventually(() -> context.getBean(Shop.class).getLimit() == 8);
+  }
+
+  @Test
+  void followsTheEmbeddedMember() {
+    ConfigurableApplicationContext context =
+        start("optional:cornerstone:config/shop/", "cornerstone.embedded.enabled=true");
+
+    context.getBean(Client.class).kv().put("config/shop/shop/limit", "7").join();
+
+    eventually(() -> context.getBean(Shop.class).getLimit() == 7);
+    assertThat(cluster.under("config/")).isEmpty();
+  }
+
+  @Test
+  void setsImportedLogLevels() {
+    cluster.put("config/shop/logging.level.com.example.shop", "debug");
+    String[] levels = new String[1];
+    LoggingSystem recorder =
+        new LoggingSystem() {
+          @Override
+          public void beforeInitialize() {}
+
+          @Override
+          public void setLogLevel(String logger, LogLevel level) {
+            levels[0] = logger + "=" + level;
+          }
+        };
+
+    cluster.closing(
+        application()
+            .properties(cluster.properties().toArray(String[]::new))
+            .initializers(
+                starting ->
+                    starting
+                        .getBeanFactory()
+                        .registerSingleton(
+                            LoggingApplicationListener.LOGGING_SYSTEM_BEAN_NAME, recorder))
+            .run("--spring.config.import=cornerstone:config/shop/"));
+
+    assertThat(levels).containsExactly("com.example.shop=DEBUG");
   }
 
   @Test
