@@ -94,6 +94,7 @@ final class ServiceViews implements AutoCloseable {
                     .map(kv -> kv.key().utf8().substring(prefix.length()))
                     .filter(rest -> rest.indexOf('/') > 0)
                     .map(rest -> rest.substring(0, rest.indexOf('/')))
+                    .filter(name -> !name.contains("!")) // Recipes keep notes beside their names.
                     .distinct()
                     .toList());
   }

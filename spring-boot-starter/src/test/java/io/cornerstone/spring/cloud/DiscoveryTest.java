@@ -102,6 +102,7 @@ class DiscoveryTest {
     cluster.put("services/orders/url", "{\"Addr\":\"http://127.0.0.1:4\"}");
     cluster.put("services/orders/junk", "{");
     cluster.put("services/orders-old/a", "{\"Addr\":\"127.0.0.1:5\"}");
+    cluster.put("services/orders!about/1-1", "{}");
     cluster.put("services/note", "no service");
     runner.run(
         context -> {
