@@ -59,8 +59,13 @@ class ImportTest {
             .run("--spring.config.import=" + imports));
   }
 
-  /** Returns when the application has dealt with all earlier changes. */
+  /** The first marker can be applied before other changes of the same read; the second cannot. */
   private void awaitRefresh(ConfigurableApplicationContext context) {
+    awaitMarker(context);
+    awaitMarker(context);
+  }
+
+  private void awaitMarker(ConfigurableApplicationContext context) {
     Long revision = cluster.client().kv().put("config/shop/shop/marker", "").join().revision();
     Imports imports = context.getBean(Imports.class);
     eventually(
