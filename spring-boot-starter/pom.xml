@@ -159,6 +159,13 @@
       <version>${spring-cloud.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- The load balancer's default cache, which its starter brings to applications. -->
+    <dependency>
+      <groupId>com.stoyanr</groupId>
+      <artifactId>evictor</artifactId>
+      <version>1.0.0</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>net.javacrumbs.shedlock</groupId>
       <artifactId>shedlock-spring</artifactId>

@@ -14,6 +14,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
@@ -49,6 +50,7 @@ class LoadBalancedTest {
     assertThat(http.get().uri("http://orders/hello").retrieve().body(String.class))
         .isEqualTo("hello");
 
+    assertThat(context.getBeansOfType(LoadBalancerCacheManager.class)).hasSize(1);
     LoadBalancerClient balancer = context.getBean(LoadBalancerClient.class);
     assertThat(balancer.choose("stock")).isNull();
     Coordinator stock = cluster.closing(Coordinator.of(cluster.client()));
