@@ -79,13 +79,18 @@ public final class Ctl {
     CommandLine tree = CommandTree.of(context);
     tree.setOut(new PrintWriter(console.out(), true, StandardCharsets.UTF_8));
     tree.setErr(new PrintWriter(console.err(), true, StandardCharsets.UTF_8));
-    List<OptionSpec> globals = List.copyOf(tree.getCommandSpec().options());
-    tree.setDefaultValueProvider(
-        argument ->
-            argument instanceof OptionSpec option && globals.contains(option)
-                ? variable(option)
-                : null);
+    readVariables(tree, List.copyOf(tree.getCommandSpec().options()), console);
     return tree;
+  }
+
+  /** Takes the defaults of the given options from their variables {@code ETCDCTL_NAME}. */
+  public static void readVariables(CommandLine line, List<OptionSpec> options, Console console) {
+    Ctl ctl = new Ctl(console);
+    line.setDefaultValueProvider(
+        argument ->
+            argument instanceof OptionSpec option && options.contains(option)
+                ? ctl.variable(option)
+                : null);
   }
 
   /** Converts {@code help get} to {@code get --help}. */

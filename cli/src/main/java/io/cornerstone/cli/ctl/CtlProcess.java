@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.ToIntBiFunction;
 
 /** Runs the control command as a process. */
 public final class CtlProcess {
@@ -21,18 +22,24 @@ public final class CtlProcess {
    * ends with the JVM's exit code for the signal.
    */
   public static void main(List<String> arguments) {
+    main(arguments, Ctl::run);
+  }
+
+  /** Runs another command of the program in the same way. */
+  public static void main(List<String> arguments, ToIntBiFunction<List<String>, Console> command) {
     Console console = Console.ofProcess(RawArguments.environment());
     CompletableFuture<Integer> ended = new CompletableFuture<>();
     Runtime.getRuntime()
         .addShutdownHook(Executors.defaultThreadFactory().newThread(() -> stop(console, ended)));
-    int exitCode = run(arguments, console);
+    int exitCode = run(arguments, console, command);
     ended.complete(exitCode);
     System.exit(exitCode);
   }
 
-  private static int run(List<String> arguments, Console console) {
+  private static int run(
+      List<String> arguments, Console console, ToIntBiFunction<List<String>, Console> command) {
     try {
-      return Ctl.run(RawArguments.of(arguments, RawArguments.COMMAND_LINE), console);
+      return command.applyAsInt(RawArguments.of(arguments, RawArguments.COMMAND_LINE), console);
     } catch (Failure e) {
       console.err().println("Error: " + e.text());
       return e.exitCode();

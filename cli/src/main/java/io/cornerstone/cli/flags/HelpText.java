@@ -11,6 +11,8 @@ public final class HelpText {
     text.append("Usage: java -jar cornerstone-server.jar [flags]\n")
         .append("       java -jar cornerstone-server.jar gateway    TCP forwarder to members\n")
         .append("       java -jar cornerstone-server.jar grpc-proxy proxy for many clients\n")
+        .append(
+            "       java -jar cornerstone-server.jar console    recipes and keys in a browser\n")
         .append("       java -jar cornerstone-server.jar ctl ...    client; see ctl --help\n")
         .append(
             "       java -jar cornerstone-server.jar utl ...    offline tools; see utl --help\n\n")

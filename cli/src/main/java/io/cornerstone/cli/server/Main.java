@@ -1,5 +1,6 @@
 package io.cornerstone.cli.server;
 
+import io.cornerstone.cli.console.ConsoleCommand;
 import io.cornerstone.cli.ctl.CtlProcess;
 import io.cornerstone.cli.ctl.RawArguments;
 import io.cornerstone.cli.ctl.run.Failure;
@@ -26,10 +27,10 @@ import java.util.Map;
 
 /**
  * Main class of the executable jar: runs one member with etcd's flags and environment variables.
- * The first argument can select another command: {@code ctl} is the client; {@code utl} and its
- * part {@code snapshot} work offline on data directories and snapshot files; {@code prepare}, used
- * by the launcher, creates the class-data archive, and runs {@code rehearse} in a child process for
- * it.
+ * The first argument can select another command: {@code ctl} is the client; {@code console} serves
+ * pages for a browser; {@code utl} and its part {@code snapshot} work offline on data directories
+ * and snapshot files; {@code prepare}, used by the launcher, creates the class-data archive, and
+ * runs {@code rehearse} in a child process for it.
  *
  * <p>Exit codes: 0 after {@code SIGTERM}, {@code SIGINT}, {@code --version} or {@code --help}; 1 if
  * the member cannot start or fails, or if a flag, variable or configuration value is not allowed; 2
@@ -45,6 +46,11 @@ public final class Main {
     if (arguments.length > 0 && arguments[0].equals("ctl")) {
       LogSetup.apply(LogSetup.CLIENT, System.out, System.err);
       CtlProcess.main(List.of(arguments).subList(1, arguments.length));
+    }
+    if (arguments.length > 0 && arguments[0].equals("console")) {
+      LogSetup.apply(LogSetup.CLIENT, System.out, System.err);
+      ConsoleCommand.configureProcess();
+      CtlProcess.main(List.of(arguments).subList(1, arguments.length), ConsoleCommand::run);
     }
     int exitCode;
     try {

@@ -24,7 +24,7 @@ public final class CommandTree {
   }
 
   /** Applies the settings for parsing, which all command lines share. */
-  static CommandLine settings(CommandLine line) {
+  public static CommandLine settings(CommandLine line) {
     return line.setExpandAtFiles(false)
         .setOptionsCaseInsensitive(false)
         .setOverwrittenOptionsAllowed(true)

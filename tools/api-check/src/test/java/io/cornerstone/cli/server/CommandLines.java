@@ -3,6 +3,7 @@ package io.cornerstone.cli.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.cli.console.ConsoleCommand;
 import io.cornerstone.cli.ctl.command.CommandTree;
 import io.cornerstone.cli.ctl.run.Console;
 import io.cornerstone.cli.ctl.run.Context;
@@ -48,6 +49,7 @@ public final class CommandLines {
     try (Context context = new Context(console, new GlobalOptions(), List.of())) {
       addCtl("ctl", CommandTree.of(context).getCommandSpec(), listing);
     }
+    addCtl("console", ConsoleCommand.spec(), listing);
     return listing;
   }
 

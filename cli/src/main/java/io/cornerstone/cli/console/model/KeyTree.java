@@ -1,0 +1,166 @@
+package io.cornerstone.cli.console.model;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.kv.GetOptions;
+import io.cornerstone.client.kv.GetResult;
+import io.cornerstone.client.kv.KeyValue;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads one page of the keys under a prefix, without their values: one level of the tree, or the
+ * matches of a search. A listing jumps over the content of folders. A page ends early when its time
+ * is used up, since a range request of etcd takes longer the more keys follow.
+ */
+public final class KeyTree {
+  private static final int ENTRIES_MAX = 100;
+  private static final int LIST_BATCH = 200;
+  private static final int SEARCH_BATCH = 5000;
+  private static final int SEARCHED_MAX = 50_000;
+  private static final long BUDGET_MILLIS = 400;
+
+  /**
+   * A key, or a folder: the keys that start with the same text up to a slash.
+   *
+   * @param keys the number of readable keys in a folder; 0 for a key
+   */
+  public record Entry(Bytes key, long keys, long modRevision, boolean hasLease) {}
+
+  /**
+   * A page.
+   *
+   * @param next where the next page starts; null after the last
+   * @param searched the number of keys that a search has compared
+   */
+  public record Page(List<Entry> entries, @Nullable Bytes next, long searched) {}
+
+  private final Viewer viewer;
+  private final Bytes prefix;
+  private final List<Span> spans;
+  private final long deadline;
+  private final List<Entry> entries = new ArrayList<>();
+
+  /** Prepares one call of {@link #list} or {@link #search}. */
+  public KeyTree(Viewer viewer, Bytes prefix) {
+    this.viewer = viewer;
+    this.prefix = prefix;
+    this.spans = viewer.readable(Span.prefix(prefix));
+    this.deadline = viewer.clock().millis() + BUDGET_MILLIS;
+  }
+
+  /** Lists the keys and folders directly under the prefix, from a key on. */
+  public Page list(Bytes from) {
+    Bytes next = from;
+    for (Span rest = rest(next); rest != null; rest = rest(next)) {
+      if (!entries.isEmpty() && isOver()) {
+        return new Page(entries, rest.from(), 0);
+      }
+      next = addLevel(read(rest, LIST_BATCH), rest);
+    }
+    return new Page(entries, null, 0);
+  }
+
+  /** Adds the entries of a batch, and returns the key to continue at; null at the end. */
+  private @Nullable Bytes addLevel(GetResult batch, Span span) {
+    List<KeyValue> kvs = batch.kvs();
+    int at = 0;
+    while (at < kvs.size()) {
+      KeyValue kv = kvs.get(at);
+      if (entries.size() == ENTRIES_MAX) {
+        return kv.key();
+      }
+      Bytes folder = folderOf(kv.key());
+      if (folder == null) {
+        entries.add(entry(kv));
+        at++;
+        continue;
+      }
+      int first = at;
+      while (at < kvs.size() && kvs.get(at).key().startsWith(folder)) {
+        at++;
+      }
+      if (at == kvs.size()) { // The folder may continue in later batches and spans.
+        entries.add(new Entry(folder, Math.max(1, count(folder)), 0, false));
+        return Span.prefix(folder).until();
+      }
+      entries.add(new Entry(folder, at - first, 0, false));
+    }
+    return after(batch, span);
+  }
+
+  private @Nullable Bytes folderOf(Bytes key) {
+    for (int at = prefix.size(); at < key.size(); at++) {
+      if (key.unsignedAt(at) == '/') {
+        return Bytes.of(Arrays.copyOf(key.toByteArray(), at + 1));
+      }
+    }
+    return null;
+  }
+
+  private long count(Bytes folder) {
+    GetOptions counting = GetOptions.DEFAULT.withCountOnly();
+    return viewer.readable(Span.prefix(folder)).stream()
+        .mapToLong(span -> viewer.client().kv().get(span.range(), counting).join().count())
+        .sum();
+  }
+
+  /** Finds the keys that contain a text after the prefix, ignoring case, from a key on. */
+  public Page search(String text, Bytes from) {
+    String wanted = text.toLowerCase(Locale.ROOT);
+    long searched = 0;
+    Bytes next = from;
+    for (Span rest = rest(next); rest != null; rest = rest(next)) {
+      if (searched > 0 && (isOver() || searched >= SEARCHED_MAX)) {
+        return new Page(entries, rest.from(), searched);
+      }
+      GetResult batch = read(rest, SEARCH_BATCH);
+      for (KeyValue kv : batch.kvs()) {
+        if (entries.size() == ENTRIES_MAX) {
+          return new Page(entries, kv.key(), searched);
+        }
+        searched++;
+        String name = KeyText.format(kv.key().substring(prefix.size()));
+        if (name.toLowerCase(Locale.ROOT).contains(wanted)) {
+          entries.add(entry(kv));
+        }
+      }
+      next = after(batch, rest);
+    }
+    return new Page(entries, null, searched);
+  }
+
+  private boolean isOver() {
+    return entries.size() == ENTRIES_MAX || viewer.clock().millis() >= deadline;
+  }
+
+  /** Returns the first readable span from a key on; null if there is none. */
+  private @Nullable Span rest(@Nullable Bytes from) {
+    if (from == null) {
+      return null;
+    }
+    return spans.stream()
+        .map(span -> span.startingAt(from))
+        .flatMap(Optional::stream)
+        .findFirst()
+        .orElse(null);
+  }
+
+  private GetResult read(Span span, int limit) {
+    GetOptions options = GetOptions.DEFAULT.withKeysOnly().withLimit(limit);
+    return viewer.client().kv().get(span.range(), options).join();
+  }
+
+  private static @Nullable Bytes after(GetResult batch, Span span) {
+    return batch.more()
+        ? Span.successor(batch.kvs().get(batch.kvs().size() - 1).key())
+        : span.until();
+  }
+
+  private static Entry entry(KeyValue kv) {
+    return new Entry(kv.key(), 0, kv.modRevision(), !kv.lease().isNone());
+  }
+}

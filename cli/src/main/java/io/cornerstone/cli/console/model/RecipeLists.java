@@ -1,0 +1,104 @@
+package io.cornerstone.cli.console.model;
+
+import io.cornerstone.cli.inspect.Inspector;
+import io.cornerstone.cli.inspect.Page;
+import io.cornerstone.cli.inspect.Recipe;
+import io.cornerstone.cli.inspect.SessionView;
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.lease.LeaseId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Pages of the recipes and sessions under a prefix, across the ranges that a user may read. */
+public final class RecipeLists {
+  private static final int PAGE_SIZE = 50;
+  private static final int ROOTS_MAX = 128;
+  private static final long BUDGET_MILLIS = 400;
+  private static final Comparator<LeaseId> BY_ID =
+      (one, other) -> Long.compareUnsigned(one.value(), other.value());
+
+  private final Viewer viewer;
+  private final Inspector inspector;
+  private final List<String> roots; // Prefixes that the user may read as a whole, in order.
+
+  public RecipeLists(Viewer viewer, String prefix) {
+    this.viewer = viewer;
+    this.inspector = new Inspector(viewer.client());
+    this.roots =
+        viewer.readable(Span.prefix(Bytes.of(prefix))).stream()
+            .flatMap(span -> span.prefixes().stream())
+            .limit(ROOTS_MAX)
+            .toList();
+  }
+
+  /**
+   * Returns a page of the wanted recipes. It ends early when its time is used up.
+   *
+   * @param cursor empty for the first page; else the index of a root, a tilde, and a cursor there
+   * @param isThorough whether to look at each key, even in long runs of other data
+   */
+  public Page<Recipe> recipes(Predicate<Recipe> isWanted, String cursor, boolean isThorough) {
+    if (!cursor.matches("|[0-9]{1,4}~.*")) {
+      throw new IllegalArgumentException("This is not a position in the list of recipes.");
+    }
+    String[] parts = (cursor.isEmpty() ? "0~" : cursor).split("~", 2);
+    int root = Integer.parseInt(parts[0]);
+    String next = parts[1];
+    long deadline = viewer.clock().millis() + BUDGET_MILLIS;
+    List<Recipe> found = new ArrayList<>();
+    List<KeyRange> skipped = new ArrayList<>();
+    while (root < roots.size()) {
+      Page<Recipe> page =
+          isThorough
+              ? inspector.listThoroughly(roots.get(root), next, PAGE_SIZE)
+              : inspector.list(roots.get(root), next, PAGE_SIZE);
+      page.items().stream().filter(isWanted).forEach(found::add);
+      skipped.addAll(page.skipped());
+      next = page.next().orElse("");
+      root += next.isEmpty() ? 1 : 0;
+      if (found.size() >= PAGE_SIZE || viewer.clock().millis() >= deadline) {
+        break;
+      }
+    }
+    return new Page<>(
+        found, root < roots.size() ? Optional.of(root + "~" + next) : Optional.empty(), skipped);
+  }
+
+  /** Returns a page of the sessions, in the order of their ids. */
+  public Page<SessionView> sessions(String cursor) {
+    SortedMap<LeaseId, SessionView> found = new TreeMap<>(BY_ID);
+    List<LeaseId> ends = new ArrayList<>();
+    for (String root : roots) {
+      Page<SessionView> page = inspector.sessions(root, cursor, PAGE_SIZE);
+      page.items().forEach(view -> found.merge(view.lease(), view, RecipeLists::merge));
+      page.next().map(Inspector::leaseId).ifPresent(ends::add);
+    }
+    Optional<LeaseId> end = ends.stream().min(BY_ID);
+    end.ifPresent(last -> found.keySet().removeIf(id -> BY_ID.compare(id, last) > 0));
+    return new Page<>(List.copyOf(found.values()), end.map(LeaseId::hex), List.of());
+  }
+
+  /** Returns a session; empty if it has ended or takes part in no readable recipe. */
+  public Optional<SessionView> session(LeaseId lease) {
+    return roots.stream()
+        .flatMap(root -> inspector.session(root, lease).stream())
+        .reduce(RecipeLists::merge);
+  }
+
+  private static SessionView merge(SessionView one, SessionView other) {
+    return new SessionView(
+        one.lease(),
+        one.identity().or(other::identity),
+        one.ttl(),
+        one.remaining(),
+        Stream.concat(one.places().stream(), other.places().stream()).distinct().toList(),
+        one.isComplete() && other.isComplete());
+  }
+}

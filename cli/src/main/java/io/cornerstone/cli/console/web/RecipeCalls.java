@@ -1,0 +1,91 @@
+package io.cornerstone.cli.console.web;
+
+import com.google.gson.JsonObject;
+import io.cornerstone.cli.console.model.RecipeDetail;
+import io.cornerstone.cli.console.model.RecipeLists;
+import io.cornerstone.cli.console.model.Viewer;
+import io.cornerstone.cli.inspect.DeadItems;
+import io.cornerstone.cli.inspect.Inspector;
+import io.cornerstone.cli.inspect.Page;
+import io.cornerstone.cli.inspect.Recipe;
+import io.cornerstone.cli.inspect.RecipeId;
+import io.cornerstone.cli.inspect.RecipeJson;
+import io.cornerstone.recipes.internal.Names;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The calls about recipes and sessions. Their JSON is that of {@code ctl recipes}. */
+final class RecipeCalls {
+  private static final int LISTED_PARTICIPANTS_MAX = 4;
+  private static final int PARTICIPANTS_MAX = 200;
+  private static final int LETTERS_PER_PAGE = 25;
+
+  private record Detail(Optional<JsonObject> recipe, long revision, List<JsonObject> handOvers) {}
+
+  private record Found(Optional<JsonObject> session) {}
+
+  private RecipeCalls() {}
+
+  static Object recipes(Viewer viewer, Request request) {
+    List<String> kinds = List.of(request.required("kinds").split(",", -1));
+    Page<Recipe> page =
+        new RecipeLists(viewer, request.text("prefix"))
+            .recipes(
+                recipe -> kinds.contains(recipe.kinds().get(0).label()),
+                request.text("from"),
+                !request.text("thorough").isEmpty());
+    return RecipeJson.of(page, recipe -> RecipeJson.of(recipe, LISTED_PARTICIPANTS_MAX));
+  }
+
+  static Object recipe(Viewer viewer, Request request) {
+    RecipeDetail detail = RecipeDetail.read(viewer, id(request), request.number("after"));
+    return new Detail(
+        detail.recipe().map(recipe -> RecipeJson.of(recipe, PARTICIPANTS_MAX)),
+        detail.revision(),
+        detail.handOvers().stream().map(RecipeJson::of).toList());
+  }
+
+  static Object sessions(Viewer viewer, Request request) {
+    return RecipeJson.of(
+        new RecipeLists(viewer, "").sessions(request.text("from")), RecipeJson::of);
+  }
+
+  static Object session(Viewer viewer, Request request) {
+    RecipeLists lists = new RecipeLists(viewer, "");
+    return new Found(lists.session(Inspector.leaseId(request.text("id"))).map(RecipeJson::of));
+  }
+
+  static Object deadLetters(Viewer viewer, Request request) {
+    return RecipeJson.of(
+        letters(viewer, request).list(request.text("from"), LETTERS_PER_PAGE), RecipeJson::of);
+  }
+
+  static boolean retry(Viewer viewer, Request request) {
+    return letters(viewer, request).retry(request.required("item"));
+  }
+
+  static boolean drop(Viewer viewer, Request request) {
+    return letters(viewer, request).drop(request.required("item"));
+  }
+
+  static boolean release(Viewer viewer, Request request) {
+    Duration grace = Duration.ofSeconds(request.number("graceSeconds"));
+    return RecipeDetail.askToRelease(
+        viewer, id(request), request.number("token"), request.text("reason"), grace);
+  }
+
+  private static DeadItems letters(Viewer viewer, Request request) {
+    return new Inspector(viewer.client()).deadLetters(request.required("name"));
+  }
+
+  private static RecipeId id(Request request) {
+    RecipeId.Shape shape =
+        Stream.of(RecipeId.Shape.values())
+            .filter(one -> one.label().equals(request.text("shape")))
+            .findFirst()
+            .orElseThrow(() -> new IllegalArgumentException("This is not a shape of a recipe."));
+    return new RecipeId(shape, Names.requireName(request.required("name")));
+  }
+}

@@ -1,0 +1,44 @@
+package io.cornerstone.cli.console.web;
+
+import com.sun.net.httpserver.HttpExchange;
+import java.io.IOException;
+import java.util.Map;
+
+/** A complete response. */
+final class Reply {
+  private static final String JSON = "application/json; charset=utf-8";
+
+  private final int status;
+  private final String type;
+  private final byte[] body;
+
+  Reply(int status, String type, byte[] body) {
+    this.status = status;
+    this.type = type;
+    this.body = body;
+  }
+
+  static Reply of(Object value) {
+    return new Reply(200, JSON, Json.of(value));
+  }
+
+  static Reply done() {
+    return of(Map.of());
+  }
+
+  static Reply of(Refusal refusal) {
+    String text = String.valueOf(refusal.getMessage());
+    return new Reply(refusal.status(), JSON, Json.of(Map.of("error", text)));
+  }
+
+  void send(HttpExchange exchange) throws IOException {
+    RequestGuard.HEADERS.forEach(exchange.getResponseHeaders()::set);
+    exchange.getResponseHeaders().set("Content-Type", type);
+    if (exchange.getRequestMethod().equals("HEAD")) {
+      exchange.sendResponseHeaders(status, -1);
+    } else {
+      exchange.sendResponseHeaders(status, body.length);
+      exchange.getResponseBody().write(body);
+    }
+  }
+}

@@ -1,0 +1,152 @@
+package io.cornerstone.cli.console.web;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import io.cornerstone.cli.console.model.Failures;
+import io.cornerstone.cli.console.model.Viewer;
+import java.io.IOException;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Takes a request through the guard and the login to a static file or a call. */
+final class Router implements HttpHandler {
+  private static final Logger LOG = LoggerFactory.getLogger(Router.class);
+  private static final String API = "/api/";
+  private static final int LOGIN_BYTES_MAX = 16 << 10;
+  private static final int BODY_BYTES_MAX = 4 << 20; // A value of 1.5 MiB, encoded twice.
+
+  private record Login(String user, boolean isLogin, boolean allowsWrites, String keyPrefix) {}
+
+  private final ConsoleSettings settings;
+  private final RequestGuard guard;
+  private final Logins logins;
+  private final Api api;
+
+  Router(ConsoleSettings settings, RequestGuard guard, Logins logins, Api api) {
+    this.settings = settings;
+    this.guard = guard;
+    this.logins = logins;
+    this.api = api;
+  }
+
+  @Override
+  public void handle(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      Reply reply;
+      try {
+        reply = route(exchange);
+      } catch (RuntimeException e) {
+        reply = Reply.of(Refusal.of(e).orElseGet(() -> unexpected(e)));
+      }
+      reply.send(exchange);
+    }
+  }
+
+  private static Refusal unexpected(RuntimeException thrown) {
+    LOG.error("a request of the console has failed", thrown);
+    return new Refusal(500, "The console has failed. Its log has the details.");
+  }
+
+  private Reply route(HttpExchange exchange) throws IOException {
+    String method = exchange.getRequestMethod();
+    String path = requireNonNullElse(exchange.getRequestURI().getRawPath(), "");
+    boolean isApi = path.startsWith(API);
+    guard.check(method, isApi, exchange.getRequestHeaders());
+    boolean isPost = isApi && method.equals("POST");
+    if (!isPost && !method.equals("GET")) {
+      exchange.getResponseHeaders().set("Allow", isApi ? "GET, POST" : "GET");
+      throw new Refusal(Refusal.BAD_METHOD, "This method is not supported.");
+    }
+    if (!isApi) {
+      return StaticFiles.read(path);
+    }
+    String name = path.substring(API.length());
+    if (isPost && name.equals("login")) {
+      return logIn(exchange);
+    }
+    if (isPost && name.equals("logout")) {
+      logins.logOut(token(exchange));
+      setCookie(exchange, "; Max-Age=0");
+      return Reply.done();
+    }
+    Viewer viewer = logins.viewer(token(exchange));
+    try {
+      return isPost ? write(name, viewer, exchange) : read(name, viewer, exchange);
+    } catch (RuntimeException e) {
+      throw afterFailure(viewer, e);
+    }
+  }
+
+  private RuntimeException afterFailure(Viewer viewer, RuntimeException thrown) {
+    if (Failures.needsLogin(thrown) && logins.hasFixedUser()) {
+      return new Refusal(
+          Refusal.UNAVAILABLE, "the cluster refuses --user: " + Failures.text(thrown));
+    }
+    if (Failures.needsLogin(thrown)) {
+      logins.rejected(viewer);
+    }
+    return thrown;
+  }
+
+  private Reply read(String name, Viewer viewer, HttpExchange exchange) {
+    if (name.equals("login")) {
+      String keyPrefix = settings.client().keyPrefix();
+      return Reply.of(
+          new Login(viewer.user(), logins.isLogin(viewer), settings.allowsWrites(), keyPrefix));
+    }
+    String query = requireNonNullElse(exchange.getRequestURI().getRawQuery(), "");
+    return Reply.of(api.read(name, viewer, new Request(query)));
+  }
+
+  private Reply write(String name, Viewer viewer, HttpExchange exchange) throws IOException {
+    api.write(name, viewer, body(exchange, BODY_BYTES_MAX));
+    return Reply.done();
+  }
+
+  private Reply logIn(HttpExchange exchange) throws IOException {
+    Request form = body(exchange, LOGIN_BYTES_MAX);
+    String token =
+        logins.logIn(
+            form.required("user"),
+            form.required("password"),
+            exchange.getRemoteAddress().getAddress());
+    logins.logOut(token(exchange));
+    setCookie(exchange, token);
+    return Reply.done();
+  }
+
+  private static Request body(HttpExchange exchange, int bytesMax) throws IOException {
+    byte[] body = exchange.getRequestBody().readNBytes(bytesMax + 1);
+    if (body.length > bytesMax) {
+      throw new Refusal(Refusal.TOO_LARGE, "The request is too large.");
+    }
+    return new Request(new String(body, UTF_8));
+  }
+
+  /** Browsers share cookies among the ports of a host, so the name has the port. */
+  private static String cookiePrefix(HttpExchange exchange) {
+    return "cornerstone-" + exchange.getLocalAddress().getPort() + "=";
+  }
+
+  private void setCookie(HttpExchange exchange, String value) {
+    String secure = settings.tls().isPresent() ? "; Secure" : "";
+    String cookie = cookiePrefix(exchange) + value + "; Path=/api/; HttpOnly; SameSite=Strict";
+    exchange.getResponseHeaders().set("Set-Cookie", cookie + secure);
+  }
+
+  private static String token(HttpExchange exchange) {
+    String prefix = cookiePrefix(exchange);
+    for (String header : exchange.getRequestHeaders().getOrDefault("Cookie", List.of())) {
+      for (String cookie : header.split("; *", -1)) {
+        if (cookie.startsWith(prefix)) {
+          return cookie.substring(prefix.length());
+        }
+      }
+    }
+    return "";
+  }
+}

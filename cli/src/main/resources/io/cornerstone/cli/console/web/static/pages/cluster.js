@@ -1,0 +1,99 @@
+import { h } from '../lib/dom.js';
+import { get } from '../lib/api.js';
+import { count, number, size } from '../lib/format.js';
+import { badge, card, head, muted, notice, table, tile } from '../lib/parts.js';
+import { meter, plot } from '../lib/plot.js';
+
+/** @typedef {{sizeBytes: number, inUseBytes: number, quotaBytes: number}} Storage */
+/** @typedef {{version: string, header: {revision: number}, raft: {term: number}, storage: Storage}} Status */
+/** @typedef {{id: string, name: string, urls: string[], role: keyof typeof ROLES, status?: Status, lag: number, problem: string}} Member */
+/** @typedef {{time: number, revision: number, changes: number, readMillis: number}} Sample */
+/** @typedef {{id: string, members: Member[], alarms: {member: string, kind: string}[], samples: Sample[]}} Cluster */
+
+const ROLES = {
+  LEADER: () => badge('Leader', 'accent'),
+  FOLLOWER: () => badge('Follower'),
+  LEARNER: () => badge('Learner'),
+  UNREACHABLE: () => badge('Unreachable', 'bad'),
+  HIDDEN: () => badge('Not permitted'),
+};
+
+/** @type {Record<string, string>} */
+const ALARMS = {
+  NOSPACE: 'has reached its quota, so the cluster refuses writes. Compact and defragment, then run “ctl alarm disarm”.',
+  CORRUPT: 'has data that differs from that of the others. Replace the member, then run “ctl alarm disarm”.',
+};
+
+/**
+ * @param {import('../lib/live.js').Context} context
+ * @returns {import('../lib/live.js').Page}
+ */
+export function clusterPage(context) {
+  /** @type {Cluster} */
+  let cluster;
+  return {
+    title: 'Cluster',
+    intervalMillis: 750, // Members cannot be watched.
+    async load() {
+      cluster = await get('cluster');
+    },
+    render: () => [
+      head('Cluster', ['ID ', h('code', {}, cluster.id)]),
+      cluster.alarms.map(({ member, kind }) => notice('bad', h('strong', {}, `Alarm ${kind}: `),
+        cluster.members.find(({ id }) => id === member)?.name ?? `Member ${member}`, ' ',
+        ALARMS[kind.replace('_', '')] ?? 'has raised it.')),
+      summary(cluster),
+      card('Members', '', members(cluster.members)),
+      h('div.tiles', {},
+        plot('Writes in the cluster', ' / s', rate(cluster.samples, 'revision'), context.now()),
+        plot('Changes of keys that you can read', ' / s', rate(cluster.samples, 'changes'), context.now()),
+        plot('Latency of a consistent read', ' ms', cluster.samples.map(({ time, readMillis }) => ({ time, value: readMillis })), context.now())),
+    ],
+  };
+}
+
+/**
+ * @param {Sample[]} samples
+ * @param {'revision' | 'changes'} counter
+ */
+const rate = (samples, counter) => samples.flatMap((sample, index) => {
+  const before = samples[index - 1];
+  return before && sample.time > before.time
+    ? [{ time: sample.time, value: Math.max(0, (1000 * (sample[counter] - before[counter])) / (sample.time - before.time)) }]
+    : [];
+});
+
+/** @param {Cluster} cluster */
+function summary({ members, alarms }) {
+  const leader = members.find(({ role }) => role === 'LEADER');
+  const statuses = members.flatMap(({ status }) => status ?? []);
+  if (members.some(({ role }) => role === 'HIDDEN')) {
+    return notice('warn', 'This version of etcd shows the state of its members only to users with the role root.');
+  }
+  const isHealthy = statuses.length === members.length && alarms.length === 0;
+  const health = leader ? (isHealthy ? h('span.dot.good', {}, 'Healthy') : h('span.dot.warn', {}, 'Degraded')) : h('span.dot.bad', {}, 'No leader');
+  return h('div.tiles', {},
+    tile('Health', health, `${statuses.length} of ${count(members.length, 'member')} reachable`),
+    tile('Leader', leader?.name ?? 'none', leader?.status && `in term ${number(leader.status.raft.term)}`),
+    tile('Revision', number(Math.max(0, ...statuses.map(({ header }) => header.revision))), 'grows with each write'),
+    tile('Alarms', alarms.length || 'None', 'for a full or damaged database'));
+}
+
+/** @param {Member[]} rows */
+const members = (rows) => table(rows, ({ id }) => id, [
+  { title: 'Name', cell: ({ name, id }) => [h('span.name', {}, name || 'not started'), h('small.mono', {}, id)] },
+  { title: 'Role', cell: ({ role, problem }) => [ROLES[role](), problem && h('small', {}, problem)] },
+  { title: 'Client URL', cell: ({ urls }) => urls.map((url) => h('div.mono', {}, url)) },
+  { title: 'Version', cell: ({ status }) => status?.version },
+  {
+    title: 'Lag',
+    hint: 'Committed log entries that the member has not applied yet',
+    cell: ({ status, lag }) => status && (lag === 0 ? muted('none') : `${number(lag)} ${lag === 1 ? 'entry' : 'entries'}`),
+  },
+  { title: 'Database size', cell: ({ status }) => status && storage(status.storage) },
+], 'No members.');
+
+/** @param {Storage} storage */
+const storage = ({ sizeBytes, inUseBytes, quotaBytes }) => (quotaBytes > 0
+  ? [meter(sizeBytes / quotaBytes), `${size(sizeBytes)} of ${size(quotaBytes)}`, h('small', {}, `${size(inUseBytes)} in use`)]
+  : [size(sizeBytes), h('small', {}, `${size(inUseBytes)} in use; this version does not report its quota`)]);

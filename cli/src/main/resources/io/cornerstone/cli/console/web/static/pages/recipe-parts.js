@@ -1,0 +1,124 @@
+// The records of recipes, and the words and cells that all pages use for them.
+
+import { h } from '../lib/dom.js';
+import { address } from '../lib/api.js';
+import { duration } from '../lib/format.js';
+import { badge, muted } from '../lib/parts.js';
+
+/** @typedef {keyof typeof KINDS} Kind */
+/** @typedef {{application?: string, instance?: string, host?: string, process: number, startedAt: string}} Identity */
+/** @typedef {{name: string, shape: string, kind: Kind, possibleKinds?: Kind[]}} Named */
+/** @typedef {{id: string, deliveries: number, putAt?: string}} Item */
+
+/**
+ * @typedef {object} Participant
+ * @property {'holder' | 'waiter' | 'member'} role
+ * @property {string} [mode]
+ * @property {string} [session]
+ * @property {number} token
+ * @property {number} permits
+ * @property {string} [key]
+ * @property {string} [value]
+ * @property {string} [valueHex]
+ * @property {Identity} [identity]
+ * @property {string} [requestedAt]
+ * @property {string} [heldSince]
+ * @property {{reason: string, graceMillis: number, forced: boolean}} [releaseRequest]
+ */
+
+/**
+ * @typedef {Named & {
+ *   complete: boolean, permits?: number,
+ *   holderCount: number, waiterCount: number, participantCount: number, participants: Participant[],
+ *   waiting?: number, inFlight?: number, delayed?: number, dead?: number, oldest?: Item
+ * }} Recipe
+ */
+
+export const KINDS = {
+  lock: { label: 'Lock', page: 'lock' },
+  'read-write-lock': { label: 'Read-write lock', page: 'lock' },
+  semaphore: { label: 'Semaphore', page: 'lock' },
+  election: { label: 'Election', page: 'election' },
+  queue: { label: 'Queue', page: 'queue' },
+  service: { label: 'Service', page: 'service' },
+  group: { label: 'Group', page: 'service' },
+  'double-barrier': { label: 'Double barrier', page: 'service' },
+};
+
+const SHORT_CHARACTERS_MAX = 120;
+
+/** @param {string} text */
+export const short = (text) => (text.length > SHORT_CHARACTERS_MAX ? `${text.slice(0, SHORT_CHARACTERS_MAX)}…` : text);
+
+/**
+ * Writes the name of a recipe as a key.
+ *
+ * @param {string} name
+ */
+export const asKey = (name) => name.replaceAll('\\', '\\\\');
+
+/** @param {Named} recipe */
+export const recipeLink = ({ name, shape, kind }) =>
+  h('a.name', { href: address(KINDS[kind].page, { name, shape: shape === 'read-write' ? shape : undefined }) }, name);
+
+/** @param {Named} recipe */
+export const kindBadge = ({ kind, possibleKinds }) => (possibleKinds
+  ? h('span.badge', { title: `Its keys do not tell. It may be: ${possibleKinds.join(', ')}.` }, `${KINDS[kind].label}, probably`)
+  : badge(KINDS[kind].label));
+
+/** @param {{identity?: Identity, session?: string}} one */
+export const nameOf = ({ identity, session }) =>
+  short(identity ? identity.instance ?? identity.application ?? `process ${identity.process}` : session ? `session ${session}` : 'another tool');
+
+/** @param {{identity?: Identity, session?: string}} one */
+export const whoLink = (one) => (one.session ? h('a', { href: address('session', { id: one.session }) }, nameOf(one)) : muted(nameOf(one)));
+
+/** @param {{identity?: Identity, session?: string}} one */
+export function who(one) {
+  const { application, instance, host, process } = one.identity ?? {};
+  const details = [instance && application, host, process && `pid ${process}`].filter(Boolean).join(' · ');
+  return [whoLink(one), details && !instance?.startsWith(`process ${process}`) ? h('small', {}, short(details)) : application && h('small', {}, short(application))];
+}
+
+/**
+ * The description or value of a participant, unless it only repeats its name.
+ *
+ * @param {Participant} one
+ * @param {Kind} kind
+ */
+export function valueOf({ value, valueHex, identity }, kind) {
+  const isInternal = kind === 'semaphore' || value === identity?.instance;
+  return isInternal ? '' : short(value ?? `0x${valueHex}`);
+}
+
+/**
+ * The time since a moment, with the moment itself as a tooltip.
+ *
+ * @param {string | undefined} time
+ * @param {number} now
+ * @param {string} [suffix]
+ */
+export const since = (time, now, suffix = '') => (time
+  ? h('time', { datetime: time, title: new Date(time).toLocaleString('en-GB') }, duration(now - Date.parse(time)), suffix)
+  : muted('unknown'));
+
+/**
+ * @param {Participant} one
+ * @param {Kind} kind
+ */
+export function stateBadge({ role, mode, permits }, kind) {
+  if (kind === 'queue') {
+    return mode === 'item' ? badge('Works on an item', 'good') : badge(mode === 'producer' ? 'Producer' : 'Consumer');
+  }
+  if (role === 'member') {
+    return badge(kind === 'service' ? 'Instance' : 'Member');
+  }
+  if (kind === 'election') {
+    return role === 'holder' ? badge('Leads', 'good') : badge('Stands by');
+  }
+  const what = mode ? ` to ${mode}` : permits > 1 ? `, ${permits} permits` : '';
+  return role === 'holder' ? badge(`Holds${what}`, 'good') : badge(`Waits${what}`, 'warn');
+}
+
+/** @param {string} name */
+export const keysLink = (name) => h('a.button', { href: address('keys', { prefix: `${asKey(name)}/` }) }, 'Show its keys');

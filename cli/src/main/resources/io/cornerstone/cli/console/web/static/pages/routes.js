@@ -1,0 +1,41 @@
+// The sections of the navigation, and the page for each address.
+
+import { clusterPage } from './cluster.js';
+import { keysPage } from './keys.js';
+import { queuePage } from './queue.js';
+import { recipePage } from './recipe.js';
+import { listPage } from './recipe-list.js';
+import { sessionPage, sessionsPage } from './sessions.js';
+
+/** @typedef {(context: import('../lib/live.js').Context) => import('../lib/live.js').Page} Create */
+
+/** @type {{page: Parameters<typeof import('../lib/parts.js').icon>[0], label: string, letter: string, heading?: string}[]} */
+export const SECTIONS = [
+  { page: 'cluster', label: 'Cluster', letter: 'c' },
+  { page: 'recipes', label: 'Overview', letter: 'o', heading: 'Recipes' },
+  { page: 'locks', label: 'Locks', letter: 'l' },
+  { page: 'elections', label: 'Elections', letter: 'e' },
+  { page: 'queues', label: 'Queues', letter: 'q' },
+  { page: 'services', label: 'Services, groups', letter: 'v' },
+  { page: 'sessions', label: 'Sessions', letter: 's' },
+  { page: 'keys', label: 'Keys', letter: 'k', heading: 'Store' },
+];
+
+/** @type {Map<string, {section: string, create: Create}>} */
+const ROUTES = new Map([
+  ['recipes', { section: 'recipes', create: (context) => listPage(context, 'recipes') }],
+  ['locks', { section: 'locks', create: (context) => listPage(context, 'locks') }],
+  ['lock', { section: 'locks', create: (context) => recipePage(context, 'locks') }],
+  ['elections', { section: 'elections', create: (context) => listPage(context, 'elections') }],
+  ['election', { section: 'elections', create: (context) => recipePage(context, 'elections') }],
+  ['queues', { section: 'queues', create: (context) => listPage(context, 'queues') }],
+  ['queue', { section: 'queues', create: queuePage }],
+  ['services', { section: 'services', create: (context) => listPage(context, 'services') }],
+  ['service', { section: 'services', create: (context) => recipePage(context, 'services') }],
+  ['sessions', { section: 'sessions', create: sessionsPage }],
+  ['session', { section: 'sessions', create: sessionPage }],
+  ['keys', { section: 'keys', create: keysPage }],
+]);
+
+/** @param {string} name */
+export const routeOf = (name) => ROUTES.get(name) ?? { section: 'cluster', create: clusterPage };
