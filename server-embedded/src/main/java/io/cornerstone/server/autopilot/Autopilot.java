@@ -3,6 +3,7 @@ package io.cornerstone.server.autopilot;
 import io.cornerstone.server.autopilot.Guidance.Standing;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -33,7 +34,7 @@ public final class Autopilot {
   private final Contacts contacts;
   private final Forming forming;
   private final Notices notices;
-  private final Set<String> asked = new TreeSet<>(); // Those that have not answered yet.
+  private final Map<String, Long> askedAt = new TreeMap<>(); // The calls in progress.
   private final Set<String> silent = new TreeSet<>(); // Those whose last call has failed.
 
   private Papers papers;
@@ -45,6 +46,7 @@ public final class Autopilot {
   private @Nullable Steward steward;
   private @Nullable String leaderUrl;
   private @Nullable Guidance guidance;
+  private long guideId; // The leader that gave it.
   private long guidedAt;
   private long quietUntil; // No complaint before, since the problem may still pass.
   private long ticks;
@@ -71,7 +73,7 @@ public final class Autopilot {
     this.effects = effects;
     this.contacts = new Contacts(timing);
     this.forming = new Forming(self, timing, random, now);
-    this.notices = new Notices(effects);
+    this.notices = new Notices(timing, effects);
     this.guidedAt = now;
     this.quietUntil = now + timing.leaderless();
     this.isReturning = papers.isSeated();
@@ -104,6 +106,7 @@ public final class Autopilot {
     contacts.forgetOld(now);
     final Report own = report(Motion.NONE, null);
     contacts.heard(own, now);
+    contacts.answered(own.id(), now);
     if (!papers.cluster().exists() && !isLeaving) {
       forming.tick(papers, seeds, contacts.within(timing.fresh(), now), now);
     } else if (Seat.contains(papers.cluster().founders(), papers.id())) {
@@ -135,16 +138,21 @@ public final class Autopilot {
    * @param answer null if the call has failed
    */
   public void answered(String url, Report question, @Nullable Report answer, long now) {
-    asked.remove(url);
+    final long sentAt = Objects.requireNonNull(askedAt.remove(url));
     if (answer == null) {
       silent.add(url);
     } else {
       silent.remove(url);
+      contacts.answered(answer.id(), sentAt);
       hear(answer, now);
     }
     final Guidance told = answer == null ? null : answer.guidance();
     if (answer != null && told != null && answer.clusterId() == papers.cluster().clusterId()) {
-      follow(answer.url(), answer, told, now);
+      if (isRival(answer, now)) {
+        notices.rival(answer, now);
+      } else {
+        follow(answer.url(), answer, told, now);
+      }
     } else if (url.equals(leaderUrl)) {
       leaderUrl = null;
     }
@@ -260,10 +268,25 @@ public final class Autopilot {
         : null;
   }
 
+  /**
+   * Whether a leader contradicts the one that still guides this instance. A new cluster that was
+   * forced while the old one runs has its id, and would have it delete its data.
+   */
+  private boolean isRival(Report leader, long now) {
+    if (leader.id() == papers.id()) {
+      return false;
+    }
+    return (steward != null && steward.isCurrent(now))
+        || (guidance != null
+            && now - guidedAt <= timing.leaderless()
+            && !Seat.contains(leader.members(), guideId));
+  }
+
   private void follow(String url, Report leader, Guidance told, long now) {
     leaderUrl = url;
     knownMembers = leader.members();
     guidance = told;
+    guideId = leader.id();
     guidedAt = now;
     notices.leaderFound();
     if (told.about() != papers.id()) {
@@ -302,23 +325,27 @@ public final class Autopilot {
     silent.retainAll(urls);
     final String leader = leaderUrl;
     if (leader == null || now - guidedAt > timing.election() / 2) {
-      urls.forEach(this::ask);
+      urls.forEach(url -> ask(url, now));
       return;
     }
     if (!leader.equals(self.url()) || steward == null) {
-      ask(leader);
+      ask(leader, now);
+    } else { // A newcomer is ready once all voters have answered.
+      Seat.voters(ownMembers).stream()
+          .filter(voter -> !contacts.ranAfterAll(voter.id()))
+          .forEach(voter -> voter.peerUrls().forEach(url -> ask(url, now)));
     }
     if (ticks % TICKS_PER_LOOK_AROUND == 0) {
-      ask(List.copyOf(urls).get((int) (ticks / TICKS_PER_LOOK_AROUND % urls.size())));
+      ask(List.copyOf(urls).get((int) (ticks / TICKS_PER_LOOK_AROUND % urls.size())), now);
     }
   }
 
-  private void ask(String url) {
-    if (!asked.contains(url)) {
+  private void ask(String url, long now) {
+    if (!askedAt.containsKey(url)) {
       final Motion motion = papers.cluster().exists() ? Motion.NONE : forming.motion();
       // First on its own disk, so that it never uses a ballot twice.
       save(papers.after(motion));
-      asked.add(url);
+      askedAt.put(url, now);
       effects.ask(url, report(motion, null));
     }
   }

@@ -17,6 +17,9 @@ final class Contacts {
   private final Timing timing;
   private final Map<Long, Contact> byId = new TreeMap<>();
 
+  /** For each instance, when the last call that it has answered was sent. */
+  private final Map<Long, Long> aliveAt = new TreeMap<>();
+
   Contacts(Timing timing) {
     this.timing = timing;
   }
@@ -35,8 +38,25 @@ final class Contacts {
     }
   }
 
+  /** An instance has answered a call that was sent at this moment. */
+  void answered(long id, long sentAt) {
+    aliveAt.put(id, sentAt);
+  }
+
+  /** Whether an instance ran after a moment. Its own calls prove nothing: they may be late. */
+  boolean ranAfter(long id, long moment) {
+    final Long alive = aliveAt.get(id);
+    return alive != null && alive - moment >= 0;
+  }
+
+  /** Whether an instance ran after each of the known ones had started. */
+  boolean ranAfterAll(long id) {
+    return byId.values().stream().allMatch(contact -> ranAfter(id, contact.since()));
+  }
+
   void forgetOld(long now) {
     byId.values().removeIf(contact -> now - contact.at() > 2 * timing.dead());
+    aliveAt.keySet().retainAll(byId.keySet());
   }
 
   @Nullable Contact of(long id) {

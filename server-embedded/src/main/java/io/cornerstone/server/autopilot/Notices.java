@@ -7,20 +7,43 @@ import java.util.function.Predicate;
 
 /** Tells the operator what the instances cannot solve: each problem once, in one line. */
 final class Notices {
+  private static final String REMEDY =
+      "stop the instances of one cluster and delete their data directories";
+
+  private final Timing timing;
   private final Effects effects;
   private final Set<Long> foreignClusters = new TreeSet<>();
   private String problem = "";
+  private long rivalId;
+  private long rivalSince;
+  private long rivalAt;
+  private long reportedRivalId;
 
-  Notices(Effects effects) {
+  Notices(Timing timing, Effects effects) {
+    this.timing = timing;
     this.effects = effects;
   }
 
   void foreignCluster(long own, Report other) {
     if (foreignClusters.add(other.clusterId())) {
       effects.warn(
-          ("two clusters have met and stay apart: this instance belongs to %x, but %s to %x; stop"
-                  + " the instances of one cluster and delete their data directories")
-              .formatted(own, other.url(), other.clusterId()));
+          "two clusters have met and stay apart: this instance belongs to %x, but %s to %x; %s"
+              .formatted(own, other.url(), other.clusterId(), REMEDY));
+    }
+  }
+
+  /** A second leader with the same cluster id was heard, which is normal for a short time. */
+  void rival(Report leader, long now) {
+    if (leader.id() != rivalId || now - rivalAt > timing.leave()) {
+      rivalId = leader.id();
+      rivalSince = now;
+    }
+    rivalAt = now;
+    if (now - rivalSince > timing.dead() && reportedRivalId != rivalId) {
+      reportedRivalId = rivalId;
+      effects.warn(
+          "two clusters have met and stay apart: %s leads another one since a forced start; %s"
+              .formatted(leader.url(), REMEDY));
     }
   }
 

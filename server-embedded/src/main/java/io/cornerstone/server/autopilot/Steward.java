@@ -139,8 +139,11 @@ final class Steward {
     if (successor.isEmpty() || staying().size() >= expected) {
       return Optional.empty();
     }
+    // Otherwise the quorum would depend on the successor, whose loss would then be final.
+    final boolean hasReserve =
+        voters.stream().filter(this::isHealthy).count() > (voters.size() + 1) / 2;
     for (Seat voter : voters) {
-      if (voters.size() >= expected && isOutgoing(voter) && voter.id() != self) {
+      if (voters.size() >= expected && (isOutgoing(voter) || !hasReserve) && voter.id() != self) {
         if (!isHealthy(voter) && hasQuorumWithout(voter)) {
           return Optional.of(Change.of(Kind.REMOVE, voter));
         }
@@ -200,12 +203,11 @@ final class Steward {
     return isStaying(id) && asker.isServing() ? Standing.VOTING : Standing.WAITING;
   }
 
-  /** A voter that was killed just before that moment still looks healthy, but has not called. */
+  /** A voter that was killed just before that moment still looks healthy, but does not answer. */
   private boolean isWholeSince(long moment) {
     final List<Seat> voters = Seat.voters(view.members());
     for (Seat voter : voters) {
-      final Contacts.Contact contact = contacts.of(voter.id());
-      if (contact == null || contact.at() - moment < 0 || !isHealthy(voter) || isOutgoing(voter)) {
+      if (!contacts.ranAfter(voter.id(), moment) || !isHealthy(voter) || isOutgoing(voter)) {
         return false;
       }
     }

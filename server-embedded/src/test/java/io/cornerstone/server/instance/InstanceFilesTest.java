@@ -1,0 +1,80 @@
+package io.cornerstone.server.instance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.cornerstone.server.autopilot.Ballot;
+import io.cornerstone.server.autopilot.Charter;
+import io.cornerstone.server.autopilot.Motion;
+import io.cornerstone.server.autopilot.Papers;
+import io.cornerstone.server.autopilot.Seat;
+import io.cornerstone.server.datadir.FileSizes;
+import io.cornerstone.server.env.FileDisk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class InstanceFilesTest {
+  /** A file of version 1, which every later program must read. */
+  private static final String FIXTURE =
+      "00000001000000000000000501000000000000000700000001000000000000000500016100000001"
+          + "000a687474703a2f2f613a3100000000000000000000000003000000000000000900000000000000"
+          + "020000000000000005000000000000000700000001000000000000000500016100000001000a6874"
+          + "74703a2f2f613a3100000000001a90d736";
+
+  private static final Charter CHARTER =
+      new Charter(7, List.of(new Seat(5, "a", List.of("http://a:1"), List.of(), false)));
+  private static final Papers PAPERS =
+      new Papers(5, true, CHARTER, new Ballot(3, 9), new Motion(new Ballot(2, 5), CHARTER));
+
+  @TempDir private Path directory;
+
+  private InstanceFiles files(@Nullable Path walDir) {
+    return new InstanceFiles(new FileDisk(), directory, walDir, FileSizes.DEFAULT);
+  }
+
+  @Test
+  void theFormatStaysAsItIs() throws IOException {
+    files(null).save(PAPERS);
+
+    assertThat(directory.resolve("instance")).hasBinaryContent(HexFormat.of().parseHex(FIXTURE));
+    assertThat(files(null).read()).contains(PAPERS);
+  }
+
+  @Test
+  void damageIsNoticed() throws IOException {
+    final byte[] bytes = HexFormat.of().parseHex(FIXTURE);
+    for (int length : new int[] {0, 3, bytes.length - 1}) {
+      Files.write(directory.resolve("instance"), Arrays.copyOf(bytes, length));
+      assertThatThrownBy(files(null)::read).hasMessageEndingWith("instance: it is damaged");
+    }
+  }
+
+  @Test
+  void aLaterVersionIsRefused() {
+    final byte[] bytes = HexFormat.of().parseHex(FIXTURE);
+    bytes[3] = 2;
+
+    assertThatThrownBy(() -> ReportCodec.papers(bytes)).hasMessageContaining("has version 2");
+  }
+
+  @Test
+  void deletingAMemberLeavesOtherFilesBesideItsLog() throws IOException {
+    final Path log = directory.resolve("log");
+    final InstanceFiles files = files(log);
+    files.createMember(5, CHARTER);
+    final Path foreign = Files.createFile(log.resolve("foreign"));
+    assertThat(files.hasMember()).isTrue();
+
+    files.deleteMember();
+
+    assertThat(files.hasMember()).isFalse();
+    assertThat(foreign).exists();
+  }
+}
