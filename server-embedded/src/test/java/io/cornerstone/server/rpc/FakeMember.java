@@ -43,6 +43,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -85,6 +86,10 @@ public final class FakeMember implements MemberApi, AutoCloseable {
   /** Whether the next proposal times out but is applied nevertheless. */
   public final AtomicBoolean isNextLate = new AtomicBoolean();
 
+  /** If set, the outcome of the next proposal is held back until this future completes. */
+  public final AtomicReference<@Nullable CompletableFuture<Void>> nextHold =
+      new AtomicReference<>();
+
   /** Whether proposals are refused because too many are pending. */
   volatile boolean isFull;
 
@@ -108,9 +113,10 @@ public final class FakeMember implements MemberApi, AutoCloseable {
   @Override
   public CompletableFuture<Outcome> propose(
       CommandKind kind, ByteString payload, Identity identity) {
+    CompletableFuture<Void> hold = nextHold.getAndSet(null);
     CompletableFuture<Outcome> outcome = enqueue(kind, payload, identity);
     calls.add("propose " + kind); // Last, so that a test can enqueue a command after this one.
-    return outcome;
+    return hold == null ? outcome : hold.thenCompose(released -> outcome);
   }
 
   private CompletableFuture<Outcome> enqueue(

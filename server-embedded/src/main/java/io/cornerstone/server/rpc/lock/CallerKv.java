@@ -113,6 +113,14 @@ public final class CallerKv {
         .build();
   }
 
+  /** Writes a key again with its value and its lease. */
+  static RequestOp touch(ByteString key) {
+    return RequestOp.newBuilder()
+        .setRequestPut(
+            PutRequest.newBuilder().setKey(key).setIgnoreValue(true).setIgnoreLease(true))
+        .build();
+  }
+
   static RequestOp remove(ByteString key) {
     return RequestOp.newBuilder()
         .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key))

@@ -3,6 +3,7 @@ package io.cornerstone.server.rpc.lock;
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.Compare;
 import io.cornerstone.protocol.Compare.CompareResult;
+import io.cornerstone.protocol.Compare.CompareTarget;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.KeyValue;
 import io.cornerstone.protocol.LeaseGrantRequest;
@@ -34,7 +35,9 @@ import org.jspecify.annotations.Nullable;
  * <p>If a candidate gives up or fails while waiting, its key is deleted. If the outcome of creating
  * the key is unknown, the key is kept: it expires with its lease, and a later call with the same
  * lease reuses it. A call that reuses a key never deletes it while it is the oldest, since an
- * earlier call may have reported the ownership.
+ * earlier call may have reported the ownership. The same holds for the call that has created the
+ * key, once another call shares it. That call may run at another member, so it tells the creator by
+ * writing the key again.
  */
 final class Candidacy {
   /** TTL of the lease for callers without one. Nothing renews it. */
@@ -46,7 +49,7 @@ final class Candidacy {
    * @param key key of the owner
    * @param createRevision create revision of the key, which is the fencing token
    * @param enteredRevision store revision when the candidate joined the queue
-   * @param wonRevision store revision at which the key was found to be the oldest
+   * @param wonRevision store revision at which the key was found to be the oldest; 0 until then
    */
   record Won(
       ByteString key, long createRevision, long lease, long enteredRevision, long wonRevision) {
@@ -57,6 +60,7 @@ final class Candidacy {
 
   private final MemberApi member;
   private final CallerKv kv;
+  private final AnsweredKeys answered;
   private final ByteString name;
   private final ByteString value;
   private final boolean replacesValue;
@@ -73,12 +77,14 @@ final class Candidacy {
   private Candidacy(
       MemberApi member,
       CallerKv kv,
+      AnsweredKeys answered,
       ByteString name,
       ByteString value,
       boolean replacesValue,
       EtcdError keyIsGone) {
     this.member = member;
     this.kv = kv;
+    this.answered = answered;
     this.name = name;
     this.value = value;
     this.replacesValue = replacesValue;
@@ -86,8 +92,10 @@ final class Candidacy {
   }
 
   /** Acquires a lock. The key has no value. */
-  static CompletableFuture<Won> lock(MemberApi member, CallerKv kv, ByteString name, long lease) {
-    return new Candidacy(member, kv, name, ByteString.EMPTY, false, EtcdError.LOCK_SESSION_EXPIRED)
+  static CompletableFuture<Won> lock(
+      MemberApi member, CallerKv kv, AnsweredKeys answered, ByteString name, long lease) {
+    return new Candidacy(
+            member, kv, answered, name, ByteString.EMPTY, false, EtcdError.LOCK_SESSION_EXPIRED)
         .begin(lease);
   }
 
@@ -95,14 +103,28 @@ final class Candidacy {
    * Campaigns for leadership. The key contains the given value, even if the key already existed.
    */
   static CompletableFuture<Won> campaign(
-      MemberApi member, CallerKv kv, ByteString name, ByteString value, long lease) {
-    return new Candidacy(member, kv, name, value, true, EtcdError.ELECTION_NOT_LEADER).begin(lease);
+      MemberApi member,
+      CallerKv kv,
+      AnsweredKeys answered,
+      ByteString name,
+      ByteString value,
+      long lease) {
+    return new Candidacy(member, kv, answered, name, value, true, EtcdError.ELECTION_NOT_LEADER)
+        .begin(lease);
   }
 
   private CompletableFuture<Won> begin(long lease) {
     CompletableFuture<Won> entered = leaseOf(lease).thenCompose(this::enter);
     var unused = entered.whenComplete((won, failure) -> entered(won, failure));
-    return result;
+    return result.thenApply(this::remembered);
+  }
+
+  /** Runs before the answer, so that the caller's next call finds the key remembered. */
+  private Won remembered(Won won) {
+    if (!reusesKey) {
+      answered.add(won.createRevision());
+    }
+    return won;
   }
 
   private CompletableFuture<Long> leaseOf(long lease) {
@@ -122,6 +144,7 @@ final class Candidacy {
         TxnRequest.newBuilder()
             .addCompare(CallerKv.createdAt(key, 0))
             .addSuccess(CallerKv.put(key, value, lease))
+            .addSuccess(RequestOp.newBuilder().setRequestRange(countOfCandidates()))
             .addFailure(
                 RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key)))
             .build();
@@ -130,22 +153,39 @@ final class Candidacy {
     return kv.detached().txn(txn).thenCompose(outcome -> entered(key, lease, outcome));
   }
 
+  private RangeRequest.Builder countOfCandidates() {
+    ByteString prefix = CallerKv.prefixOf(name);
+    return RangeRequest.newBuilder()
+        .setKey(prefix)
+        .setRangeEnd(CallerKv.prefixEnd(prefix))
+        .setCountOnly(true);
+  }
+
   private CompletableFuture<Won> entered(ByteString key, long lease, Outcome outcome) {
     TxnResponse response = CallerKv.response(outcome);
     if (response.getSucceeded()) {
+      long revision = outcome.revision();
+      boolean isAlone = response.getResponses(1).getResponseRange().getCount() == 1;
       return CompletableFuture.completedFuture(
-          new Won(key, outcome.revision(), lease, outcome.revision(), 0));
+          new Won(key, revision, lease, revision, isAlone ? revision : 0));
     }
     reusesKey = true;
     KeyValue own = response.getResponses(0).getResponseRange().getKvs(0);
     Won won = new Won(key, own.getCreateRevision(), lease, outcome.revision(), 0);
-    if (!replacesValue || own.getValue().equals(value)) {
-      return CompletableFuture.completedFuture(won);
+    if (replacesValue && !own.getValue().equals(value)) {
+      return rewrite(won, CallerKv.put(key, value, lease));
     }
-    return kv.ifCreatedAt(key, won.createRevision(), CallerKv.put(key, value, lease))
+    if (own.getVersion() == 1 && !answered.contains(won.createRevision())) {
+      return rewrite(won, CallerKv.touch(key));
+    }
+    return CompletableFuture.completedFuture(won);
+  }
+
+  private CompletableFuture<Won> rewrite(Won won, RequestOp put) {
+    return kv.ifCreatedAt(won.key(), won.createRevision(), put)
         .thenApply(
-            proclaimed -> {
-              refuseUnless(CallerKv.response(proclaimed), EtcdError.ELECTION_NOT_LEADER);
+            written -> {
+              refuseUnless(CallerKv.response(written), keyIsGone);
               return won;
             });
   }
@@ -164,7 +204,11 @@ final class Candidacy {
               }
             });
     kv.onCallerGone(() -> fail(new RefusedException(EtcdError.CONTEXT_CANCELED)));
-    turn.execute(() -> await(won));
+    if (won.wonRevision() == 0) {
+      turn.execute(() -> await(won));
+    } else {
+      result.complete(won);
+    }
   }
 
   /** Waits for the next older key. Without one, the candidate is the owner. */
@@ -245,7 +289,22 @@ final class Candidacy {
             .addCompare(CallerKv.createdAt(won.key(), won.createRevision()))
             .addSuccess(CallerKv.remove(won.key()))
             .build();
-    var unused = kv.detached().txn(reusesKey ? unlessOldest(won, deletion) : deletion);
+    TxnRequest ifShared = unlessOldest(won, deletion);
+    var unused = kv.detached().txn(reusesKey ? ifShared : deleteUnlessShared(won, ifShared));
+  }
+
+  private static TxnRequest deleteUnlessShared(Won won, TxnRequest ifShared) {
+    Compare isUnchanged =
+        Compare.newBuilder()
+            .setTarget(CompareTarget.MOD)
+            .setKey(won.key())
+            .setModRevision(won.createRevision())
+            .build();
+    return TxnRequest.newBuilder()
+        .addCompare(isUnchanged)
+        .addSuccess(CallerKv.remove(won.key()))
+        .addFailure(RequestOp.newBuilder().setRequestTxn(ifShared))
+        .build();
   }
 
   private TxnRequest unlessOldest(Won won, TxnRequest change) {

@@ -25,6 +25,7 @@ import io.grpc.stub.StreamObserver;
 public final class ElectionService extends ElectionGrpc.ElectionImplBase {
   private final MemberApi member;
   private final AdmissionCheck admission;
+  private final AnsweredKeys answered = new AnsweredKeys();
 
   public ElectionService(MemberApi member, AdmissionCheck admission) {
     this.member = member;
@@ -41,6 +42,7 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
             Candidacy.campaign(
                     member,
                     CallerKv.current(member, admission),
+                    answered,
                     request.getName(),
                     request.getValue(),
                     request.getLease())

@@ -15,6 +15,7 @@ import io.grpc.stub.StreamObserver;
 public final class LockService extends LockGrpc.LockImplBase {
   private final MemberApi member;
   private final AdmissionCheck admission;
+  private final AnsweredKeys answered = new AnsweredKeys();
 
   public LockService(MemberApi member, AdmissionCheck admission) {
     this.member = member;
@@ -31,6 +32,7 @@ public final class LockService extends LockGrpc.LockImplBase {
             Candidacy.lock(
                     member,
                     CallerKv.current(member, admission),
+                    answered,
                     request.getName(),
                     request.getLease())
                 .thenApply(this::response));

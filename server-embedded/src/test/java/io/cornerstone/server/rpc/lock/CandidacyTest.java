@@ -103,6 +103,60 @@ class CandidacyTest {
   }
 
   @Test
+  void aLateCancellationKeepsTheLockThatAnOverlappingCallHasGot() throws InterruptedException {
+    Runnable cancellation = slowCall(this::lock);
+    assertThat(lock().end().isOk()).isTrue();
+    cancellation.run();
+    assertThat(keys()).isEqualTo(1);
+  }
+
+  @Test
+  void aLateCancellationKeepsTheLeadershipThatAnOverlappingCallHasGot()
+      throws InterruptedException {
+    Runnable cancellation = slowCall(this::campaign);
+    assertThat(campaign().end().isOk()).isTrue();
+    cancellation.run();
+    RangeRequest all =
+        RangeRequest.newBuilder().setKey(bytes("lock/")).setRangeEnd(bytes("lock0")).build();
+    assertThat(at.kv().range(all).getKvsList())
+        .singleElement()
+        .matches(kv -> kv.getValue().equals(bytes("me")) && kv.getLease() == lease);
+  }
+
+  @Test
+  void aLateCancellationReleasesALockThatNoCallHasGot() {
+    slowCall(this::lock).run();
+    assertThat(keys()).isZero();
+  }
+
+  @Test
+  void aFreeLockTakesOneRequest() throws InterruptedException {
+    at.member.calls.clear();
+    assertThat(lock().end().isOk()).isTrue();
+    assertThat(at.member.calls).containsExactly("propose TXN");
+  }
+
+  /**
+   * Starts a call that creates its key and does not learn of it. Returns a task that cancels the
+   * call, and waits until it has left the queue.
+   */
+  private Runnable slowCall(Runnable call) {
+    CompletableFuture<Void> hold = new CompletableFuture<>();
+    at.member.nextHold.set(hold);
+    Context.CancellableContext caller = Context.current().withCancellation();
+    caller.run(call);
+    Waits.until("the key exists", () -> keys() == 1);
+    return () -> {
+      caller.cancel(null);
+      // The server handles the frames of a connection in order, so it knows of the cancellation.
+      assertThat(keys()).isEqualTo(1);
+      at.member.calls.clear();
+      hold.complete(null);
+      Waits.until("the call has left", () -> at.member.calls.contains("propose TXN"));
+    };
+  }
+
+  @Test
   void aRepeatedCallThatFailsLeavesTheQueue() throws InterruptedException {
     at.put("lock/1", "owner");
     at.member.isNextLate.set(true);
@@ -118,10 +172,7 @@ class CandidacyTest {
   @Test
   void electsNoCandidateWhoseKeyIsGone() throws InterruptedException {
     at.put("lock/1", "leader");
-    StreamRecorder<CampaignResponse> answer = new StreamRecorder<>();
-    ElectionGrpc.newStub(at.channel)
-        .campaign(
-            CampaignRequest.newBuilder().setName(bytes("lock")).setLease(lease).build(), answer);
+    StreamRecorder<CampaignResponse> answer = campaign();
     Waits.until("the candidate waits", () -> keys() == 2);
     DeleteRangeRequest all =
         DeleteRangeRequest.newBuilder().setKey(bytes("lock/")).setRangeEnd(bytes("lock0")).build();
@@ -141,6 +192,14 @@ class CandidacyTest {
     StreamRecorder<LockResponse> answer = new StreamRecorder<>();
     LockGrpc.newStub(at.channel)
         .lock(LockRequest.newBuilder().setName(bytes("lock")).setLease(lease).build(), answer);
+    return answer;
+  }
+
+  private StreamRecorder<CampaignResponse> campaign() {
+    StreamRecorder<CampaignResponse> answer = new StreamRecorder<>();
+    CampaignRequest.Builder request = CampaignRequest.newBuilder().setName(bytes("lock"));
+    ElectionGrpc.newStub(at.channel)
+        .campaign(request.setValue(bytes("me")).setLease(lease).build(), answer);
     return answer;
   }
 
