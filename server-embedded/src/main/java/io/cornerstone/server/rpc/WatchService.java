@@ -15,16 +15,20 @@ import io.cornerstone.server.rpc.caller.Callers;
 import io.cornerstone.server.watch.RangeGuard;
 import io.cornerstone.server.watch.WatchSink;
 import io.cornerstone.server.watch.WatchStream;
+import io.grpc.BindableService;
 import io.grpc.Context;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.shaded.io.netty.util.internal.ThreadExecutorMap;
 import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** gRPC service for watch streams. */
-final class WatchService extends WatchGrpc.WatchImplBase {
+final class WatchService implements BindableService {
   /**
    * Maximum number of requests read from the client but not yet processed. Control responses are
    * not subject to flow control, so this also limits their number.
@@ -38,16 +42,36 @@ final class WatchService extends WatchGrpc.WatchImplBase {
   private static final int UNSENT_BYTES_MAX = 128 << 10;
 
   private final MemberApi member;
+  private volatile ResponseHeader lastHeader = ResponseHeader.getDefaultInstance();
 
   WatchService(MemberApi member) {
     this.member = member;
   }
 
   @Override
-  public StreamObserver<WatchRequest> watch(StreamObserver<WatchResponse> observer) {
+  public ServerServiceDefinition bindService() {
+    MethodDescriptor<WatchRequest, WatchResponse> watch = WatchGrpc.getWatchMethod();
+    return ServerServiceDefinition.builder(WatchGrpc.SERVICE_NAME)
+        .addMethod(
+            watch.toBuilder().setResponseMarshaller(new WatchEncoder()).build(),
+            ServerCalls.asyncBidiStreamingCall(this::watch))
+        .build();
+  }
+
+  /** The watchers of a revision share one header. */
+  private ResponseHeader header(long revision) {
+    ResponseHeader header = lastHeader;
+    if (header.getRevision() != revision || header.getRaftTerm() != member.raftStatus().term()) {
+      header = member.header(revision);
+      lastHeader = header;
+    }
+    return header;
+  }
+
+  private StreamObserver<WatchRequest> watch(StreamObserver<WatchResponse> observer) {
     ServerCallStreamObserver<WatchResponse> client =
         (ServerCallStreamObserver<WatchResponse>) observer;
-    Sink sink = new Sink(member, client);
+    Sink sink = new Sink(client);
     WatchStream stream = member.watches().open(sink);
     client.disableAutoRequest();
     client.setOnReadyThreshold(UNSENT_BYTES_MAX);
@@ -113,8 +137,7 @@ final class WatchService extends WatchGrpc.WatchImplBase {
   /**
    * Sends responses to the client. Reads further requests only while the client reads responses.
    */
-  private static final class Sink implements WatchSink {
-    private final MemberApi member;
+  private final class Sink implements WatchSink {
     private final ServerCallStreamObserver<WatchResponse> client;
 
     /** The event loop of the connection; null if the call has none, as in a simulation. */
@@ -125,14 +148,13 @@ final class WatchService extends WatchGrpc.WatchImplBase {
     /** Number of further requests to read once the client is ready again. */
     private final AtomicInteger held = new AtomicInteger();
 
-    Sink(MemberApi member, ServerCallStreamObserver<WatchResponse> client) {
-      this.member = member;
+    Sink(ServerCallStreamObserver<WatchResponse> client) {
       this.client = client;
     }
 
     @Override
     public ResponseHeader header(long revision) {
-      return member.header(revision);
+      return WatchService.this.header(revision);
     }
 
     @Override
