@@ -1,6 +1,8 @@
 package io.cornerstone.benchmarks.server;
 
+import io.cornerstone.benchmarks.ClosedLoop;
 import io.cornerstone.benchmarks.ClosedLoop.Step;
+import io.cornerstone.benchmarks.LoadResult;
 import io.cornerstone.benchmarks.Median;
 import io.cornerstone.benchmarks.Stopwatch;
 import io.cornerstone.client.Client;
@@ -23,6 +25,7 @@ final class LifeCycle {
   private static final int WARM_UP_SECONDS = 24;
   private static final int STEADY_SECONDS = 6;
   private static final int EARLY_SECONDS = 5;
+  private static final Duration FIRST_SECONDS = Duration.ofSeconds(3);
 
   private LifeCycle() {}
 
@@ -60,6 +63,18 @@ final class LifeCycle {
     results.put("puts per second, steady", steady);
     results.put("process start to 80 % of the steady rate, s", ends.get(slowSeconds));
     return results;
+  }
+
+  /** Loads a new process for three seconds, from the moment at which it serves clients. */
+  static Map<String, Double> firstSeconds(ServerBinary binary) throws InterruptedException {
+    try (Subject subject = Subject.start(binary, 1)) {
+      LoadResult result = ClosedLoop.measure(Load.put(100).prepare().apply(subject), FIRST_SECONDS);
+      if (result.failures() > 0) {
+        throw new IllegalStateException(result.failures() + " of the first puts failed");
+      }
+      return Map.of(
+          "puts in the first three seconds", result.perSecond() * FIRST_SECONDS.toSeconds());
+    }
   }
 
   static Map<String, Double> largeStore(ServerBinary binary) throws IOException {

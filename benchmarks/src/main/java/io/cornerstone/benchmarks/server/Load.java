@@ -82,6 +82,7 @@ record Load(String name, int unitsPerStep, Function<Subject, List<Step>> prepare
         fanOut(),
         manyKeys(100),
         keepAlive(100),
+        keepAlive(1),
         lock(8),
         lock(1));
   }
@@ -130,7 +131,7 @@ record Load(String name, int unitsPerStep, Function<Subject, List<Step>> prepare
         });
   }
 
-  private static Load keepAlive(int callers) {
+  static Load keepAlive(int callers) {
     return of(
         "keep-alive",
         callers,
@@ -140,7 +141,7 @@ record Load(String name, int unitsPerStep, Function<Subject, List<Step>> prepare
         });
   }
 
-  private static Load lock(int contenders) {
+  static Load lock(int contenders) {
     return of(
         "lock and unlock",
         contenders,
@@ -153,7 +154,7 @@ record Load(String name, int unitsPerStep, Function<Subject, List<Step>> prepare
   }
 
   /** A step puts one key and ends when all its watchers have the event. */
-  private static Load fanOut() {
+  static Load fanOut() {
     return new Load(
         "events for 1,000 watchers of one key",
         FAN_OUT,

@@ -19,7 +19,9 @@ record Plan(Set<Part> parts, int rounds, Duration duration, Pattern loads, Path 
   static final String USAGE =
       """
       Usage, in the root of a checkout:
-        --parts NAME[,NAME...]  of load, cluster, security, client, start, memory, large (all)
+        --parts NAME[,NAME...]  of load, cluster, security, client, start, memory, large (all these),
+                                and latency, which is a short run of the lines that locks and
+                                watchers feel
         --rounds N              measurements of each line (3)
         --seconds N             duration of one measurement (2)
         --loads REGEX           only the loads whose names contain a match
@@ -34,7 +36,8 @@ record Plan(Set<Part> parts, int rounds, Duration duration, Pattern loads, Path 
     CLIENT,
     START,
     MEMORY,
-    LARGE
+    LARGE,
+    LATENCY
   }
 
   /**
@@ -43,7 +46,7 @@ record Plan(Set<Part> parts, int rounds, Duration duration, Pattern loads, Path 
    * @throws IllegalArgumentException with a message that names the argument
    */
   static Plan parse(String... arguments) {
-    Set<Part> parts = EnumSet.allOf(Part.class);
+    Set<Part> parts = EnumSet.range(Part.LOAD, Part.LARGE);
     int rounds = 3;
     int seconds = 2;
     String loads = "";

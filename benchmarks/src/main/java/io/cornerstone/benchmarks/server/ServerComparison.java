@@ -77,6 +77,7 @@ public final class ServerComparison {
                 binary -> Footprint.measure(binary, binary.equals(ours)),
                 1);
         case LARGE -> compare("1,000,000 keys", LifeCycle::largeStore, 1);
+        case LATENCY -> latency();
       }
     }
   }
@@ -91,6 +92,24 @@ public final class ServerComparison {
       tables.values("resident memory, MB", our.residentMegabytes(), their.residentMegabytes());
       tables.values("revisions", revision(our), revision(their));
     }
+  }
+
+  /** The first seconds come last, when the load generator is compiled. */
+  private void latency() throws IOException, InterruptedException {
+    try (Subject our = Subject.start(ours, 1);
+        Subject their = Subject.start(etcd, 1)) {
+      prepare(our, their);
+      tables.beginRates("one member", OURS, ETCD);
+      compare(our, their, List.of(Load.put(100), Load.get(100)));
+      compare(our, their, List.of(Load.put(1), Load.keepAlive(1), Load.lock(1)));
+      for (Load load : plan.select(List.of(Load.fanOut()))) {
+        List<Rate> rates = Rate.inTurn(List.of(our, their), load, plan);
+        tables.rates(load.name(), rates.get(0), rates.get(1));
+        tables.beginValues("server CPU, us", OURS, ETCD);
+        tables.values(load.name(), rates.get(0).serverMicros(), rates.get(1).serverMicros());
+      }
+    }
+    compare("a new process, 100 puts outstanding", LifeCycle::firstSeconds, plan.rounds());
   }
 
   private void threeMembers() throws InterruptedException {
