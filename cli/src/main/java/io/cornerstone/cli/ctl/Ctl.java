@@ -51,7 +51,7 @@ public final class Ctl {
     }
     GlobalOptions options = new GlobalOptions();
     try (Context context = new Context(console, options, tail)) {
-      return execute(tree(context), helpLast(head));
+      return execute(tree(context, head), helpLast(head));
     } catch (Failure e) {
       return fail(e);
     } catch (RuntimeException e) {
@@ -75,8 +75,8 @@ public final class Ctl {
         : new Failure(Failure.ERROR, thrown.toString());
   }
 
-  private CommandLine tree(Context context) {
-    CommandLine tree = CommandTree.of(context);
+  private CommandLine tree(Context context, List<String> arguments) {
+    CommandLine tree = CommandTree.of(context, arguments);
     tree.setOut(new PrintWriter(console.out(), true, StandardCharsets.UTF_8));
     tree.setErr(new PrintWriter(console.err(), true, StandardCharsets.UTF_8));
     readVariables(tree, List.copyOf(tree.getCommandSpec().options()), console);

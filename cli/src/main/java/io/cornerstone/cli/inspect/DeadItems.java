@@ -102,10 +102,15 @@ public final class DeadItems {
   private interface Change
       extends BiFunction<DeadLetters<Bytes>, DeadLetter<Bytes>, CompletableFuture<Void>> {}
 
-  private boolean change(String itemId, Change change) {
+  /** Throws {@link IllegalArgumentException} if no item can have this id. */
+  public static void requireId(String itemId) {
     if (!RecipeKeys.isItemId(itemId)) {
       throw new IllegalArgumentException("not the id of an item: " + itemId);
     }
+  }
+
+  private boolean change(String itemId, Change change) {
+    requireId(itemId);
     String before = itemId.substring(0, itemId.length() - 1);
     return withLetters(
         letters -> {

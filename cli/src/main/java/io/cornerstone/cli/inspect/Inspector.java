@@ -15,7 +15,6 @@ import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -122,9 +121,12 @@ public final class Inspector {
 
   /** The recipes with a name, in detail: none, one, or one of each shape. */
   public List<Recipe> show(String name) {
-    return Arrays.stream(Shape.values())
-        .flatMap(shape -> show(new RecipeId(shape, name)).stream())
-        .toList();
+    List<Recipe> recipes = new ArrayList<>();
+    for (Shape shape : List.of(Shape.LINE, Shape.READ_WRITE, Shape.QUEUE)) {
+      show(new RecipeId(shape, name)).ifPresent(recipes::add);
+    }
+    recipes.addAll(readAll(List.of(new RecipeId(Shape.TIMED, name)))); // Outside of "<name>/".
+    return List.copyOf(recipes);
   }
 
   /** A recipe in detail, which adds since when those hold it that did not have to wait. */
@@ -201,6 +203,10 @@ public final class Inspector {
       Participant holder, String reason, Duration grace) {
     if (grace.isNegative() || grace.isZero()) {
       throw new IllegalArgumentException("the grace period must be positive: " + grace);
+    }
+    if (holder.mode().equals(TimedLocks.MODE)) {
+      throw new IllegalArgumentException(
+          "ShedLock has no requests to release; the lock ends with its time, or with its key");
     }
     if (holder.session().isNone() || holder.mode().equals("item")) {
       throw new IllegalArgumentException("not a hold that can be asked for: " + holder.key().key());

@@ -64,6 +64,9 @@ final class Lines {
    * @param earlier what the recipe could be a moment ago; empty if that is not known
    */
   static Optional<Recipe.Line> describe(RecipeId id, Reads.Keys keys, List<RecipeKind> earlier) {
+    if (id.shape() == Shape.TIMED) {
+      return TimedLocks.describe(id, keys);
+    }
     Lines lines = new Lines(id, keys.all());
     if (lines.requests.isEmpty() || lines.isPartOfQueue()) {
       return Optional.empty();

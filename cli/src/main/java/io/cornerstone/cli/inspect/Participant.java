@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param key its first key; the value is the description of a lock, the value of a candidate,
  *     member or instance, or the id of a taken item
  * @param mode {@code read} or {@code write} in a read-write lock; {@code item}, {@code producer} or
- *     {@code consumer} in a queue; else empty
+ *     {@code consumer} in a queue; {@code shedlock} in a lock of ShedLock; else empty
  * @param permits how many permits of a semaphore it has or wants; else 1
  * @param note what it says about itself
  * @param heldSince known if it did not have to wait, or if the hand-over was observed

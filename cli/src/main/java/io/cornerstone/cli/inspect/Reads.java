@@ -42,6 +42,9 @@ final class Reads {
 
   /** The keys of a recipe that is no queue, at a revision or, with 0, now. */
   static CompletableFuture<Keys> line(Client client, RecipeId id, long revision) {
+    if (id.shape() == RecipeId.Shape.TIMED) {
+      return ranges(client, List.of(id.range()), revision);
+    }
     List<KeyRange> own = new ArrayList<>();
     List<KeyRange> beside = new ArrayList<>(List.of(KeyRange.prefix(id.name() + "!")));
     String folder = id.name() + "/";
@@ -133,7 +136,7 @@ final class Reads {
     } catch (ExecutionException e) {
       throw Retry.unwrap(e.getCause() == null ? e : e.getCause()) instanceof RuntimeException known
           ? known
-          : new IllegalStateException(e.getCause());
+          : new IllegalStateException("the cluster has not answered; a change may still happen", e);
     } catch (InterruptedException e) {
       future.cancel(true);
       Thread.currentThread().interrupt();

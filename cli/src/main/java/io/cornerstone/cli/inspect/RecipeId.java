@@ -16,7 +16,9 @@ public record RecipeId(Shape shape, String name) {
     /** {@code <name>/read/…} and {@code <name>/write/…}. */
     READ_WRITE,
     /** {@code <name>/ready/…} and the other keys of a queue. */
-    QUEUE;
+    QUEUE,
+    /** The one key {@code <name>}: a lock of ShedLock. */
+    TIMED;
 
     /** The name in JSON. */
     public String label() {
@@ -26,6 +28,6 @@ public record RecipeId(Shape shape, String name) {
 
   /** Contains all keys of the recipe, and maybe others. */
   public KeyRange range() {
-    return KeyRange.between(name + "!", name + "0");
+    return shape == Shape.TIMED ? KeyRange.single(name) : KeyRange.between(name + "!", name + "0");
   }
 }

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Tells from the name of a key which recipe it belongs to. Pure. */
 public final class RecipeKeys {
@@ -40,9 +41,9 @@ public final class RecipeKeys {
   private RecipeKeys() {}
 
   /**
-   * The recipes whose state can change with a key: none, one, or two if the key fits both. The data
-   * key {@code users/42} also has the form of a contender, and only reading that recipe tells that
-   * there is none; a key without a lease belongs to no recipe but a queue.
+   * The recipes whose state can change with a key: none, one, or several if the key fits them all.
+   * The data key {@code users/42} also has the form of a contender, and only reading that recipe
+   * tells that there is none; a key without a lease belongs to no recipe but a queue.
    */
   public static List<RecipeId> of(Bytes key) {
     String text = key.utf8();
@@ -58,7 +59,10 @@ public final class RecipeKeys {
           ? List.of(new RecipeId(Shape.QUEUE, folder.substring(0, part.start())))
           : List.of();
     }
-    return SUFFIX.matcher(last).matches() ? ofFolder(folder) : List.of();
+    List<RecipeId> ids = SUFFIX.matcher(last).matches() ? ofFolder(folder) : List.of();
+    return TimedLocks.hasDefaultPrefix(text)
+        ? Stream.concat(ids.stream(), Stream.of(new RecipeId(Shape.TIMED, text))).toList()
+        : ids;
   }
 
   private static List<RecipeId> ofFolder(String folder) {

@@ -109,7 +109,7 @@ final class Scan {
   }
 
   private static boolean namesItsLease(KeyValue kv) {
-    return RecipeKeys.isBeside(kv.key())
+    return RecipeKeys.isBeside(kv.key()) || isTimed(kv)
         ? !kv.lease().isNone()
         : RecipeKeys.isContender(RecipeKeys.folder(kv.key()), kv);
   }
@@ -117,7 +117,11 @@ final class Scan {
   /** Servers choose long ids, and numbered data has short names. */
   private static boolean isLikelyLease(KeyValue kv) {
     String name = RecipeKeys.last(kv.key());
-    return name.length() >= 12 || name.indexOf('-') > 0;
+    return name.length() >= 12 || name.indexOf('-') > 0 || isTimed(kv);
+  }
+
+  private static boolean isTimed(KeyValue kv) {
+    return TimedLocks.hasDefaultPrefix(kv.key().utf8());
   }
 
   /** etcd 3.7 leaves the leases out of a read without values, but still compares them. */

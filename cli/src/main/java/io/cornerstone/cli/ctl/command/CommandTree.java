@@ -4,6 +4,7 @@ import io.cornerstone.cli.ctl.run.Context;
 import io.cornerstone.cli.ctl.run.Failure;
 import io.cornerstone.internal.input.GoDuration;
 import java.time.Duration;
+import java.util.List;
 import picocli.CommandLine;
 
 /** Builds the tree of all commands for picocli. */
@@ -18,8 +19,13 @@ public final class CommandTree {
 
   /** Returns the root command with all others below it. */
   public static CommandLine of(Context context) {
+    return of(context, List.of("recipes"));
+  }
+
+  /** As {@link #of(Context)}, but saves the time for commands that these arguments do not name. */
+  public static CommandLine of(Context context, List<String> arguments) {
     CommandTree tree = new CommandTree(context);
-    tree.addAll();
+    tree.addAll(arguments.contains("recipes"));
     return settings(tree.root);
   }
 
@@ -32,7 +38,7 @@ public final class CommandTree {
         .setUsageHelpWidth(100);
   }
 
-  private void addAll() {
+  private void addAll(boolean needsRecipes) {
     add(root, new GetCommand(context));
     add(root, new PutCommand(context));
     add(root, new DelCommand(context));
@@ -42,6 +48,10 @@ public final class CommandTree {
     add(root, new CompactionCommand(context));
     add(root, new LockCommand(context));
     add(root, new ElectCommand(context));
+    CommandLine recipes = group("recipes", "Shows who holds locks, and looks after queues.");
+    if (needsRecipes) {
+      RecipesCommands.addTo(recipes, context);
+    }
     addMembers(group("member", "Membership related commands."));
     addEndpoints(group("endpoint", "Endpoint related commands."));
     addAlarms(group("alarm", "Alarm related commands."));
@@ -128,13 +138,17 @@ public final class CommandTree {
    * tree before them.
    */
   private CommandLine group(String name, String description) {
+    return group(root, name, description);
+  }
+
+  static CommandLine group(CommandLine parent, String name, String description) {
     CommandLine group = new CommandLine(new HelpCommand());
     group
         .getCommandSpec()
         .usageMessage()
         .description(description)
         .synopsisSubcommandLabel("command");
-    root.addSubcommand(name, group);
+    parent.addSubcommand(name, group);
     return group;
   }
 

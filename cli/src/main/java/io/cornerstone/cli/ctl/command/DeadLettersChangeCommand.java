@@ -1,0 +1,91 @@
+package io.cornerstone.cli.ctl.command;
+
+import com.google.gson.JsonObject;
+import io.cornerstone.cli.ctl.run.Context;
+import io.cornerstone.cli.ctl.run.Failure;
+import io.cornerstone.cli.inspect.DeadItems;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Changes some or all dead letters of a queue. */
+abstract class DeadLettersChangeCommand extends RecipesCommand {
+  private final String done;
+
+  @Option(names = "--all", description = "All dead letters of the queue, in place of ids.")
+  private boolean isAll;
+
+  private DeadLettersChangeCommand(Context context, String done) {
+    super(context);
+    this.done = done;
+  }
+
+  abstract boolean change(DeadItems letters, String id);
+
+  abstract long changeAll(DeadItems letters);
+
+  @Override
+  final void inspect() {
+    List<String> words = words();
+    if (words.isEmpty() || isAll != (words.size() == 1)) {
+      throw Failure.arguments("the command needs the name of a queue, and either ids or --all");
+    }
+    List<String> ids = words.subList(1, words.size());
+    ids.forEach(DeadItems::requireId);
+    DeadItems letters = inspector().deadLetters(words.get(0));
+    List<String> missing = new ArrayList<>();
+    for (String id : ids) {
+      if (!change(letters, id)) {
+        missing.add(id);
+      }
+    }
+    long count = isAll ? changeAll(letters) : ids.size() - missing.size();
+    JsonObject json = new JsonObject();
+    json.addProperty(done, count);
+    print(json, text -> done + " " + count + "\n");
+    if (!missing.isEmpty()) {
+      throw new Failure(Failure.ERROR, "no such dead letter: " + String.join(", ", missing));
+    }
+  }
+
+  @Command(
+      name = "retry",
+      description = "Returns dead letters to their queue, with no deliveries counted.",
+      customSynopsis = "ctl recipes dead-letters retry [options] <queue> (<id>... | --all)")
+  static final class Retry extends DeadLettersChangeCommand {
+    Retry(Context context) {
+      super(context, "retried");
+    }
+
+    @Override
+    boolean change(DeadItems letters, String id) {
+      return letters.retry(id);
+    }
+
+    @Override
+    long changeAll(DeadItems letters) {
+      return letters.retryAll();
+    }
+  }
+
+  @Command(
+      name = "drop",
+      description = "Deletes dead letters with their payloads.",
+      customSynopsis = "ctl recipes dead-letters drop [options] <queue> (<id>... | --all)")
+  static final class Drop extends DeadLettersChangeCommand {
+    Drop(Context context) {
+      super(context, "dropped");
+    }
+
+    @Override
+    boolean change(DeadItems letters, String id) {
+      return letters.drop(id);
+    }
+
+    @Override
+    long changeAll(DeadItems letters) {
+      return letters.dropAll();
+    }
+  }
+}

@@ -1,0 +1,36 @@
+package io.cornerstone.cli.ctl.command;
+
+import io.cornerstone.cli.ctl.run.Context;
+import io.cornerstone.cli.inspect.DeadItem;
+import io.cornerstone.cli.inspect.Page;
+import io.cornerstone.cli.inspect.RecipeJson;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+@Command(
+    name = "list",
+    description = "Lists the dead letters of a queue, with the start of each payload.",
+    customSynopsis = "ctl recipes dead-letters list [options] <queue>")
+final class DeadLettersListCommand extends RecipesCommand {
+  @Mixin private final Paging paging = new Paging();
+
+  DeadLettersListCommand(Context context) {
+    super(context);
+  }
+
+  @Override
+  boolean hasTable() {
+    return true;
+  }
+
+  @Override
+  void inspect() {
+    String queue = onlyWord("dead-letters list needs the name of a queue");
+    Page<DeadItem> page = paging.collect(inspector().deadLetters(queue)::list);
+    print(
+        page,
+        RecipeJson::of,
+        text -> text.deadLetters(page.items()),
+        queue + " has no dead letters.");
+  }
+}

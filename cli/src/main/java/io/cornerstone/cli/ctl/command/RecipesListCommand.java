@@ -1,0 +1,49 @@
+package io.cornerstone.cli.ctl.command;
+
+import io.cornerstone.cli.ctl.run.Context;
+import io.cornerstone.cli.inspect.Page;
+import io.cornerstone.cli.inspect.Recipe;
+import io.cornerstone.cli.inspect.RecipeJson;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "list",
+    description = "Lists the locks, elections, semaphores, queues, groups and services in use.",
+    customSynopsis = "ctl recipes list [options] [prefix]")
+final class RecipesListCommand extends RecipesCommand {
+  @Mixin private final Paging paging = new Paging();
+
+  @Option(names = "--every-key", description = "Do not skip long runs of other keys; can be slow.")
+  private boolean readsEveryKey;
+
+  RecipesListCommand(Context context) {
+    super(context);
+  }
+
+  @Override
+  boolean hasTable() {
+    return true;
+  }
+
+  @Override
+  void inspect() {
+    String prefix = prefix();
+    Page<Recipe> page =
+        paging.collect(
+            (cursor, limit) ->
+                readsEveryKey
+                    ? inspector().listThoroughly(prefix, cursor, limit)
+                    : inspector().list(prefix, cursor, limit));
+    print(page, RecipeJson::of, text -> text.list(page.items()), "No recipe in use was found.");
+    if (page.items().stream().anyMatch(recipe -> recipe.kinds().size() > 1)) {
+      remark("A kind with ? is a guess: no process in that recipe describes itself.");
+    }
+    if (!page.skipped().isEmpty()) {
+      remark(
+          "Long runs of other keys were skipped, the first from %s; --every-key reads them."
+              .formatted(page.skipped().get(0).key().utf8().replace("\0", "")));
+    }
+  }
+}

@@ -1,0 +1,256 @@
+package io.cornerstone.cli.ctl.recipes;
+
+import io.cornerstone.cli.ctl.text.Printable;
+import io.cornerstone.cli.inspect.DeadItem;
+import io.cornerstone.cli.inspect.Participant;
+import io.cornerstone.cli.inspect.Recipe;
+import io.cornerstone.cli.inspect.SessionView;
+import io.cornerstone.client.Bytes;
+import io.cornerstone.recipes.internal.Identity;
+import io.cornerstone.recipes.internal.KeyParts;
+import io.cornerstone.recipes.internal.RecipeKind;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Describes recipes for a person, in printable text. Pure. */
+public final class RecipeText {
+  private static final int VALUE_CHARS_MAX = 60;
+
+  private final Instant now;
+  private final boolean hasBorders;
+
+  public RecipeText(Instant now, boolean hasBorders) {
+    this.now = now;
+    this.hasBorders = hasBorders;
+  }
+
+  /** One row for each recipe. */
+  public String list(List<Recipe> recipes) {
+    Rows rows = new Rows("NAME", "KIND", "STATE");
+    recipes.forEach(recipe -> rows.add(recipe.id().name(), kind(recipe.kinds()), state(recipe)));
+    return rows.text(hasBorders);
+  }
+
+  private static String kind(List<RecipeKind> kinds) {
+    return kinds.get(0).label() + (kinds.size() > 1 ? "?" : "");
+  }
+
+  private String state(Recipe recipe) {
+    if (recipe instanceof Recipe.Queue queue) {
+      return "%d waiting, %d in flight, %d delayed, %d dead"
+              .formatted(queue.waiting(), queue.inFlight(), queue.delayed(), queue.dead())
+          + queue
+              .oldest()
+              .flatMap(Recipe.Item::putAt)
+              .map(at -> "; oldest put " + ago(at))
+              .orElse("");
+    }
+    List<Participant> holders = recipe.holders();
+    String waiting = recipe.waiters().isEmpty() ? "" : ", " + recipe.waiters().size() + " waiting";
+    return switch (recipe.kinds().get(0)) {
+      case LOCK -> "held by " + who(holders.get(0)) + waiting;
+      case ELECTION -> "led by " + who(holders.get(0)) + waiting;
+      case SEMAPHORE ->
+          "%d of %d permits held%s"
+              .formatted(
+                  holders.stream().mapToInt(Participant::permits).sum(),
+                  ((Recipe.Line) recipe).permits(),
+                  waiting);
+      case READ_WRITE_LOCK ->
+          (holders.get(0).mode().equals("write")
+                  ? "written by " + who(holders.get(0))
+                  : count(holders.size(), "reader"))
+              + waiting;
+      case SERVICE -> count(recipe.participants().size(), "instance");
+      case GROUP, DOUBLE_BARRIER, QUEUE ->
+          count(recipe.participants().size(), "member")
+              + (recipe.kinds().size() > 1 ? ", oldest: " + who(recipe.participants().get(0)) : "");
+    };
+  }
+
+  private static String count(int number, String noun) {
+    return number + " " + noun + (number == 1 ? "" : "s");
+  }
+
+  /** The best name that is known for the process of a participant; not escaped yet. */
+  public static String who(Participant one) {
+    if (one.mode().equals("shedlock")) {
+      String[] timeAndHost = value(one.key().value()).split(" ", 2);
+      return timeAndHost[1] + " (ShedLock, at most " + timeAndHost[0] + ")";
+    }
+    return one.identity()
+        .map(RecipeText::process)
+        .orElseGet(
+            () ->
+                one.key().value().isEmpty() || isInternal(one.key().value())
+                    ? "session " + one.session().hex()
+                    : value(one.key().value()));
+  }
+
+  private static String process(Identity identity) {
+    String place =
+        "process "
+            + identity.process()
+            + (identity.host().isEmpty() ? "" : " on " + identity.host());
+    String instance = identity.instance();
+    boolean isDefault = instance.isEmpty() || instance.contains("process " + identity.process());
+    String names = (identity.application() + (isDefault ? "" : " " + instance)).strip();
+    return names.isEmpty() ? place : names + " (" + place + ")";
+  }
+
+  private static String value(Bytes bytes) {
+    String text = Printable.of(bytes);
+    return text.codePointCount(0, text.length()) <= VALUE_CHARS_MAX
+        ? text
+        : text.substring(0, text.offsetByCodePoints(0, VALUE_CHARS_MAX - 3)) + "...";
+  }
+
+  /** A heading, and one row for each participant. */
+  public String details(Recipe recipe) {
+    StringBuilder text = new StringBuilder();
+    text.append(
+        Printable.of(kind(recipe.kinds()) + " " + recipe.id().name() + ": " + state(recipe)));
+    text.append('\n');
+    if (recipe.kinds().size() > 1) {
+      text.append("Its keys do not tell its kind: ")
+          .append(
+              recipe.kinds().stream().map(RecipeKind::label).collect(Collectors.joining(" or ")))
+          .append(". In a lock or election, the first row holds.\n");
+    }
+    if (recipe instanceof Recipe.Queue queue && queue.oldest().isPresent()) {
+      Recipe.Item oldest = queue.oldest().get();
+      text.append(Printable.of("Oldest item: " + oldest.id()))
+          .append(", deliveries: " + oldest.deliveries() + "\n");
+    }
+    if (!recipe.isComplete()) {
+      text.append("It has more keys than were read, so rows can be missing, the holder's too.\n");
+    }
+    Rows rows =
+        new Rows(
+            "ROLE",
+            "PROCESS",
+            "SESSION",
+            "TOKEN",
+            "REQUESTED",
+            "HELD SINCE",
+            "VALUE",
+            "ASKED TO RELEASE");
+    for (Participant one : recipe.participants()) {
+      rows.add(
+          role(recipe.kinds(), one),
+          one.identity().map(RecipeText::process).orElse(""),
+          one.session().isNone() ? "" : one.session().hex(),
+          Long.toString(one.token()),
+          recipe instanceof Recipe.Queue ? "" : ago(one.requestedAt()),
+          ago(one.heldSince()),
+          ownValue(one),
+          asked(one));
+    }
+    return text + rows.text(hasBorders);
+  }
+
+  /** Without what the other columns say already. */
+  private static String ownValue(Participant one) {
+    Bytes value = one.key().value();
+    if (one.mode().equals("item")) {
+      return value.utf8();
+    }
+    boolean isInstance =
+        one.identity().filter(id -> id.instance().equals(value.utf8())).isPresent();
+    return isInstance || isInternal(value) ? "" : value(value);
+  }
+
+  private static boolean isInternal(Bytes value) {
+    return value.startsWith(KeyParts.PERMITS) || value.equals(KeyParts.DOWNGRADED);
+  }
+
+  private static String asked(Participant one) {
+    return one.releaseRequest()
+        .map(request -> value(Bytes.of(request.reason())) + (one.isForced() ? " (forced)" : ""))
+        .orElse("");
+  }
+
+  private static String role(List<RecipeKind> kinds, Participant one) {
+    boolean holds = one.role() == Participant.Role.HOLDER;
+    String role = one.role().name().toLowerCase(Locale.ROOT);
+    return switch (kinds.get(0)) {
+      case ELECTION -> holds ? "leader" : "candidate";
+      case SERVICE -> "instance";
+      case SEMAPHORE -> role + " (" + count(one.permits(), "permit") + ")";
+      case READ_WRITE_LOCK -> role + " (" + one.mode() + ")";
+      case QUEUE ->
+          holds
+              ? "handler"
+              : (one.role() == Participant.Role.WAITER ? "waiting " : "") + one.mode();
+      case LOCK, GROUP, DOUBLE_BARRIER -> role;
+    };
+  }
+
+  /** A heading for each session, and one row for each of its places. */
+  public String sessions(List<SessionView> sessions) {
+    return sessions.stream().map(this::session).collect(Collectors.joining("\n"));
+  }
+
+  private String session(SessionView session) {
+    String heading =
+        "session "
+            + session.lease().hex()
+            + session
+                .identity()
+                .map(id -> " of " + process(id) + ", started " + started(id))
+                .orElse("")
+            + ": %ds of %ds left"
+                .formatted(session.remaining().toSeconds(), session.ttl().toSeconds());
+    Rows rows = new Rows("NAME", "KIND", "ROLE", "REQUESTED");
+    for (SessionView.Place place : session.places()) {
+      Participant one = place.participant();
+      rows.add(
+          place.recipe().name(),
+          kind(place.kinds()),
+          role(place.kinds(), one),
+          ago(one.requestedAt()));
+    }
+    return Printable.of(heading)
+        + "\n"
+        + rows.text(hasBorders)
+        + (session.isComplete() ? "" : "It can have more places; --id shows up to 1000 recipes.\n");
+  }
+
+  private static Instant started(Identity identity) {
+    return identity.started().truncatedTo(ChronoUnit.SECONDS);
+  }
+
+  /** One row for each letter. */
+  public String deadLetters(List<DeadItem> letters) {
+    Rows rows = new Rows("ID", "DELIVERIES", "PUT", "BYTES", "PAYLOAD");
+    for (DeadItem letter : letters) {
+      rows.add(
+          letter.item().id(),
+          Long.toString(letter.item().deliveries()),
+          ago(letter.item().putAt()),
+          Integer.toString(letter.payloadBytes()),
+          value(letter.payload()));
+    }
+    return rows.text(hasBorders);
+  }
+
+  private String ago(Optional<Instant> time) {
+    return time.map(this::ago).orElse("");
+  }
+
+  /** In its two greatest units. The clock of another host can be ahead. */
+  private String ago(Instant time) {
+    Duration age = time.isAfter(now) ? Duration.ZERO : Duration.between(time, now);
+    if (age.toDays() > 0) {
+      return age.toDays() + "d" + age.toHoursPart() + "h ago";
+    } else if (age.toHours() > 0) {
+      return age.toHours() + "h" + age.toMinutesPart() + "m ago";
+    }
+    return (age.toMinutes() > 0 ? age.toMinutes() + "m" : "") + age.toSecondsPart() + "s ago";
+  }
+}
