@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 
 /** Headless Chromium, through the WebDriver protocol. Each action waits for its element. */
 final class Browser implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration PATIENCE =
+      Duration.ofSeconds(Long.getLong("cornerstone.browser.seconds", 120));
   private static final Pattern PORT = Pattern.compile("started successfully on port ([0-9]+)\\.");
   private static final List<String> FLAGS =
       List.of(

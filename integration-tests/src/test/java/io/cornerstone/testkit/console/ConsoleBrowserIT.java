@@ -9,6 +9,7 @@ import io.cornerstone.client.auth.Permission;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.CoordinatedQueue;
 import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.lock.Mutex;
 import io.cornerstone.recipes.queue.QueueOptions;
@@ -66,27 +67,46 @@ class ConsoleBrowserIT {
     cluster.close();
   }
 
+  private Coordinator instance(String name) {
+    return Coordinator.of(
+        client, CoordinatorOptions.DEFAULT.withInstanceName(name).withSessionTtl(TTL));
+  }
+
+  private Mutex mutex(Coordinator instance, String name, String description) {
+    cluster.await("a session", () -> instance.sessions().current().isPresent());
+    return new Mutex(instance.sessions().current().orElseThrow(), name, description);
+  }
+
+  @Test
+  void aLockOfAProcessThatDoesNotDescribeItselfIsFound() {
+    try (Session session = Session.open(client, TTL).join()) {
+      new Mutex(session, "plain", "an old process").acquire().join();
+      browser.open(console.url(), "locks?prefix=plain");
+      browser.click("plain");
+      browser.awaitText("main", "probably", session.leaseId().hex(), "an old process");
+    }
+  }
+
   private String value(String key) {
     return client.kv().get(key).join().first().orElseThrow().value().utf8();
   }
 
   @Test
   void aLockChangesHandsAndThePageFollows() {
-    try (Session first = Session.open(client, TTL).join();
-        Session second = Session.open(client, TTL).join()) {
-      Hold hold = new Mutex(first, "report", "anna").acquire().join();
+    try (Coordinator anna = instance("anna");
+        Coordinator bert = instance("bert")) {
+      Hold hold = mutex(anna, "report", "sales").acquire().join();
       browser.open(console.url(), "locks?prefix=report");
       browser.click("report");
-      browser.awaitText("tbody", "Holds", "anna");
-      CompletableFuture<Hold> next = new Mutex(second, "report", "bert").acquire();
-      browser.awaitText("tbody", "Holds", "anna", "Waits", "bert");
+      browser.awaitText("tbody", "anna", "Holds", "sales");
+      CompletableFuture<Hold> next = mutex(bert, "report", "stock").acquire();
+      browser.awaitText("tbody", "anna", "Holds", "bert", "Waits");
 
       hold.onReleaseRequested(request -> hold.close());
       browser.click("Ask to release");
       browser.type("grace", "600" + ENTER);
-      browser.awaitText("tbody tr:first-child", "Holds", "bert");
-      browser.awaitText(
-          "[aria-label^=Hand-overs] tbody", first.leaseId().hex(), second.leaseId().hex());
+      browser.awaitText("tbody tr:first-child", "bert", "Holds");
+      browser.awaitText("[aria-label^=Hand-overs] tbody", "anna", "bert");
       next.join().release().join();
       browser.awaitText("main", "It is free", "nobody");
     }
@@ -192,15 +212,15 @@ class ConsoleBrowserIT {
         .kv()
         .put(Bytes.of("markup/").concat(Bytes.fromHex("ff00")), Bytes.fromHex("00ff3c"))
         .join();
-    try (Session session = Session.open(client, TTL).join()) {
-      new Mutex(session, "<i>lock", markup).acquire().join();
+    try (Coordinator holder = instance("<i>name")) {
+      mutex(holder, "<i>lock", markup).acquire().join();
       browser.open(console.url(), "keys?prefix=markup/");
       browser.click("\\xff\\x00");
       browser.awaitText(".value", "00 ff 3c", "..<");
       browser.click(markup);
       assertShowsAsText(".value", "<script>window.ran=1</script>" + markup);
       browser.click("Locks");
-      assertShowsAsText("tbody", "<i>lock", markup);
+      assertShowsAsText("tbody", "<i>lock", "<i>name", markup);
       browser.click("<i>lock");
       assertShowsAsText("main", "<i>lock", "Holds", markup);
     }

@@ -82,7 +82,10 @@ final class DemoShop implements AutoCloseable {
 
   private Coordinator instance(String name) {
     CoordinatorOptions options =
-        CoordinatorOptions.DEFAULT.withInstanceName(name).withCloseTimeout(Duration.ofSeconds(1));
+        CoordinatorOptions.DEFAULT
+            .withApplicationName("shop")
+            .withInstanceName(name)
+            .withCloseTimeout(Duration.ofSeconds(1));
     Coordinator instance = Coordinator.of(client, options);
     instances.add(instance);
     return instance;
@@ -143,8 +146,8 @@ final class DemoShop implements AutoCloseable {
         () -> {
           while (!threads.isShutdown()) {
             try {
-              step.run();
               pause(100);
+              step.run();
             } catch (Exception e) {
               LOG.debug("a step of the demonstration has failed", e);
             }

@@ -162,7 +162,9 @@ public final class Viewer implements AutoCloseable {
     }
     try {
       Watches running = watches;
-      if (Math.abs(clock.millis() - probedAt) >= PROBE_MILLIS || running == null) {
+      if (Math.abs(clock.millis() - probedAt) >= PROBE_MILLIS
+          || running == null
+          || running.isOver()) {
         probedAt = clock.millis();
         probe();
         problem = null;

@@ -33,7 +33,7 @@ final class RecipeCalls {
     Page<Recipe> page =
         new RecipeLists(viewer, request.text("prefix"))
             .recipes(
-                recipe -> kinds.contains(recipe.kinds().get(0).label()),
+                recipe -> recipe.kinds().stream().anyMatch(kind -> kinds.contains(kind.label())),
                 request.text("from"),
                 !request.text("thorough").isEmpty());
     return RecipeJson.of(page, recipe -> RecipeJson.of(recipe, LISTED_PARTICIPANTS_MAX));

@@ -12,11 +12,11 @@ import { asKey, kindBadge, recipeLink, since, valueOf, whoLink } from './recipe-
 
 /**
  * @param {Recipe} recipe
- * @param {string} role
+ * @param {string | undefined} role undefined for all
  * @param {number} total
  */
 function names({ participants }, role, total) {
-  const shown = participants.filter((one) => one.role === role);
+  const shown = participants.filter((one) => role === undefined || one.role === role);
   const rest = total - shown.length;
   return total === 0 ? muted('none') : [
     shown.map((one, index) => [index > 0 && ', ', whoLink(one)]),
@@ -57,7 +57,7 @@ export const FAMILIES = {
     columns: (/** @type {number} */ now) => /** @type {Column[]} */ ([
       NAME, KIND, holders('Held by'),
       { title: 'Waiting, in order', cell: (recipe) => names(recipe, 'waiter', recipe.waiterCount) },
-      asked('Holder asked', now),
+      asked('Holder’s request', now),
     ]),
   },
   elections: {
@@ -67,7 +67,7 @@ export const FAMILIES = {
     columns: (/** @type {number} */ now) => /** @type {Column[]} */ ([
       NAME, KIND, holders('Leader'),
       { title: 'Standing by, in order', cell: (recipe) => names(recipe, 'waiter', recipe.waiterCount) },
-      asked('Leader campaigned', now),
+      asked('Leader’s candidacy', now),
     ]),
   },
   queues: {
@@ -114,6 +114,11 @@ export function listPage(context, section) {
       const content = table(rows, ({ name, shape }) => `${shape} ${name}`, family.columns(context.now()), '');
       return rows.length === 0 ? [] : section === 'recipes' ? card(family.title, '', content) : h('section.card', {}, content);
     });
+    const unsure = page.items.filter(({ kind }) => !families.some(({ kinds }) => kinds.includes(kind)));
+    if (unsure.length > 0) {
+      cards.push(card(`May be ${title.toLowerCase()} too`, 'Their processes do not describe themselves',
+        table(unsure, ({ name }) => name, [NAME, KIND, { title: 'Processes, oldest first', cell: (recipe) => names(recipe, undefined, recipe.participantCount) }], '')));
+    }
     const none = page.next
       ? 'None in the part of the store that this page has searched. Go to the next page, or enter the start of a name.'
       : `No ${title.toLowerCase()} ${prefix ? `start with “${prefix}”` : 'are in use that you can read'}.`;

@@ -77,7 +77,7 @@ export const whoLink = (one) => (one.session ? h('a', { href: address('session',
 export function who(one) {
   const { application, instance, host, process } = one.identity ?? {};
   const details = [instance && application, host, process && `pid ${process}`].filter(Boolean).join(' · ');
-  return [whoLink(one), details && !instance?.startsWith(`process ${process}`) ? h('small', {}, short(details)) : application && h('small', {}, short(application))];
+  return [whoLink(one), details && !instance?.startsWith(`process ${process}`) ? h('small.process', {}, short(details)) : application && h('small', {}, short(application))];
 }
 
 /**

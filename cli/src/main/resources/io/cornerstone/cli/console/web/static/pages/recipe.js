@@ -12,7 +12,7 @@ import { Timeline } from './timeline.js';
 /** @typedef {import('./recipe-parts.js').Participant} Participant */
 
 const WORDS = {
-  locks: { list: 'Holder and waiters, in order', none: 'It is free: no process holds it or waits for it.', value: 'Description', asked: 'Asked', held: 'Held for', release: 'Ask to release' },
+  locks: { list: 'Holder and waiters, in order', none: 'It is free: no process holds it or waits for it.', value: 'Description', asked: 'Requested', held: 'Held for', release: 'Ask to release' },
   elections: { list: 'Leader and candidates, in order', none: 'There is no candidate.', value: 'Value', asked: 'Campaigned', held: 'Leads for', release: 'Ask to resign' },
   services: { list: 'Members', none: 'There are no members.', value: 'Value', asked: 'Joined', held: '', release: '' },
 };
@@ -68,6 +68,8 @@ export function recipePage(context, section) {
     render: () => [
       head(id.name, [h('a', { href: address(section) }, FAMILIES[section].title), ' › ', recipe ? kindBadge(recipe) : badge('Not in use'),
         recipe?.permits ? ` with ${count(recipe.permits, 'permit')}` : ''], keysLink(id.name)),
+      recipe?.possibleKinds && recipe.holderCount === 0 && h('p.muted', {},
+        'These processes do not describe themselves, and their keys fit several recipes. If this is a lock or an election, the first one holds it and the others wait.'),
       card(words.list, '', participants(), recipe && (!recipe.complete || recipe.participantCount > recipe.participants.length)
         && h('footer', {}, `The first ${recipe.participants.length} of ${recipe.complete ? '' : 'more than '}${number(recipe.participantCount)}.`)),
       hasHolders && timeline.render(context.now()),
