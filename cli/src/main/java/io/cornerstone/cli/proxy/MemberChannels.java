@@ -1,6 +1,7 @@
 package io.cornerstone.cli.proxy;
 
 import com.google.protobuf.ByteString;
+import io.cornerstone.cli.proxy.upstream.ResponseLimit;
 import io.cornerstone.cli.proxy.upstream.Upstream;
 import io.cornerstone.cli.proxy.upstream.Upstreams;
 import io.cornerstone.client.TlsFiles;
@@ -53,8 +54,13 @@ final class MemberChannels {
     EventLoops dialing =
         dialsTls ? loops.withTls(dialer(settings, scheduler).credentials(serverName)) : loops;
     ByteString namespace = ByteString.copyFromUtf8(settings.namespace);
+    ResponseLimit limit =
+        new ResponseLimit(
+            settings.memory(),
+            settings.responseBytesMax,
+            settings.clientLimits.requestBytesMax() + ProxyServices.MESSAGE_OVERHEAD_BYTES);
     Upstreams members =
-        new Upstreams(url -> new Upstream(url, channel(settings, dialing, url), namespace));
+        new Upstreams(url -> new Upstream(url, channel(settings, dialing, url, limit), namespace));
     members.set(
         settings.endpoints.stream()
             .map(endpoint -> Endpoints.withScheme(Endpoints.clean(endpoint), hasTls))
@@ -63,13 +69,14 @@ final class MemberChannels {
     return members;
   }
 
-  private static ManagedChannel channel(ProxyConfig.Settings settings, EventLoops loops, URI url) {
+  private static ManagedChannel channel(
+      ProxyConfig.Settings settings, EventLoops loops, URI url, ResponseLimit limit) {
     NettyChannelBuilder builder =
         loops
             .channel(url, CONNECT_TIMEOUT)
             .disableServiceConfigLookUp()
             .flowControlWindow(WINDOW_BYTES)
-            .maxInboundMessageSize(settings.responseBytesMax);
+            .intercept(limit);
     if (!settings.pingInterval.isZero()) {
       builder
           .keepAliveTime(settings.pingInterval.toNanos(), TimeUnit.NANOSECONDS)

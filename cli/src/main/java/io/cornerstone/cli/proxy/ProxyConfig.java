@@ -7,6 +7,7 @@ import io.cornerstone.client.TlsFiles;
 import io.cornerstone.client.internal.address.EndpointSpec;
 import io.cornerstone.server.LimitConfig;
 import io.cornerstone.server.TlsConfig;
+import io.cornerstone.server.env.MemoryBudget;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,6 +51,10 @@ public final class ProxyConfig {
     String resolverPrefix = "";
     Duration resolverTtl = Duration.ZERO;
     Optional<Credentials> credentials = Optional.empty();
+
+    MemoryBudget memory() {
+      return MemoryBudget.of(clientLimits.memoryBudgetBytes());
+    }
 
     Settings copy() {
       try {
@@ -144,7 +149,7 @@ public final class ProxyConfig {
 
   /**
    * Sets the memory for recent events. A slow watcher that needs older ones gets them from a
-   * member. Default 32 MiB.
+   * member. Default 32 MiB; a quarter of the memory budget is the most that takes effect.
    */
   public ProxyConfig withBacklogBytesMax(long backlogBytesMax) {
     check(backlogBytesMax >= 0, "backlogBytesMax must not be negative");
@@ -153,7 +158,7 @@ public final class ProxyConfig {
 
   /**
    * Sets the limits for clients. The proxy uses the size of requests, which should be that of the
-   * members, the calls per connection, and the settings for pings.
+   * members, the calls per connection, the settings for pings, and the memory budget.
    */
   public ProxyConfig withClientLimits(LimitConfig clientLimits) {
     return with(changed -> changed.clientLimits = requireNonNull(clientLimits, "clientLimits"));

@@ -25,7 +25,10 @@ import io.cornerstone.protocol.MemberListResponse;
 import io.cornerstone.protocol.RangeStreamResponse;
 import io.cornerstone.protocol.WatchGrpc;
 import io.cornerstone.server.env.Clock;
+import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.env.Scheduler;
+import io.cornerstone.server.rpc.budget.LargeResponses;
+import io.cornerstone.server.rpc.budget.RequestBudget;
 import io.grpc.CallOptions;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -43,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 /** Decides how each method is served, and connects the metrics. */
 final class ProxyServices {
   /** Allowance on top of the maximum request size, as at a member. */
-  private static final int MESSAGE_OVERHEAD_BYTES = 512 << 10;
+  static final int MESSAGE_OVERHEAD_BYTES = 512 << 10;
 
   private static final List<ServiceDescriptor> SERVICES =
       List.of(
@@ -76,6 +79,8 @@ final class ProxyServices {
   private final Upstreams members;
   private final NewestRevision newest = new NewestRevision();
   private final ProxyMetrics metrics;
+  private final RequestBudget requests;
+  private final LargeResponses responses;
   private final RangeCache cache;
   private final OrderedReads reads;
   private final SharedWatches watches;
@@ -86,9 +91,13 @@ final class ProxyServices {
 
   ProxyServices(
       ProxyConfig.Settings settings, Upstreams members, Scheduler scheduler, Clock clock) {
+    MemoryBudget memory = settings.memory();
     this.members = members;
+    this.requests = new RequestBudget(memory);
+    this.responses = new LargeResponses(memory);
     this.metrics = new ProxyMetrics(clock);
-    this.cache = new RangeCache(settings.cacheAgeMax, clock::monotonicNanos);
+    this.cache =
+        new RangeCache(settings.cacheAgeMax, clock::monotonicNanos, memory.totalBytes() / 8);
     this.reads = new OrderedReads(members, newest, cache, settings.strictOrdering);
     this.watches =
         new SharedWatches(
@@ -97,7 +106,7 @@ final class ProxyServices {
             scheduler.serial("proxy-watch"),
             new SharedWatches.Options(
                 settings.clientLimits.requestBytesMax() + MESSAGE_OVERHEAD_BYTES,
-                settings.backlogBytesMax,
+                Math.min(settings.backlogBytesMax, memory.totalBytes() / 4),
                 settings.progressInterval));
     this.keepAlives = new KeepAlives(members, newest, scheduler.serial("proxy-lease"));
   }
@@ -147,7 +156,8 @@ final class ProxyServices {
                       ? Wire.raw(method)
                       : Wire.lenient(method))
           .forEach(method -> definition.addMethod(method, handler(method)));
-      definitions.add(ServerInterceptors.intercept(definition.build(), metrics.calls()));
+      definitions.add(
+          ServerInterceptors.intercept(definition.build(), responses, requests, metrics.calls()));
     }
     return definitions;
   }

@@ -5,7 +5,7 @@ import io.cornerstone.server.LimitConfig;
 import io.cornerstone.server.env.MemoryBudget;
 
 /** Converts the flags for limits of requests and connections, and for warnings about slow ones. */
-final class LimitSettings {
+public final class LimitSettings {
   private static final long REQUEST_BYTES_LIMIT = (1 << 30) - 1;
 
   /** The heap that the program needs without any data. */
@@ -30,7 +30,7 @@ final class LimitSettings {
   }
 
   /** The program has the heap to itself, so its default leaves only a quarter to the collector. */
-  private static long memoryBudget(long flag) {
+  public static long memoryBudget(long flag) {
     final long free = Runtime.getRuntime().maxMemory() - OWN_HEAP_BYTES;
     return flag == 0 ? Math.max(MemoryBudget.BYTES_MIN, free / 4 * 3) : flag;
   }

@@ -37,11 +37,7 @@ record Head(long indexRevision, String ownKey, List<String> queue) {
   static Head read(StoreView view, long memberId) {
     List<KeyValue> keys = view.entries(Layout.HEAD, Layout.HEAD, KEYS_MAX);
     return new Head(
-        keys.stream()
-            .filter(kv -> kv.getKey().equals(bytes(Layout.INDEX)))
-            .mapToLong(KeyValue::getModRevision)
-            .findAny()
-            .orElse(0),
+        view.modRevision(Layout.INDEX), // Keys of v3 clients may come before it in the list.
         Layout.WAITING + Long.toHexString(memberId),
         keys.stream()
             .sorted(Comparator.comparingLong(KeyValue::getCreateRevision))

@@ -15,6 +15,7 @@ import io.cornerstone.server.env.Clock;
 import io.cornerstone.server.http.HttpCall;
 import io.cornerstone.server.http.HttpExtension;
 import io.cornerstone.server.member.MemberApi;
+import io.cornerstone.server.mvcc.ReadAllowance;
 import io.cornerstone.server.raft.RaftStatus;
 import java.time.Duration;
 import java.util.List;
@@ -103,8 +104,15 @@ final class KeysEndpoint {
   }
 
   private List<Write> due() {
-    return StoreView.read(
-        member, view -> new Tree(view).expiries(clock.wallMillis(), WriteLoop.BATCH_WRITES_MAX));
+    try {
+      return due(WriteLoop.BATCH_WRITES_MAX);
+    } catch (ReadAllowance.ExceededException e) {
+      return due(1); // A v3 client has written very long keys among the deadlines.
+    }
+  }
+
+  private List<Write> due(int limit) {
+    return StoreView.read(member, view -> new Tree(view).expiries(clock.wallMillis(), limit));
   }
 
   private CompletableFuture<Integer> remove(List<Write> due) {

@@ -101,6 +101,12 @@ final class StoreView implements Keys {
     return found.isEmpty() ? 0 : found.get(0).getCreateRevision();
   }
 
+  /** Returns the revision of the last change of a key; 0 if it does not exist. */
+  long modRevision(String key) {
+    List<KeyValue> found = run(from(key).setKeysOnly(true));
+    return found.isEmpty() ? 0 : found.get(0).getModRevision();
+  }
+
   private RangeRequest.Builder from(String key) {
     return RangeRequest.newBuilder()
         .setKey(ByteString.copyFromUtf8(key))

@@ -18,6 +18,7 @@ import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.server.http.HttpCall;
 import io.cornerstone.server.http.HttpExtension;
 import io.cornerstone.server.member.MemberApi;
+import io.cornerstone.server.member.MemberLimits;
 import io.cornerstone.server.watch.WatchSink;
 import io.cornerstone.server.watch.WatchStream;
 import java.time.Duration;
@@ -51,7 +52,7 @@ public final class V2Api implements HttpExtension {
   private final KeysEndpoint keys;
   private final MembersEndpoint members;
   private final SerialExecutor timer;
-  private final Semaphore room = new Semaphore(ADMITTED_BYTES_MAX);
+  private final Semaphore room;
   private @Nullable WatchStream headWatch; // Belongs to the timer.
 
   private interface Handler {
@@ -61,6 +62,10 @@ public final class V2Api implements HttpExtension {
 
   private V2Api(Host host, ServerConfig config, Clock clock) {
     this.member = host.member();
+    MemberLimits limits = member.limits();
+    long share =
+        Math.max(limits.memory().requestBytes(), REQUEST_BYTES + 2L * limits.requestBytesMax());
+    this.room = new Semaphore((int) Math.min(ADMITTED_BYTES_MAX, share));
     this.replies = new Replies(member);
     this.logins = new BasicLogins(host);
     this.stats = new Stats(host, config.name(), clock);

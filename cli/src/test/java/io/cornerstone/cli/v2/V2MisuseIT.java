@@ -17,6 +17,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The v2 API with v3 clients that change its keys, and with unusual HTTP clients. */
 @Timeout(300)
@@ -62,6 +64,16 @@ class V2MisuseIT {
     http.ok("PUT /short ttl=0");
     Waits.until("the key has expired", () -> http.send("GET /short").status() == 404);
     assertThat(http.ok("GET /d").node().getAsJsonArray("nodes")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"deadlines/!", "deadlines/00000000000000000001x", "head/a"})
+  void keysOfV3ClientsDoNotBlockTheExpiry(String prefix) {
+    http.ok("PUT /first value=x");
+    V2Http.inParallel(
+        300, i -> v3.kv().put(Bytes.of(Layout.ROOT + prefix + i), Bytes.of("")).join());
+    http.ok("PUT /short ttl=0");
+    Waits.until("the key has expired", () -> http.send("GET /short").status() == 404);
   }
 
   private void putNotUtf8(String prefix) {

@@ -3,6 +3,7 @@ package io.cornerstone.testkit.cluster;
 import io.cornerstone.server.AccessConfig;
 import io.cornerstone.server.ClusterConfig;
 import io.cornerstone.server.ServerConfig;
+import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.testkit.host.Directories;
 import io.cornerstone.testkit.host.Fronts;
 import io.cornerstone.testkit.host.JvmFlags;
@@ -62,7 +63,8 @@ final class JvmMembers implements MemberGroup {
   }
 
   private JvmMember add(MemberAddress address, Map<String, List<URI>> founders) {
-    ServerConfig config = cluster.server().apply(JvmFlags.apply(cluster.flags(), DEFAULTS));
+    ServerConfig config =
+        withBudget(cluster.server().apply(JvmFlags.apply(cluster.flags(), DEFAULTS)));
     List<URI> peerUrls = List.of(URI.create(address.peerUrl()));
     ServerConfig plain =
         config
@@ -84,6 +86,16 @@ final class JvmMembers implements MemberGroup {
         new JvmMember(cluster.tls() ? MemberTls.config(plain) : plain, new MemberFaults(world));
     members.add(member);
     return member;
+  }
+
+  /** The members share the default budget of one. A member that joins later counts as one more. */
+  private ServerConfig withBudget(ServerConfig config) {
+    long each =
+        MemoryBudget.ofHeap().totalBytes() / Math.max(cluster.members(), members.size() + 1);
+    return config.limits().memoryBudgetBytes() != 0
+        ? config
+        : config.withLimits(
+            config.limits().withMemoryBudgetBytes(Math.max(MemoryBudget.BYTES_MIN, each)));
   }
 
   World world() {

@@ -2,12 +2,21 @@ package io.cornerstone.testkit.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.env.ServerLog;
 import org.junit.jupiter.api.Test;
 
 /** The log of members in this JVM. */
 class JvmMemberIT {
   private static final ServerLog LOG = ServerLog.of(JvmMemberIT.class);
+
+  @Test
+  void theMembersShareTheDefaultMemoryBudget() {
+    try (TestCluster cluster = TestCluster.start(2, config -> config)) {
+      assertThat(String.join("\n", cluster.member(0).lastOutput(1000)))
+          .contains("memory-budget-bytes=" + MemoryBudget.ofHeap().totalBytes() / 2);
+    }
+  }
 
   @Test
   void eachClusterReportsTheLinesOfItsOwnMembers() {

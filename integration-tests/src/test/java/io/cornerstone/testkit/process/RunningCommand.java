@@ -167,7 +167,8 @@ final class RunningCommand implements AutoCloseable {
     }
   }
 
-  private String printed() {
+  /** Returns both streams so far. */
+  String printed() {
     return read(out) + read(err);
   }
 

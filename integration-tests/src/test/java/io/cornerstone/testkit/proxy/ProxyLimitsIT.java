@@ -9,11 +9,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
+import io.cornerstone.protocol.DeleteRangeRequest;
 import io.cornerstone.protocol.LeaseGrpc;
 import io.cornerstone.protocol.LeaseKeepAliveRequest;
 import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.protocol.TxnRequest;
 import io.cornerstone.protocol.WatchGrpc;
+import io.cornerstone.server.LimitConfig;
+import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.testkit.cluster.TestPorts;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
@@ -71,6 +74,28 @@ class ProxyLimitsIT extends ProxyFixture {
     assertThat(eventsUntil(sameFeed, chain.direct().put("b", ""))).hasSize(1);
     assertThat(eventsUntil(sameLink, chain.direct().put("z", ""))).hasSize(1);
     assertThat(affected.awaitEnd().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
+  }
+
+  @Test
+  void theProxyKeepsToABudgetThatIsSmallerThanTheMembers() {
+    LimitConfig limits = LimitConfig.DEFAULT.withMemoryBudgetBytes(MemoryBudget.BYTES_MIN);
+    Chain chain = chain(ONE, CACHING.withClientLimits(limits));
+    for (int i = 0; i < 4; i++) {
+      chain.direct().put("a" + i, "x".repeat(1_200_000));
+    }
+    assertThatThrownBy(() -> chain.client().read("a", "b"))
+        .hasMessageContainingAll("RESOURCE_EXHAUSTED", "memory-budget-bytes=16777216");
+    var plain = chain.client().watch(range("a", "b"));
+    var previous = chain.client().watch(range("a", "b").setPrevKv(true));
+
+    DeleteRangeRequest.Builder all =
+        DeleteRangeRequest.newBuilder()
+            .setKey(RawClient.bytes("a"))
+            .setRangeEnd(RawClient.bytes("b"));
+    long revision = chain.direct().kv().deleteRange(all.build()).getHeader().getRevision();
+
+    assertThat(eventsUntil(plain, revision)).hasSize(4);
+    assertThat(previous.awaitEnd().getDescription()).contains("memory-budget-bytes=16777216");
   }
 
   /** The proxy adds 14 bytes to the key for its check, and 2 more with the start revision. */

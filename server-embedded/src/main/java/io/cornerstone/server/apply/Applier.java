@@ -63,6 +63,9 @@ public final class Applier {
   /** The estimated heap of a lease: in the lessor, in its queues, and in the engine. */
   private static final int LEASE_BYTES = 160;
 
+  /** The heap of a lease in a list of ids, and in the response. */
+  private static final int LISTED_LEASE_BYTES = 64;
+
   private final Engine engine;
   private final MvccStore store;
   private final Lessor lessor;
@@ -439,7 +442,8 @@ public final class Applier {
    *
    * @throws RefusedException if the caller may not read all keys that are attached to them
    */
-  public List<Long> leases(Identity caller) {
+  public List<Long> leases(Identity caller, ReadAllowance allowance) {
+    allowance.take(leaseCount * LISTED_LEASE_BYTES);
     final List<Long> ids = List.copyOf(lessor.leases());
     if (access.state().isEnabled()) {
       check(caller).readLeases(ids);

@@ -1,6 +1,7 @@
 package io.cornerstone.server.consensus;
 
 import io.cornerstone.protocol.batch.Wakeups;
+import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.server.peer.MessageSize;
 import io.cornerstone.server.raft.Message;
@@ -29,7 +30,9 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class Inbox {
   static final int MESSAGES_MAX = 4096;
-  static final long MESSAGE_BYTES_MAX = 128L << 20;
+
+  /** Votes, heartbeats and single small commands are limited by their number alone. */
+  private static final int SMALL_BYTES_MAX = 1024;
 
   /** A message and the member that sent it. */
   record Received(long from, Message message) {}
@@ -46,7 +49,10 @@ final class Inbox {
   private final Runnable turnHere = this::turnHere;
   private volatile boolean hasInput;
 
-  Inbox(SerialExecutor executor, Runnable turn) {
+  private final MemoryBudget memory;
+
+  Inbox(SerialExecutor executor, Runnable turn, MemoryBudget memory) {
+    this.memory = memory;
     this.executor = executor;
     this.turn = turn;
   }
@@ -65,10 +71,11 @@ final class Inbox {
     for (Message message : batch) {
       final long bytes = MessageSize.of(message);
       final boolean tooMany = messageCount.incrementAndGet() > MESSAGES_MAX;
-      if (messageBytes.addAndGet(bytes) > MESSAGE_BYTES_MAX || tooMany) {
+      final long total = messageBytes.addAndGet(bytes);
+      if ((bytes > SMALL_BYTES_MAX && total > bytes && total > memory.queueBytes()) || tooMany) {
         messageCount.decrementAndGet();
         messageBytes.addAndGet(-bytes);
-        break;
+        continue;
       }
       messages.add(new Received(from, message));
     }

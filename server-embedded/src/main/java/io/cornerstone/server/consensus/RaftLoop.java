@@ -99,7 +99,7 @@ public final class RaftLoop {
     this.meter = seams.meter();
     this.clock = seams.clock();
     this.requests = requests;
-    this.inbox = new Inbox(executor, this::turn);
+    this.inbox = new Inbox(executor, this::turn, options.memory());
     this.core = startCore(seams, options, opened);
     final ApplyLoop.ConfigListener configListener = this::configApplied;
     this.writer =

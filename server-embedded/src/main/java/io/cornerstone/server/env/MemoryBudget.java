@@ -111,6 +111,14 @@ public final class MemoryBudget {
     return share(Share.PEER);
   }
 
+  /**
+   * A queue of messages from or to other members. It has no share of its own, since its content is
+   * on the way from or to the log and the pending commands, of up to two members.
+   */
+  public long queueBytes() {
+    return Math.min(2 * pendingBytes() + peerBytes(), 128 * MIB);
+  }
+
   /** Blocks of the store that were read recently. */
   public long cacheBytes() {
     return Math.min(totalBytes / 32, 32 * MIB);

@@ -1,5 +1,6 @@
 package io.cornerstone.server.http;
 
+import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelFutureListener;
@@ -202,20 +203,24 @@ public final class Exchange {
 
   /** Sends a complete response with additional headers. */
   void respond(int status, String contentType, String body, Map<String, String> headers) {
+    respond(status, contentType, utf8(body), headers);
+  }
+
+  /** Like the other {@code respond}, with a body on the heap. */
+  void respond(int status, String contentType, ByteBuf body, Map<String, String> headers) {
     if (hasBegun || hasEnded) {
       return;
     }
     hasBegun = true;
-    byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
     boolean isHead = request.method().equals(HttpMethod.HEAD);
     DefaultFullHttpResponse response =
         new DefaultFullHttpResponse(
             HttpVersion.HTTP_1_1,
             HttpResponseStatus.valueOf(status),
-            isHead ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(bytes));
+            isHead ? Unpooled.EMPTY_BUFFER : body);
     addHeaders(response, contentType);
     headers.forEach(response.headers()::set);
-    response.headers().set(HttpHeaderNames.CONTENT_LENGTH, bytes.length);
+    response.headers().set(HttpHeaderNames.CONTENT_LENGTH, body.readableBytes());
     end(response);
   }
 
@@ -234,10 +239,18 @@ public final class Exchange {
 
   /** Sends a chunk of a started response. */
   void piece(String text) {
+    piece(utf8(text));
+  }
+
+  /** Like the other {@code piece}, with bytes on the heap. */
+  void piece(ByteBuf bytes) {
     if (!hasEnded) {
-      byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-      context.writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(bytes)));
+      context.writeAndFlush(new DefaultHttpContent(bytes));
     }
+  }
+
+  private static ByteBuf utf8(String text) {
+    return Unpooled.wrappedBuffer(text.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Runs an action when all that was written so far is sent, or the connection is closed. */

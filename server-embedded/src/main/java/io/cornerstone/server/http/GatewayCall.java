@@ -3,8 +3,6 @@ package io.cornerstone.server.http;
 import com.google.gson.JsonObject;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import com.google.protobuf.util.JsonFormat;
-import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.rpc.budget.ClientSocket;
 import io.grpc.Attributes;
 import io.grpc.Context;
@@ -13,6 +11,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
+import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Objects;
@@ -30,14 +29,10 @@ import org.jspecify.annotations.Nullable;
  * @param <R> response message
  */
 final class GatewayCall<Q, R> extends ServerCall<Q, R> implements RequestBody {
-  private static final ServerLog log = ServerLog.of(GatewayCall.class);
   private static final long QUEUED_CHARS_MAX = 256 << 10;
   private static final int JSON_EXPANSION = 2;
   private static final Set<String> ENDLESS_METHODS =
       Set.of("etcdserverpb.Watch/Watch", "v3electionpb.Election/Observe");
-  private static final JsonFormat.Printer PRINTER =
-      JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
-
   private final MethodDescriptor<Q, R> method;
   private final Exchange exchange;
   private final Context.CancellableContext context;
@@ -52,7 +47,7 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> implements RequestBody {
   // Whether a request was received; relevant for methods with a single request.
   private boolean hasRequest;
   private boolean hasEnded;
-  private @Nullable String unaryResponse;
+  private @Nullable ByteBuf unaryResponse;
   private volatile boolean isCancelled;
 
   private GatewayCall(
@@ -234,13 +229,16 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> implements RequestBody {
 
   @Override
   public void sendMessage(R message) {
-    String json = print(message);
-    queuedChars.addAndGet(json.length());
+    ByteBuf json =
+        method.getType().serverSendsOneMessage()
+            ? JsonBuffer.print("", (Message) message, "")
+            : JsonBuffer.print("{\"result\":", (Message) message, "}\n");
+    queuedChars.addAndGet(json.readableBytes());
     exchange
         .loop()
         .execute(
             () -> {
-              queuedChars.addAndGet(-json.length());
+              queuedChars.addAndGet(-json.readableBytes());
               if (!hasEnded) {
                 respond(json);
               }
@@ -282,12 +280,12 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> implements RequestBody {
 
   // Responses, on the event loop.
 
-  private void respond(String json) {
+  private void respond(ByteBuf json) {
     if (method.getType().serverSendsOneMessage()) {
       unaryResponse = json;
     } else {
       exchange.begin(200, Exchange.JSON);
-      exchange.piece("{\"result\":" + json + "}\n");
+      exchange.piece(json);
     }
   }
 
@@ -297,9 +295,11 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> implements RequestBody {
     }
     if (!status.isOk()) {
       respondFailed(status);
-    } else if (method.getType().serverSendsOneMessage()) {
-      exchange.respond(200, Exchange.JSON, unaryResponse == null ? "{}" : unaryResponse);
+    } else if (unaryResponse != null) {
+      exchange.respond(200, Exchange.JSON, unaryResponse, Map.of());
       unaryResponse = null;
+    } else if (method.getType().serverSendsOneMessage()) {
+      exchange.respond(200, Exchange.JSON, "{}");
     } else {
       exchange.begin(200, Exchange.JSON);
       exchange.end();
@@ -324,15 +324,6 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> implements RequestBody {
       exchange.begin(httpStatus, Exchange.JSON);
       exchange.piece(line + "\n");
       exchange.end();
-    }
-  }
-
-  private static String print(Object message) {
-    try {
-      return PRINTER.print((Message) message);
-    } catch (InvalidProtocolBufferException e) {
-      log.error("cannot convert a response to JSON", e);
-      throw new IllegalStateException(e);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.cornerstone.server.http;
 
+import io.cornerstone.server.env.MemoryBudget;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
 import java.io.ByteArrayOutputStream;
 import java.util.Locale;
@@ -22,18 +23,21 @@ public final class HttpCall {
   private static final int SMALL_CHARS_MAX = 16 << 10;
 
   private final Exchange exchange;
+  private final MemoryBudget memory;
   private final AtomicLong unsentBytes; // Shared by all calls of the extension.
   private final CompletableFuture<Void> abandoned = new CompletableFuture<>();
   private byte[] body = new byte[0];
 
-  private HttpCall(Exchange exchange, AtomicLong unsentBytes) {
+  private HttpCall(Exchange exchange, AtomicLong unsentBytes, MemoryBudget memory) {
+    this.memory = memory;
     this.exchange = exchange;
     this.unsentBytes = unsentBytes;
   }
 
   /** Collects the body, whose size the connection limits, and then calls the extension. */
-  static RequestBody receive(Exchange exchange, HttpExtension extension, AtomicLong unsentBytes) {
-    HttpCall call = new HttpCall(exchange, unsentBytes);
+  static RequestBody receive(
+      Exchange exchange, HttpExtension extension, AtomicLong unsentBytes, MemoryBudget memory) {
+    HttpCall call = new HttpCall(exchange, unsentBytes, memory);
     exchange.onClosed(() -> call.abandoned.complete(null));
     ByteArrayOutputStream collected = new ByteArrayOutputStream();
     return new RequestBody() {
@@ -137,7 +141,7 @@ public final class HttpCall {
   private void write(String text, Runnable write) {
     if (text.length() <= SMALL_CHARS_MAX || exchange.hasEnded()) {
       write.run();
-    } else if (unsentBytes.get() >= UNSENT_BYTES_MAX) {
+    } else if (unsentBytes.get() >= Math.min(UNSENT_BYTES_MAX, memory.responseBytes())) {
       // Not 503: the request may have had its effect.
       exchange.refuse(500, "too much unsent response data");
       exchange.closed(); // No later chunk may follow the gap.

@@ -201,8 +201,8 @@ public final class HttpConnection extends ChannelDuplexHandler {
       refuseBody(current);
       return;
     }
-    if (!load.reserve(bytes)) {
-      refuse(current, 503, "too many requests in progress");
+    if (!load.reserve(bytes, reservedBytes)) {
+      refuse(current, 503, "too many requests in progress: they exceed " + load.describeLimit());
       return;
     }
     reservedBytes += bytes;

@@ -1,5 +1,6 @@
 package io.cornerstone.server.http;
 
+import io.cornerstone.server.env.MemoryBudget;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -9,10 +10,15 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class HttpLoad {
   static final int CONNECTIONS_MAX = 4096;
-  static final long BODY_BYTES_MAX = 64L << 20;
+  private static final long BODY_BYTES_MAX = 64L << 20;
 
   private final AtomicInteger connections = new AtomicInteger();
   private final AtomicLong bodyBytes = new AtomicLong();
+  private final MemoryBudget memory;
+
+  public HttpLoad(MemoryBudget memory) {
+    this.memory = memory;
+  }
 
   /** Counts a new connection. Returns false without counting it if there are too many. */
   boolean enter() {
@@ -29,14 +35,26 @@ public final class HttpLoad {
 
   /**
    * Reserves memory for a request body. Returns false without reserving it if the limit would be
-   * exceeded.
+   * exceeded. One body alone always fits.
+   *
+   * @param ownBytes what this body has reserved already
    */
-  boolean reserve(long bytes) {
-    if (bodyBytes.addAndGet(bytes) > BODY_BYTES_MAX) {
+  boolean reserve(long bytes, long ownBytes) {
+    long total = bodyBytes.addAndGet(bytes);
+    if (total > bodyBytesMax() && total > ownBytes + bytes) {
       bodyBytes.addAndGet(-bytes);
       return false;
     }
     return true;
+  }
+
+  /** Half of the share, since the buffer of a body grows by doubling. */
+  long bodyBytesMax() {
+    return Math.min(BODY_BYTES_MAX, memory.requestBytes() / 2);
+  }
+
+  String describeLimit() {
+    return memory.describe(bodyBytesMax(), "the bodies of HTTP requests");
   }
 
   void release(long bytes) {

@@ -1,6 +1,7 @@
 package io.cornerstone.server.http;
 
 import com.google.gson.JsonObject;
+import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.metrics.ServerMetrics;
 import io.cornerstone.server.rpc.ServerVersion;
@@ -18,9 +19,12 @@ public final class HttpServices {
 
   private final Routes routes = new Routes();
   private final HttpRules rules;
-  private final HttpLoad load = new HttpLoad();
+  private final HttpLoad load;
+  private final MemoryBudget memory;
 
-  private HttpServices(HttpRules rules) {
+  private HttpServices(HttpRules rules, MemoryBudget memory) {
+    this.memory = memory;
+    this.load = new HttpLoad(memory);
     this.rules = rules;
   }
 
@@ -35,7 +39,7 @@ public final class HttpServices {
       Function<String, @Nullable ServerMethodDefinition<?, ?>> methods,
       ServerMetrics metrics,
       HttpRules rules) {
-    this(rules);
+    this(rules, member.limits().memory());
     addMetrics(member, metrics);
     addVersion();
     new Gateway(methods).addTo(routes);
@@ -52,7 +56,7 @@ public final class HttpServices {
   /** Creates the metrics and health endpoints only. */
   public static HttpServices metricsAlone(
       MemberApi member, ServerMetrics metrics, HttpRules rules) {
-    HttpServices services = new HttpServices(rules);
+    HttpServices services = new HttpServices(rules, member.limits().memory());
     services.addMetrics(member, metrics);
     return services;
   }
@@ -63,7 +67,7 @@ public final class HttpServices {
    * @param readiness gives the reason why it is not ready, or an empty string
    */
   public static HttpServices withoutMember(Supplier<String> readiness, HttpRules rules) {
-    HttpServices services = new HttpServices(rules);
+    HttpServices services = new HttpServices(rules, new MemoryBudget(MemoryBudget.BYTES_MIN));
     services.routes.add("/livez", Route.get(exchange -> health(exchange, "")));
     services.routes.add("/readyz", Route.get(exchange -> health(exchange, readiness.get())));
     return services;
@@ -99,7 +103,7 @@ public final class HttpServices {
     AtomicLong unsentBytes = new AtomicLong();
     routes.addBelow(
         extension.directory(),
-        Route.any(exchange -> HttpCall.receive(exchange, extension, unsentBytes)));
+        Route.any(exchange -> HttpCall.receive(exchange, extension, unsentBytes, memory)));
   }
 
   /** Creates the handler for a new connection. */

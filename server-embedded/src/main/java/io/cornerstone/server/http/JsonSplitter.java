@@ -9,7 +9,7 @@ import java.util.List;
  * the JSON parser validates it.
  */
 final class JsonSplitter {
-  private final ByteArrayOutputStream value = new ByteArrayOutputStream();
+  private ByteArrayOutputStream value = new ByteArrayOutputStream();
   private int depth;
   private boolean isInString;
   private boolean isEscaped;
@@ -57,7 +57,7 @@ final class JsonSplitter {
 
   private byte[] take() {
     byte[] taken = value.toByteArray();
-    value.reset();
+    value = new ByteArrayOutputStream(); // A reset would keep the largest buffer.
     depth = 0;
     isInString = false;
     isEscaped = false;

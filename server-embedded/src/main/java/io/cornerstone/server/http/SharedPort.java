@@ -124,6 +124,7 @@ public final class SharedPort {
     @Override
     public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
       FrameLog.turnOff(grpc);
+      FrameCopier.install(grpc);
       return start.apply(grpc);
     }
 

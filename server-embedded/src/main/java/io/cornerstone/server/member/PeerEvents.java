@@ -6,6 +6,7 @@ import io.cornerstone.server.apply.Applier;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.consensus.RaftLoop;
 import io.cornerstone.server.datadir.SnapshotReceiver;
+import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.membership.MembershipChanges;
 import io.cornerstone.server.membership.MembershipUpdater;
 import io.cornerstone.server.peer.ClusterIntroduction;
@@ -31,11 +32,17 @@ record PeerEvents(
     HashCalls hashes,
     MembershipUpdater membership,
     VersionUpdater versions,
-    MembershipChanges changes)
+    MembershipChanges changes,
+    MemoryBudget memory)
     implements PeerHandler {
   @Override
   public void received(long from, List<Message> messages) {
     raft.received(from, messages);
+  }
+
+  @Override
+  public long queuedBytesMax() {
+    return memory.queueBytes();
   }
 
   @Override

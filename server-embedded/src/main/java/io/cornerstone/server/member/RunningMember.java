@@ -181,7 +181,8 @@ public final class RunningMember implements MemberApi {
             hashCalls,
             parts.membershipUpdater(),
             parts.versions(),
-            membership));
+            membership,
+            options.limits().memory()));
   }
 
   /** Returns the periodic work, to be started after {@link #start}. */
@@ -260,12 +261,10 @@ public final class RunningMember implements MemberApi {
 
   private CompletableFuture<RangeResult> range(
       RangeRequest request, boolean countsAll, Identity caller) {
-    final Supplier<RangeResult> computation =
-        () -> readMemory.run(limit -> replica.applier().range(request, countsAll, caller, limit));
-    return reads.read(
-        !request.getSerializable(),
-        ReadPlaces.of(request, replica.store()),
-        () -> timed(computation));
+    final PendingRead.Place place = ReadPlaces.of(request, replica.store());
+    return readMemory.start(
+        read -> reads.read(!request.getSerializable(), place, read),
+        limit -> timed(() -> replica.applier().range(request, countsAll, caller, limit)));
   }
 
   private RangeResult timed(Supplier<RangeResult> computation) {
@@ -282,11 +281,9 @@ public final class RunningMember implements MemberApi {
   @Override
   public CompletableFuture<Outcome> readTxn(
       TxnRequest request, boolean linearizable, Identity identity) {
-    return reads.read(
-        linearizable,
-        ReadPlaces.of(request, replica.store()),
-        () ->
-            ran(successful(readMemory.run(m -> replica.applier().readTxn(request, identity, m)))));
+    return readMemory.start(
+        read -> reads.read(linearizable, ReadPlaces.of(request, replica.store()), read),
+        limit -> ran(successful(replica.applier().readTxn(request, identity, limit))));
   }
 
   @Override
@@ -352,7 +349,8 @@ public final class RunningMember implements MemberApi {
   @Override
   public CompletableFuture<List<Long>> leases(Identity caller) {
     final CompletableFuture<List<Long>> result = requests.calls().begin();
-    return result.completeAsync(() -> replica.applier().leases(caller), parts.apply()::execute);
+    return result.completeAsync(
+        () -> replica.applier().leases(caller, readMemory::check), parts.apply()::execute);
   }
 
   @Override

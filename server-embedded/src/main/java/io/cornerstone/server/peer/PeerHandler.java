@@ -61,4 +61,9 @@ public interface PeerHandler {
    * #renewLease}.
    */
   CompletableFuture<LeaseTimeToLiveResponse> timeToLive(long leaseId, boolean keys);
+
+  /** The limit for the messages that wait for one peer. One message alone always fits. */
+  default long queuedBytesMax() {
+    return Long.MAX_VALUE;
+  }
 }

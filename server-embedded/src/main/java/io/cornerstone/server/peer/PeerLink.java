@@ -244,10 +244,12 @@ final class PeerLink {
       }
       return;
     }
+    final long bytesMax = Math.min(QUEUED_BYTES_MAX, handler.queuedBytesMax());
     boolean dropped = false;
     for (Message message : messages) {
       final long bytes = MessageSize.of(message);
-      if (queue.size() >= QUEUED_MESSAGES_MAX || queuedBytes + bytes > QUEUED_BYTES_MAX) {
+      if (queue.size() >= QUEUED_MESSAGES_MAX
+          || (!queue.isEmpty() && queuedBytes + bytes > bytesMax)) {
         dropped = true;
       } else {
         queue.add(message);

@@ -4,6 +4,7 @@ import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.server.apply.Outcome;
 import io.cornerstone.server.apply.ResponseDroppedException;
 import io.cornerstone.server.env.MemoryBudget;
+import io.cornerstone.server.env.RefusalLog;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -31,10 +32,12 @@ public final class PendingCommands {
   private final AtomicInteger count = new AtomicInteger();
   private final AtomicLong bytes = new AtomicLong();
   private final MemoryBudget memory;
+  private final RefusalLog refusals;
   private volatile boolean isClosed;
 
   public PendingCommands(MemoryBudget memory) {
     this.memory = memory;
+    this.refusals = new RefusalLog(memory, "up to " + COUNT_MAX + " unapplied commands");
   }
 
   /** The memory that the response to a command may need; -1 if no caller waits on this member. */
@@ -77,6 +80,7 @@ public final class PendingCommands {
     if ((total > memory.pendingBytes() && total > size) || tooMany) {
       count.decrementAndGet();
       bytes.addAndGet(-size);
+      refusals.refused(memory.pendingBytes());
       proposal.refuse(EtcdError.REQUEST_TOO_MANY_REQUESTS);
       return false;
     }
@@ -148,6 +152,9 @@ public final class PendingCommands {
   /** Fails the result of a command unless it was completed or cancelled. */
   public void refuse(Proposal proposal, EtcdError error) {
     if (take(proposal.requestId()) != null) {
+      if (error == EtcdError.REQUEST_TOO_MANY_REQUESTS) { // The leader's log has the same limit.
+        refusals.refused(memory.pendingBytes());
+      }
       proposal.refuse(error);
     }
   }

@@ -16,8 +16,10 @@ import io.cornerstone.protocol.LeaseTimeToLiveResponse;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.auth.RequestCheck;
+import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.lease.Lessor;
 import io.cornerstone.server.member.MemberApi;
+import io.cornerstone.server.mvcc.ReadAllowance;
 import io.cornerstone.server.rpc.call.UnaryCall;
 import io.cornerstone.server.rpc.caller.Callers;
 import io.cornerstone.server.rpc.check.AdmissionCheck;
@@ -109,9 +111,19 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
             readable(Callers.cancelWithCall(member.timeToLive(request.getID(), request.getKeys())))
                 .thenApply(
                     found ->
-                        found.toBuilder()
+                        fitting(found).toBuilder()
                             .setHeader(member.header(member.currentRevision()))
                             .build()));
+  }
+
+  private LeaseTimeToLiveResponse fitting(LeaseTimeToLiveResponse found) {
+    MemoryBudget memory = member.limits().memory();
+    long bytesMax = Math.max(memory.responseBytes(), 2L * member.limits().requestBytesMax());
+    if (found.getSerializedSize() > bytesMax) {
+      throw new ReadAllowance.ExceededException(
+          "etcdserver: the keys of the lease exceed " + memory.describe(bytesMax, "responses"));
+    }
+    return found;
   }
 
   /** Refuses a response with keys that the caller may not read. */

@@ -6,7 +6,7 @@ import io.cornerstone.protocol.TxnResponse;
 import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.rpc.budget.LargeResponses;
 import io.cornerstone.server.rpc.budget.Reply;
-import io.cornerstone.server.rpc.budget.ResponseBudget;
+import io.cornerstone.server.rpc.budget.RequestBudget;
 import io.cornerstone.server.rpc.caller.Callers;
 import io.cornerstone.server.rpc.check.AdmissionCheck;
 import io.cornerstone.server.rpc.lock.ElectionService;
@@ -59,14 +59,14 @@ public final class RpcServices {
             new HealthService());
     Callers callers = new Callers(member, logins.usesCertificates());
     RoleGuard roles = new RoleGuard(member);
-    LargeResponses large =
-        new LargeResponses(new ResponseBudget(member.limits().memory()::responseBytes));
+    LargeResponses large = new LargeResponses(member.limits().memory());
+    RequestBudget requests = new RequestBudget(member.limits().memory());
     return services
         .map(service -> ServerInterceptors.intercept(service, large))
         .map(
             service ->
                 longCalls.track(ServerInterceptors.interceptForward(service, roles, callers)))
-        .map(service -> ServerInterceptors.intercept(service, observer))
+        .map(service -> ServerInterceptors.intercept(service, requests, observer))
         .toList();
   }
 
@@ -101,7 +101,10 @@ public final class RpcServices {
    * validate and enqueue.
    */
   public static NettyServerBuilder configure(NettyServerBuilder builder, int requestBytesMax) {
-    return builder.directExecutor().maxInboundMessageSize(messageBytesMax(requestBytesMax));
+    return builder
+        .directExecutor()
+        .addStreamTracerFactory(RequestBudget.TRACERS)
+        .maxInboundMessageSize(messageBytesMax(requestBytesMax));
   }
 
   /** Returns the size above which the transport refuses a request. */

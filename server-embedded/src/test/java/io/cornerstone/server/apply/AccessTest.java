@@ -39,6 +39,7 @@ import io.cornerstone.protocol.TxnRequest;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.auth.Login;
 import io.cornerstone.server.mvcc.HeapEngine;
+import io.cornerstone.server.mvcc.ReadAllowance;
 import io.cornerstone.server.raft.LogPosition;
 import java.util.Base64;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -187,11 +188,13 @@ final class AccessTest {
     denied(CommandKind.LEASE_REVOKE, revoke(5));
     denied(CommandKind.PUT, put("a1", "1").setLease(5));
     refused(EtcdError.PERMISSION_DENIED, () -> applier.permittedLease(5, identity("anna")));
-    refused(EtcdError.PERMISSION_DENIED, () -> applier.leases(identity("anna")));
+    refused(
+        EtcdError.PERMISSION_DENIED,
+        () -> applier.leases(identity("anna"), ReadAllowance.UNLIMITED));
     allowed(CommandKind.PUT, put("a1", "1").setLease(6));
     allowed(CommandKind.LEASE_REVOKE, revoke(6));
     assertThat(run(Identity.SERVER, CommandKind.LEASE_REVOKE, revoke(5))).isNull();
-    assertThat(applier.leases(identity("anna"))).isEmpty();
+    assertThat(applier.leases(identity("anna"), ReadAllowance.UNLIMITED)).isEmpty();
   }
 
   private static void refused(EtcdError error, ThrowingCallable call) {
@@ -323,7 +326,7 @@ final class AccessTest {
         AuthUserChangePasswordRequest.newBuilder().setName("root").setHashedPassword(hash("new")));
     assertThat(run(old, CommandKind.LEASE_REVOKE, revoke(5)))
         .isEqualTo(EtcdError.AUTH_OLD_REVISION);
-    refused(EtcdError.AUTH_OLD_REVISION, () -> applier.leases(old));
+    refused(EtcdError.AUTH_OLD_REVISION, () -> applier.leases(old, ReadAllowance.UNLIMITED));
     assertThat(run(identity("root"), CommandKind.LEASE_REVOKE, revoke(5))).isNull();
   }
 

@@ -7,13 +7,17 @@ import com.google.protobuf.Message;
 import io.cornerstone.protocol.Compare;
 import io.cornerstone.protocol.DeleteRangeRequest;
 import io.cornerstone.protocol.DeleteRangeResponse;
+import io.cornerstone.protocol.LeaseGrantRequest;
 import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.protocol.RequestOp;
 import io.cornerstone.protocol.TxnRequest;
 import io.cornerstone.protocol.TxnResponse;
+import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.mvcc.HeapEngine;
 import io.cornerstone.server.mvcc.MvccStore;
 import io.cornerstone.server.raft.LogPosition;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -81,6 +85,30 @@ final class ApplyMemoryTest {
     final Applier applier = filled(new HeapEngine());
     assertThat(holds(applier, allAreV.setRangeEnd(bytes("k111999")))).isTrue();
     assertThat(holds(applier, allAreV.setRangeEnd(bytes("l")))).isFalse();
+  }
+
+  @Test
+  void aCompactionAtTheRevisionOfADeletionFreesTheIndexAndKeepsItsEvents() {
+    final HeapEngine engine = new HeapEngine();
+    final Applier applier = filled(engine);
+    final long revision = apply(applier, CommandKind.DELETE_RANGE, DELETE_ALL, -1).revision();
+    applier.store().compact(revision);
+    assertThat(applier.store().compactStep(10 * KEYS)).isFalse();
+    for (MvccStore store : List.of(applier.store(), MvccStore.open(engine))) {
+      assertThat(store.indexBytes()).isZero();
+      final List<Object> events = new ArrayList<>();
+      assertThat(store.history(revision, revision, 1, events::add)).isEqualTo(revision);
+      assertThat(events).hasSize(KEYS);
+    }
+  }
+
+  @Test
+  void aListOfLeasesReportsItsSizeFirst() {
+    final Applier applier = Applier.open(new HeapEngine());
+    apply(applier, CommandKind.LEASE_GRANT, LeaseGrantRequest.newBuilder().setID(1).setTTL(9), -1);
+    final List<Long> taken = new ArrayList<>();
+    assertThat(applier.leases(Identity.SERVER, taken::add)).containsExactly(1L);
+    assertThat(taken).containsExactly(64L);
   }
 
   private static boolean holds(Applier applier, Compare.Builder compare) {

@@ -7,6 +7,7 @@ import io.cornerstone.protocol.LeaseGrpc;
 import io.cornerstone.protocol.LeaseKeepAliveRequest;
 import io.cornerstone.protocol.LeaseKeepAliveResponse;
 import io.cornerstone.protocol.WatchGrpc;
+import io.cornerstone.server.env.MemoryBudget;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
@@ -45,7 +46,7 @@ class GatewayCallTest {
                                       LeaseGrpc.getLeaseKeepAliveMethod(), this::start),
                                   exchange))),
               new HttpRules(Set.of(), Set.of(), 1000),
-              new HttpLoad()));
+              new HttpLoad(MemoryBudget.ofHeap())));
   private @Nullable ServerCall<LeaseKeepAliveRequest, LeaseKeepAliveResponse> call;
   private int taken;
   private int watches;

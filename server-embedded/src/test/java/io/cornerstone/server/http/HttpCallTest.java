@@ -2,6 +2,7 @@ package io.cornerstone.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.server.env.MemoryBudget;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
@@ -57,7 +58,8 @@ class HttpCallTest {
             new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/"),
             new DefaultHttpHeaders(),
             () -> {});
-    HttpCall.receive(exchange, new Sender("/", text), unsentBytes).end();
+    HttpCall.receive(exchange, new Sender("/", text), unsentBytes, new MemoryBudget(1L << 30))
+        .end();
     channel.runPendingTasks();
     return channel;
   }

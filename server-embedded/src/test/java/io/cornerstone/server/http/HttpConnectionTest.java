@@ -3,6 +3,7 @@ package io.cornerstone.server.http;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.server.env.MemoryBudget;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOutboundBuffer;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class HttpConnectionTest {
   private static final String NEVER_ANSWERED = "/later";
 
-  private final HttpLoad load = new HttpLoad();
+  private final HttpLoad load = new HttpLoad(MemoryBudget.ofHeap());
   private final Routes routes =
       new Routes()
           .add(
@@ -238,13 +239,13 @@ class HttpConnectionTest {
 
   @Test
   void limitsTheTotalSizeOfBodies() {
-    assertThat(load.reserve(HttpLoad.BODY_BYTES_MAX - 10)).isTrue();
+    assertThat(load.reserve(load.bodyBytesMax() - 10, 0)).isTrue();
     send(channel, "POST /later HTTP/1.1\r\nContent-Length: 100\r\n\r\n0123456789");
     assertThat(received(channel)).isEmpty();
     send(channel, "0");
     assertThat(received(channel)).startsWith("HTTP/1.1 503 Service Unavailable");
     assertThat(channel.isOpen()).isFalse();
-    load.release(HttpLoad.BODY_BYTES_MAX - 10);
+    load.release(load.bodyBytesMax() - 10);
   }
 
   private void pass(int seconds) {

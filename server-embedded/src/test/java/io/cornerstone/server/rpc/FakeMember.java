@@ -25,6 +25,7 @@ import io.cornerstone.server.mvcc.Engine;
 import io.cornerstone.server.mvcc.HeapEngine;
 import io.cornerstone.server.mvcc.KvHash;
 import io.cornerstone.server.mvcc.RangeResult;
+import io.cornerstone.server.mvcc.ReadAllowance;
 import io.cornerstone.server.mvcc.Revision;
 import io.cornerstone.server.raft.LogPosition;
 import io.cornerstone.server.raft.RaftStatus;
@@ -251,7 +252,7 @@ public final class FakeMember implements MemberApi, AutoCloseable {
 
   @Override
   public CompletableFuture<List<Long>> leases(Identity identity) {
-    return onApply(() -> applier.leases(identity));
+    return onApply(() -> applier.leases(identity, ReadAllowance.UNLIMITED));
   }
 
   @Override

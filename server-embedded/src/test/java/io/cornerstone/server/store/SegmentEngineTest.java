@@ -70,6 +70,19 @@ final class SegmentEngineTest {
   }
 
   @Test
+  void aChangeIsInMemoryWhileItIsNewOrCached() throws IOException {
+    SegmentEngine engine = open(SegmentEngine.Options.DEFAULT);
+    put(engine, "a");
+    Revision first = new Revision(1, 0);
+    assertThat(engine.isInMemory(first)).isTrue();
+    put(engine, "b".repeat(2 << 20));
+    commit(engine);
+    assertThat(engine.isInMemory(first)).isFalse();
+    assertThat(engine.get(first)).isEqualTo(written.get(0));
+    assertThat(engine.isInMemory(first)).isTrue();
+  }
+
+  @Test
   void aMissingRevisionIsNoSuchElement() throws IOException {
     SegmentEngine engine = open(SegmentEngine.Options.DEFAULT);
     assertThatThrownBy(() -> engine.get(new Revision(1, 0)))

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RangeCache {
   static final int BYTES_MAX = 32 << 20;
-  private static final int ENTRY_BYTES_MAX = BYTES_MAX / 8;
   private static final int OVERHEAD_BYTES = 256;
 
   /** A request. It includes the token, so that a response is never served to another user. */
@@ -30,6 +29,7 @@ public final class RangeCache {
   @SuppressWarnings("ArrayRecordComponent") // Entries are neither compared nor changed.
   private record Entry(byte[] response, long revision, long nanos, long bytes) {}
 
+  private final long bytesMax;
   private final long ageNanosMax;
   private final LongSupplier nanos;
 
@@ -41,7 +41,11 @@ public final class RangeCache {
   private long hits;
   private long misses;
 
-  public RangeCache(Duration ageMax, LongSupplier nanos) {
+  /**
+   * @param shareBytes of the memory budget; the cache uses at most 32 MiB of it
+   */
+  public RangeCache(Duration ageMax, LongSupplier nanos, long shareBytes) {
+    this.bytesMax = Math.min(BYTES_MAX, shareBytes);
     this.ageNanosMax = ageMax.toNanos();
     this.nanos = nanos;
   }
@@ -71,13 +75,13 @@ public final class RangeCache {
             + key.request.size()
             + (token == null ? 0 : token.length())
             + OVERHEAD_BYTES;
-    if (ticket.generation != generation || ageNanosMax == 0 || size > ENTRY_BYTES_MAX) {
+    if (ticket.generation != generation || ageNanosMax == 0 || size > bytesMax / 8) {
       return;
     }
     remove(key);
     entries.put(key, new Entry(response, NewestRevision.of(response), ticket.nanos, size));
     bytes += size;
-    while (bytes > BYTES_MAX) {
+    while (bytes > bytesMax) {
       remove(entries.keySet().iterator().next());
     }
   }

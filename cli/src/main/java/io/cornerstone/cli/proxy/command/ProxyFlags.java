@@ -9,6 +9,7 @@ import io.cornerstone.cli.flags.FlagValues;
 import io.cornerstone.cli.gateway.GatewayEndpoint;
 import io.cornerstone.cli.gateway.SrvEndpoints;
 import io.cornerstone.cli.proxy.ProxyConfig;
+import io.cornerstone.cli.settings.LimitSettings;
 import io.cornerstone.cli.settings.TlsFlags;
 import io.cornerstone.cli.settings.TlsSettings;
 import io.cornerstone.client.Credentials;
@@ -82,6 +83,12 @@ public final class ProxyFlags {
       bytes("max-send-bytes", "1572864", "The max-request-bytes of the members.");
   private static final Flag<Long> RECEIVE_BYTES =
       bytes("max-recv-bytes", "2147483647", "Maximum size of a response of a member.");
+  private static final Flag<Long> MEMORY =
+      FLAGS.works(
+          "memory-budget-bytes",
+          FlagType.number(0, Long.MAX_VALUE, "bytes"),
+          "0",
+          "Memory for requests, responses, events and the cache; 0 derives it from the heap.");
   private static final Flag<Long> STREAMS =
       FLAGS.works(
           "max-concurrent-streams",
@@ -212,6 +219,7 @@ public final class ProxyFlags {
     return LimitConfig.DEFAULT
         .withRequestBytesMax(values.get(SEND_BYTES).intValue())
         .withCallsPerConnectionMax((int) Math.min(Integer.MAX_VALUE, values.get(STREAMS)))
+        .withMemoryBudgetBytes(LimitSettings.memoryBudget(values.get(MEMORY)))
         .withClientPingIntervalMin(values.get(CLIENT_PING_MIN))
         .withPings(values.get(PING), values.get(PING_TIMEOUT));
   }

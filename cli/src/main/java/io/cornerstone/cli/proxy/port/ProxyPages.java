@@ -1,6 +1,7 @@
 package io.cornerstone.cli.proxy.port;
 
 import com.google.gson.JsonObject;
+import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.http.Exchange;
 import io.cornerstone.server.http.HttpConnection;
 import io.cornerstone.server.http.HttpLoad;
@@ -20,7 +21,7 @@ public final class ProxyPages {
   private static final HttpRules RULES = new HttpRules(Set.of(), Set.of(), 1 << 10);
 
   private final Routes routes = new Routes();
-  private final HttpLoad load = new HttpLoad();
+  private final HttpLoad load = new HttpLoad(new MemoryBudget(MemoryBudget.BYTES_MIN));
 
   /**
    * @param health finds out why the proxy is unhealthy; the reason is empty if it is healthy

@@ -359,7 +359,8 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
         orphans.addAll(watchers);
         for (Watcher watcher : watchers) {
           watcher.needsOwnLink = isSuspect;
-          if (isFinal || (isCause && watcher.selection.span().equals(feed.span))) {
+          watcher.needsExactFeed |= isCause;
+          if (isFinal || (isCause && feed.isExactly(watcher.selection))) {
             end(watcher.stream, status);
           }
         }

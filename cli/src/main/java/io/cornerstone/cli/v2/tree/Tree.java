@@ -85,15 +85,24 @@ public final class Tree {
     }
   }
 
-  /** Returns the writes that remove the nodes whose TTL has ended, earliest first. */
+  /**
+   * Returns the writes that remove the nodes whose TTL has ended, earliest first. Skips keys that
+   * are not deadlines, however many a v3 client has written.
+   */
   public List<Write> expiries(long nowMillis, int limit) {
+    String future = Layout.deadline(nowMillis + 1, "");
     List<Write> due = new ArrayList<>();
-    for (String key : keys.list(Layout.DEADLINES, Layout.DEADLINES, limit)) {
-      Matcher parts = DEADLINE.matcher(key.substring(Layout.DEADLINES.length()));
-      long deadline = parts.matches() ? Long.parseLong(parts.group(1)) : Node.NEVER;
-      if (deadline <= nowMillis) {
-        due.add(new Write(Action.EXPIRE, parts.group(2), "", deadline, "", 0, Set.of()));
+    String after = Layout.DEADLINES + "00";
+    while (due.isEmpty() && after.compareTo(future) < 0) {
+      List<String> page = keys.list(Layout.DEADLINES, after, limit);
+      for (String key : page) {
+        Matcher parts = DEADLINE.matcher(key.substring(Layout.DEADLINES.length()));
+        long deadline = parts.matches() ? Long.parseLong(parts.group(1)) : Node.NEVER;
+        if (deadline <= nowMillis) {
+          due.add(new Write(Action.EXPIRE, parts.group(2), "", deadline, "", 0, Set.of()));
+        }
       }
+      after = page.size() < limit ? future : page.get(limit - 1);
     }
     return due;
   }

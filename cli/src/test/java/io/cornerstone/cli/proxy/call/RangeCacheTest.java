@@ -17,7 +17,7 @@ class RangeCacheTest {
           .toByteArray();
 
   private long now;
-  private final RangeCache cache = new RangeCache(Duration.ofNanos(100), () -> now);
+  private final RangeCache cache = new RangeCache(Duration.ofNanos(100), () -> now, Long.MAX_VALUE);
 
   @Test
   void theAgeCountsFromTheRequest() {

@@ -1,8 +1,11 @@
 package io.cornerstone.server.rpc.budget;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
-import io.cornerstone.protocol.RangeRequest;
+import io.cornerstone.protocol.KVGrpc;
+import io.cornerstone.protocol.LeaseGrpc;
 import io.cornerstone.protocol.TxnRequest;
+import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.rpc.caller.Callers;
 import io.cornerstone.server.rpc.check.TxnShape;
 import io.grpc.Context;
@@ -14,11 +17,14 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps large responses within a {@link ResponseBudget}, so that clients that do not read cannot
- * exhaust the memory. Small responses touch no shared state.
+ * exhaust the memory. Small unary responses count as large if their connection has a backlog, and
+ * all such backlogs together exceed a quarter of the budget.
  *
  * <p>The size of a response is known only after it is built. If the response of a read does not
  * fit, it is discarded, and the read runs a second time when there is room. This must be the
@@ -28,10 +34,32 @@ public final class LargeResponses implements ServerInterceptor {
   /** Equals the amount that gRPC's flow control lets each stream buffer. */
   static final int SMALL_BYTES_MAX = 32 << 10;
 
-  private final ResponseBudget budget;
+  /** The heap that a response needs while it is converted to JSON, as a multiple of its size. */
+  private static final int CONVERSION_FACTOR = 4;
 
-  public LargeResponses(ResponseBudget budget) {
+  /** The key and the value of the largest default request, and their previous version. */
+  private static final int CONVERTED_BYTES_MIN = 4 << 20;
+
+  private static final Set<String> READS =
+      Set.of(
+          KVGrpc.getRangeMethod().getFullMethodName(),
+          LeaseGrpc.getLeaseLeasesMethod().getFullMethodName(),
+          LeaseGrpc.getLeaseTimeToLiveMethod().getFullMethodName());
+
+  private static final long ENDED = Long.MIN_VALUE;
+
+  private final ResponseBudget budget;
+  private final MemoryBudget memory;
+  private final AtomicLong backlogBytes = new AtomicLong();
+  private final Object conversion = new Object(); // Large responses are converted one at a time.
+
+  public LargeResponses(MemoryBudget memory) {
+    this(new ResponseBudget(memory::responseBytes), memory);
+  }
+
+  LargeResponses(ResponseBudget budget, MemoryBudget memory) {
     this.budget = budget;
+    this.memory = memory;
   }
 
   @Override
@@ -50,11 +78,31 @@ public final class LargeResponses implements ServerInterceptor {
         attempt.releaseIfSent();
         super.onReady();
       }
+
+      @Override
+      public void onCancel() {
+        attempt.releaseSmall();
+        super.onCancel();
+      }
+
+      @Override
+      public void onComplete() {
+        attempt.releaseSmall();
+        super.onComplete();
+      }
     };
   }
 
-  private static boolean isRead(@Nullable Object request) {
-    return request instanceof RangeRequest
+  private static boolean isRead(String method, @Nullable Object request) {
+    if (request instanceof byte[] encoded
+        && method.equals(KVGrpc.getTxnMethod().getFullMethodName())) {
+      try {
+        return TxnShape.isReadOnly(TxnRequest.parseFrom(encoded)); // At a proxy.
+      } catch (InvalidProtocolBufferException e) {
+        return false;
+      }
+    }
+    return READS.contains(method)
         || (request instanceof Received<?> received
             && received.message() instanceof TxnRequest txn
             && TxnShape.isReadOnly(txn));
@@ -65,6 +113,8 @@ public final class LargeResponses implements ServerInterceptor {
     private final Context context = Context.current();
     private final Metadata headers;
     private final ServerCallHandler<Q, R> handler;
+    // The bytes of a small response, negated if they are part of a backlog; ENDED after the call.
+    private final AtomicLong smallBytes = new AtomicLong();
     private @Nullable Q request;
     private long reservedBytes; // Positive in the second attempt of a read.
     private boolean isDiscarded; // Nothing may follow a discarded response.
@@ -99,14 +149,67 @@ public final class LargeResponses implements ServerInterceptor {
         return;
       }
       final int size = size(message);
-      if (size <= SMALL_BYTES_MAX) {
+      final ClientSocket socket = getAttributes().get(ClientSocket.KEY);
+      if (socket == null || (size <= SMALL_BYTES_MAX && admitSmall(socket, size))) {
         super.sendMessage(message);
-      } else if (reserve(size)) {
-        super.sendMessage(message);
+      } else if (socket.expansion() > 1 && size > convertedBytesMax()) {
+        refuseConversion();
+      } else if (!reserve(socket, size)) {
+        isDiscarded = true;
+      } else if (socket.expansion() > 1) {
+        synchronized (conversion) {
+          super.sendMessage(message);
+        }
         releaseIfSent();
       } else {
-        isDiscarded = true;
+        super.sendMessage(message);
+        releaseIfSent();
       }
+    }
+
+    /** Flow control limits the small responses of a stream, but nothing limits unary calls. */
+    private boolean admitSmall(ClientSocket socket, int size) {
+      if (!isUnary() || reservedBytes > 0) {
+        return true;
+      }
+      final boolean isBacklog = socket.unsentBytes().get() > SMALL_BYTES_MAX;
+      if (isBacklog && backlogBytes.get() > budget.bytesMax() / 4) {
+        return false;
+      }
+      final long bytes = (long) size + ResponseBudget.CALL_BYTES;
+      if (smallBytes.compareAndSet(0, isBacklog ? -bytes : bytes)) {
+        count(socket, bytes, isBacklog);
+      }
+      return true;
+    }
+
+    void releaseSmall() {
+      final long counted = smallBytes.getAndSet(ENDED);
+      final ClientSocket socket = counted == 0 ? null : getAttributes().get(ClientSocket.KEY);
+      if (socket != null && counted != ENDED) {
+        count(socket, -Math.abs(counted), counted < 0);
+      }
+    }
+
+    private void count(ClientSocket socket, long bytes, boolean isBacklog) {
+      socket.unsentBytes().addAndGet(bytes);
+      if (isBacklog) {
+        backlogBytes.addAndGet(bytes);
+      }
+    }
+
+    private long convertedBytesMax() {
+      return Math.max(CONVERTED_BYTES_MIN, memory.responseBytes() / CONVERSION_FACTOR);
+    }
+
+    private void refuseConversion() {
+      final String limit =
+          memory.describe(convertedBytesMax(), "a response that is converted to JSON");
+      close(
+          Status.RESOURCE_EXHAUSTED.withDescription(
+              "etcdserver: the request was executed, but its response exceeds " + limit),
+          new Metadata());
+      isDiscarded = true;
     }
 
     @Override
@@ -125,19 +228,20 @@ public final class LargeResponses implements ServerInterceptor {
     }
 
     private int size(R message) {
+      if (message instanceof byte[] encoded) {
+        return encoded.length;
+      }
       return message instanceof Reply reply
           ? reply.size()
           : ((MessageLite) message).getSerializedSize();
     }
 
-    private boolean reserve(long size) {
-      final ClientSocket socket = getAttributes().get(ClientSocket.KEY);
-      if (socket == null) {
-        return true;
-      }
-      final long bytes = size * socket.expansion();
+    private boolean reserve(ClientSocket socket, long size) {
+      final long bytes = Math.max(size * socket.expansion(), ResponseBudget.CALL_BYTES);
       final ResponseBudget.Claim own = Objects.requireNonNullElseGet(claim, () -> open(socket));
-      if (reservedBytes == 0 && isUnary() && isRead(request)) {
+      if (reservedBytes == 0
+          && isUnary()
+          && isRead(getMethodDescriptor().getFullMethodName(), request)) {
         return own.reserveOrWait(
             bytes, () -> socket.channel().eventLoop().execute(context.wrap(() -> repeat(bytes))));
       }

@@ -26,12 +26,17 @@ import java.util.function.LongSupplier;
  *   <li>While the budget is full, connections with an overdue response are closed.
  * </ul>
  *
- * <p>Each open call waits at most once, so the limit of open calls bounds the queues.
+ * <p>Reads that wait need memory too. If they would need more than the budget, the connection of
+ * the next one is closed, unless it has only a few.
  */
 public final class ResponseBudget {
   /** A response is overdue after this time, plus a second per unsent MiB of its connection. */
   static final int GRACE_SECONDS = 5;
 
+  /** The heap of an open call, with its stream. */
+  static final int CALL_BYTES = 2 << 10;
+
+  private static final int FEW_READS = 64;
   private static final long SHARE_BYTES_MAX = 64L << 20;
   private static final ServerLog log = ServerLog.of(ResponseBudget.class);
 
@@ -48,6 +53,9 @@ public final class ResponseBudget {
   private long totalBytes;
 
   @GuardedBy("lock")
+  private long claimCount;
+
+  @GuardedBy("lock")
   private long queuedEventBytes; // Admitted, but not yet part of a claim.
 
   /**
@@ -57,7 +65,7 @@ public final class ResponseBudget {
     this.share = share;
   }
 
-  private long bytesMax() {
+  long bytesMax() {
     return share.getAsLong();
   }
 
@@ -77,6 +85,7 @@ public final class ResponseBudget {
       isNew = !connections.containsKey(channel);
       claim = new Claim(connections.computeIfAbsent(channel, Connection::new), usesShare);
       claim.connection.claims.add(claim);
+      claimCount++;
     }
     if (isNew) {
       checkLater(claim.connection);
@@ -216,10 +225,14 @@ public final class ResponseBudget {
           set(wanted);
           return true;
         }
-        connection.waiting.put(this, new Read(this, wanted, onRoom));
-        offerTurn(connection);
-        return false;
+        if (connection.waiting.size() < FEW_READS || claimCount * CALL_BYTES < bytesMax()) {
+          connection.waiting.put(this, new Read(this, wanted, onRoom));
+          offerTurn(connection);
+          return false;
+        }
       }
+      drop(connection);
+      return false;
     }
 
     /** Reserves room for a response that cannot wait. Returns false if it must not be sent. */
@@ -258,7 +271,7 @@ public final class ResponseBudget {
 
     void end() {
       synchronized (lock) {
-        connection.claims.remove(this);
+        claimCount -= connection.claims.remove(this) ? 1 : 0;
         connection.waiting.remove(this);
       }
       release();

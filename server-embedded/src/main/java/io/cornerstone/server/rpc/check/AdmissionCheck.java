@@ -11,11 +11,14 @@ import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.apply.Outcome;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.env.MemoryBudget;
+import io.cornerstone.server.env.RefusalLog;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.rpc.caller.Callers;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /**
  * Checks the storage quota, the memory of the index and the size of requests before they are
@@ -28,12 +31,20 @@ public final class AdmissionCheck {
    */
   private static final int ENVELOPE_BYTES = 24;
 
+  /** The quota counts 256 bytes for each put, about three times what the index needs. */
+  private static final int COST_PER_INDEX_BYTE = 3;
+
+  private static final int SMALL_GROWTH_BYTES = 1024;
+
   private static final ServerLog log = ServerLog.of(AdmissionCheck.class);
 
   private final MemberApi member;
+  private final RefusalLog refusals;
+  private final AtomicLong growingBytes = new AtomicLong(); // Of the index, by open transactions.
 
   public AdmissionCheck(MemberApi member) {
     this.member = member;
+    this.refusals = new RefusalLog(member.limits().memory(), "the keys of open transactions");
   }
 
   /**
@@ -58,8 +69,31 @@ public final class AdmissionCheck {
     return Callers.act(
         caller -> {
           member.access().checkLogin(caller);
-          return member.propose(kind, request, caller);
+          final long growth = (cost - request.size()) / COST_PER_INDEX_BYTE;
+          return growth <= SMALL_GROWTH_BYTES
+              ? member.propose(kind, request, caller)
+              : whileGrowing(growth, () -> member.propose(kind, request, caller));
         });
+  }
+
+  /**
+   * Many small puts need far more of the index than their commands' size. Without a limit, those in
+   * progress could exceed it by much before the alarm takes effect.
+   */
+  private CompletableFuture<Outcome> whileGrowing(
+      long bytes, Supplier<CompletableFuture<Outcome>> proposal) {
+    final MemoryBudget memory = member.limits().memory();
+    final long bytesMax =
+        Math.max(memory.pendingBytes(), (memory.indexBytes() - member.indexBytes()) / 4);
+    final long open = growingBytes.get();
+    if (open > 0 && open + bytes > bytesMax) {
+      refusals.refused(bytesMax);
+      throw new RefusedException(EtcdError.REQUEST_TOO_MANY_REQUESTS);
+    }
+    final CompletableFuture<Outcome> result = proposal.get();
+    growingBytes.addAndGet(bytes);
+    var unused = result.whenComplete((outcome, failure) -> growingBytes.addAndGet(-bytes));
+    return result;
   }
 
   private boolean isIndexFull() {

@@ -8,11 +8,9 @@ import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.KVGrpc;
 import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.protocol.RangeResponse;
-import io.grpc.Attributes;
+import io.cornerstone.server.env.MemoryBudget;
 import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
-import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
@@ -28,16 +26,17 @@ class LargeResponsesTest {
   private final ResponseBudget budget = new ResponseBudget(() -> ALL);
   private final EmbeddedChannel client = connect();
   private final Queue<StreamObserver<RangeResponse>> reads = new ArrayDeque<>();
-  private int responses;
+  private final RecordedCall<RangeRequest, RangeResponse> call =
+      new RecordedCall<>(KVGrpc.getRangeMethod(), new ClientSocket(client, 1));
 
   @BeforeEach
   void waitForRoom() {
     ResponseBudget.Claim other = budget.open(connect(), true);
     assertThat(other.reserveOrClose(ALL)).isTrue();
     ServerCall.Listener<RangeRequest> listener =
-        new LargeResponses(budget)
+        new LargeResponses(budget, MemoryBudget.ofHeap())
             .interceptCall(
-                new Call(),
+                call,
                 new Metadata(),
                 ServerCalls.asyncUnaryCall((request, observer) -> reads.add(observer)));
     listener.onMessage(RangeRequest.getDefaultInstance());
@@ -54,7 +53,7 @@ class LargeResponsesTest {
     advanceSeconds(client, ResponseBudget.GRACE_SECONDS);
 
     assertThat(client.isOpen()).isTrue();
-    assertThat(responses).isEqualTo(1);
+    assertThat(call.responses).isEqualTo(1);
   }
 
   @Test
@@ -71,36 +70,5 @@ class LargeResponsesTest {
     StreamObserver<RangeResponse> read = reads.remove();
     read.onNext(response.build());
     read.onCompleted();
-  }
-
-  private final class Call extends ServerCall<RangeRequest, RangeResponse> {
-    @Override
-    public void request(int messages) {}
-
-    @Override
-    public void sendHeaders(Metadata headers) {}
-
-    @Override
-    public void sendMessage(RangeResponse message) {
-      responses++;
-    }
-
-    @Override
-    public void close(Status status, Metadata trailers) {}
-
-    @Override
-    public boolean isCancelled() {
-      return false;
-    }
-
-    @Override
-    public Attributes getAttributes() {
-      return Attributes.newBuilder().set(ClientSocket.KEY, new ClientSocket(client, 1)).build();
-    }
-
-    @Override
-    public MethodDescriptor<RangeRequest, RangeResponse> getMethodDescriptor() {
-      return KVGrpc.getRangeMethod();
-    }
   }
 }

@@ -1,0 +1,213 @@
+package io.cornerstone.server.rpc.budget;
+
+import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.server.env.MemoryBudget;
+import io.cornerstone.server.env.RefusalLog;
+import io.cornerstone.server.rpc.call.EndableCall;
+import io.cornerstone.server.rpc.call.Statuses;
+import io.grpc.Context;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerStreamTracer;
+import io.grpc.Status;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Limits the total size of large gRPC requests. gRPC buffers a message until it is complete, for
+ * any number of calls, so a request counts from its first bytes: a single one until its call ends,
+ * a message of a stream until it is delivered. Small requests touch no shared state.
+ *
+ * <p>A call whose bytes do not fit is refused before its request is handled, which leaves room for
+ * the others to complete. One request alone always fits. A request that arrives so slowly that
+ * others were refused meanwhile is refused too.
+ *
+ * <p>The server needs {@link #TRACERS}. This must be the first interceptor that can delay a call.
+ */
+public final class RequestBudget implements ServerInterceptor {
+  /** Reports the bytes of each call as they arrive. */
+  public static final ServerStreamTracer.Factory TRACERS =
+      new ServerStreamTracer.Factory() {
+        @Override
+        public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
+          return new Tracer();
+        }
+      };
+
+  static final int SMALL_BYTES_MAX = 8 << 10;
+  private static final Context.Key<Tracer> TRACER = Context.key("request bytes");
+
+  private final MemoryBudget memory;
+  private final RefusalLog refusals;
+  private final AtomicLong totalBytes = new AtomicLong();
+
+  public RequestBudget(MemoryBudget memory) {
+    this.memory = memory;
+    this.refusals = new RefusalLog(memory, "large requests");
+  }
+
+  @Override
+  public <Q, R> ServerCall.Listener<Q> interceptCall(
+      ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+    final Tracer tracer = TRACER.get();
+    if (tracer == null) {
+      return next.startCall(call, headers); // A call from this process.
+    }
+    // The handler of a stream may be sending when a message is refused.
+    final boolean isStream = !call.getMethodDescriptor().getType().clientSendsOneMessage();
+    final ServerCall<Q, R> served = isStream ? new EndableCall<>(call) : call;
+    final Claim claim = new Claim(served, isStream);
+    tracer.claim = claim;
+    return new SimpleForwardingServerCallListener<>(next.startCall(served, headers)) {
+      @Override
+      public void onMessage(Q message) {
+        if (!claim.isRefused) {
+          claim.delivered();
+          super.onMessage(message);
+        }
+      }
+
+      @Override
+      public void onHalfClose() {
+        if (!claim.isRefused) {
+          claim.isHandled = !isStream;
+          super.onHalfClose();
+        }
+      }
+
+      @Override
+      public void onCancel() {
+        claim.end();
+        super.onCancel();
+      }
+
+      @Override
+      public void onComplete() {
+        claim.end();
+        super.onComplete();
+      }
+    };
+  }
+
+  private static final class Tracer extends ServerStreamTracer {
+    private @Nullable Claim claim;
+
+    @Override
+    public Context filterContext(Context context) {
+      return context.withValue(TRACER, this);
+    }
+
+    @Override
+    public void inboundWireSize(long bytes) {
+      if (claim != null) {
+        claim.grow(bytes, 0);
+      }
+    }
+
+    @Override
+    public void inboundUncompressedSize(long bytes) {
+      if (claim != null) {
+        claim.grow(0, bytes);
+      }
+    }
+  }
+
+  /** The request of one call. Confined to its event loop, on which the server runs its calls. */
+  private final class Claim {
+    private final ServerCall<?, ?> call;
+    private final boolean isStream;
+    private long wireBytes;
+    private long plainBytes;
+    private long heldBytes;
+    private boolean isHandled; // The request may have an effect, so it cannot be refused.
+    private boolean isRefused;
+    private boolean hasEnded;
+    private @Nullable Future<?> check;
+
+    Claim(ServerCall<?, ?> call, boolean isStream) {
+      this.call = call;
+      this.isStream = isStream;
+    }
+
+    void grow(long wire, long plain) {
+      wireBytes += wire;
+      plainBytes += plain;
+      final long bytes = Math.max(wireBytes, plainBytes);
+      if (bytes <= SMALL_BYTES_MAX || bytes == heldBytes || isRefused || hasEnded) {
+        return;
+      }
+      final long total = totalBytes.addAndGet(bytes - heldBytes);
+      heldBytes = bytes;
+      if (total > memory.requestBytes() && total > bytes) {
+        refusals.refused(memory.requestBytes());
+        refuse();
+      } else if (check == null) {
+        checkLater();
+      }
+    }
+
+    private void checkLater() {
+      final ClientSocket socket = call.getAttributes().get(ClientSocket.KEY);
+      final long before = refusals.count();
+      if (socket != null && !isHandled) {
+        final Runnable task = () -> check(before);
+        check =
+            socket
+                .channel()
+                .eventLoop()
+                .schedule(task, ResponseBudget.GRACE_SECONDS, TimeUnit.SECONDS);
+      }
+    }
+
+    private void check(long refusalsBefore) {
+      if (refusals.count() == refusalsBefore) {
+        checkLater();
+      } else {
+        refuse();
+      }
+    }
+
+    private void refuse() {
+      if (isHandled) {
+        return;
+      }
+      isRefused = true;
+      release();
+      final Status status = Statuses.of(EtcdError.REQUEST_TOO_MANY_REQUESTS);
+      try {
+        call.close(status, new Metadata());
+      } catch (IllegalStateException e) {
+        // The call has already ended, for example because the member is stopping.
+      }
+    }
+
+    void delivered() {
+      if (isStream) {
+        release();
+      }
+    }
+
+    void end() {
+      hasEnded = true;
+      release();
+    }
+
+    private void release() {
+      if (heldBytes > 0) {
+        totalBytes.addAndGet(-heldBytes);
+      }
+      heldBytes = 0;
+      wireBytes = 0;
+      plainBytes = 0;
+      if (check != null) {
+        check.cancel(false);
+        check = null;
+      }
+    }
+  }
+}
