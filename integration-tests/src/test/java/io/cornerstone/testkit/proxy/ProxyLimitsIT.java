@@ -105,8 +105,8 @@ class ProxyLimitsIT extends ProxyFixture {
     var innocent = chain.client().watch(range("a", ""));
     long start = chain.direct().put("z", "");
 
-    var stream =
-        chain.client().watch(range("k".repeat(MESSAGE_BYTES_MAX - 14), "").setStartRevision(start));
+    var watch = range("k".repeat(MESSAGE_BYTES_MAX - 14), "").setPrevKv(true);
+    var stream = chain.client().watch(watch.setStartRevision(start));
 
     assertThat(stream.awaitEnd().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
     assertThat(eventsUntil(innocent, chain.direct().put("a", ""))).hasSize(1);

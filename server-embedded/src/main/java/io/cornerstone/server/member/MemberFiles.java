@@ -16,17 +16,23 @@ import io.cornerstone.server.wal.Wal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The files of a running member: opened at its start, closed at its end. */
 final class MemberFiles {
   private static final ServerLog log = ServerLog.of(MemberFiles.class);
 
   private final DataDirectory directory;
-  private final DataDirectory.Opened opened;
+  private final Wal wal;
+  private final long self;
+  private DataDirectory.@Nullable Opened opened;
 
   private MemberFiles(DataDirectory directory, DataDirectory.Opened opened) {
     this.directory = directory;
     this.opened = opened;
+    this.wal = opened.wal();
+    this.self = opened.identity().memberId();
   }
 
   /** Locks the data directory, creates the member if it is empty, and opens the files. */
@@ -83,13 +89,12 @@ final class MemberFiles {
 
   /** The member and its peers according to the state at the start. */
   PeerIdentity peerIdentity(MemberOptions options, Program program) {
-    final long self = opened.identity().memberId();
-    final Applier applier = opened.stateMachine().applier();
+    final Applier applier = opened().stateMachine().applier();
     final PeerUrls urls = PeerUrls.of(applier.members(), self, options.peerUrls());
     final KnownVersions versions = new KnownVersions(program);
     versions.clusterHas(applier.clusterVersion());
     return new PeerIdentity(
-        options.name(), opened.identity().clusterId(), self, urls.own(), urls.others(), versions);
+        options.name(), opened().identity().clusterId(), self, urls.own(), urls.others(), versions);
   }
 
   DataDirectory directory() {
@@ -98,12 +103,16 @@ final class MemberFiles {
 
   /** The state at the start; a snapshot may replace its state machine later. */
   DataDirectory.Opened opened() {
-    return opened;
+    return Objects.requireNonNull(opened, "the member has started");
+  }
+
+  /** Drops the entries and the state of the start, which the log and snapshots will replace. */
+  void started() {
+    opened = null;
   }
 
   /** Makes all applied entries durable and unlocks the directory. */
   void close(Replica replica) {
-    final Wal wal = opened.wal();
     final Engine engine = replica.stateMachine().engine();
     try (wal) {
       try {
@@ -124,9 +133,9 @@ final class MemberFiles {
   void abort(Engine engine) {
     try {
       engine.abort();
-      opened.wal().close();
+      wal.close();
     } catch (IOException e) {
-      log.warn("log not closed: member={}", Long.toHexString(opened.identity().memberId()), e);
+      log.warn("log not closed: member={}", Long.toHexString(self), e);
     } finally {
       directory.close();
     }

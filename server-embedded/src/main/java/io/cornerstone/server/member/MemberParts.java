@@ -165,6 +165,7 @@ final class MemberParts {
   }
 
   void start(PeerHandler handler) {
+    files.started();
     apply.start();
     raft.start();
     peers.start(handler);

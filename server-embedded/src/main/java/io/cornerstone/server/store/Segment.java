@@ -9,6 +9,7 @@ import io.cornerstone.server.mvcc.Revision;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -95,12 +96,20 @@ final class Segment {
             Records.compare(
                 Records.mainOf(slice.bytes, at), Records.subOf(slice.bytes, at), revision);
         if (order >= 0) {
-          return order == 0 ? stored(slice.bytes, at, length) : null;
+          return order == 0 ? detached(slice, at, length) : null;
         }
       }
       at += length;
     }
     return null;
+  }
+
+  /** Copies a small change out of a large block, which it would otherwise keep in memory. */
+  private static StoredChange detached(Slice slice, int at, int length) {
+    int blockBytes = slice.until - slice.from;
+    return blockBytes > 4 * BlockIndex.BLOCK_BYTES && length < blockBytes / 2
+        ? stored(Arrays.copyOfRange(slice.bytes, at, at + length), 0, length)
+        : stored(slice.bytes, at, length);
   }
 
   /** Whether the block of a revision is in the tail or the cache. Needs no reference. */

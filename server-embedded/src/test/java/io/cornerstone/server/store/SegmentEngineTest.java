@@ -83,6 +83,17 @@ final class SegmentEngineTest {
   }
 
   @Test
+  void aSmallChangeDoesNotKeepItsLargeNeighbourInMemory() throws IOException {
+    SegmentEngine engine = open(SegmentEngine.Options.DEFAULT);
+    put(engine, "a");
+    put(engine, "b".repeat(1 << 20));
+    commit(engine);
+    engine.close();
+    ByteString small = open(SegmentEngine.Options.DEFAULT).stored(new Revision(1, 0)).kv();
+    assertThat(small.asReadOnlyByteBuffer().capacity()).isLessThan(4096);
+  }
+
+  @Test
   void aMissingRevisionIsNoSuchElement() throws IOException {
     SegmentEngine engine = open(SegmentEngine.Options.DEFAULT);
     assertThatThrownBy(() -> engine.get(new Revision(1, 0)))
