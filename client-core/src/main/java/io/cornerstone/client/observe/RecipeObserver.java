@@ -20,6 +20,9 @@ public interface RecipeObserver extends ClientObserver {
    */
   default void waitEnded(String kind, String name, Duration waited, String outcome) {}
 
+  /** Called when a hold has begun. One call of {@link #holdEnded} follows. */
+  default void holdBegan(String kind, String name) {}
+
   /**
    * Called when a hold has ended.
    *

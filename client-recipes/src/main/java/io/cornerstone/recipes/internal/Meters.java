@@ -82,6 +82,7 @@ public final class Meters {
       CompletableFuture<LossCause> lost) {
     Meters meters = start(client).orElse(null);
     if (meters != null) {
+      meters.observer.holdBegan(subject.kind().label(), subject.name());
       var unused =
           over.thenRun(
               () ->

@@ -106,6 +106,11 @@ public final class Observers {
     }
 
     @Override
+    public void holdBegan(String kind, String name) {
+      tell(one -> one.holdBegan(kind, name));
+    }
+
+    @Override
     public void holdEnded(String kind, String name, Duration held, Optional<String> lossCause) {
       tell(one -> one.holdEnded(kind, name, held, lossCause));
     }
