@@ -1,8 +1,11 @@
 package io.cornerstone.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.LeaderTask;
 import io.cornerstone.spring.test.AutoConfigureTestCluster;
 import io.cornerstone.testkit.cluster.TestCluster;
 import java.io.IOException;
@@ -11,6 +14,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -60,10 +64,29 @@ class ActuatorTest {
     assertThat(get("health/readiness").statusCode()).isEqualTo(200);
   }
 
+  private void awaitBody(String path, String pattern) {
+    await()
+        .atMost(Duration.ofSeconds(30))
+        .untilAsserted(() -> assertThat(get(path).body()).containsPattern(pattern));
+  }
+
   @Test
-  void hasTheMetersOfTheClient(@Autowired Client client) throws Exception {
+  void listsWhatTheInstanceHoldsAndLeads(@Autowired Coordinator coordinator) throws Exception {
+    try (LeaderTask task = coordinator.lead("stock", hold -> new CountDownLatch(1).await())) {
+      coordinator
+          .lock("report")
+          .run(
+              Duration.ofSeconds(30),
+              hold -> awaitBody("cornerstone", "holds[^]]*report.*leads[^]]*stock"));
+    }
+    awaitBody("cornerstone", "holds\":\\[],\"leads(?!.*stock)");
+    awaitBody("metrics/etcd.recipes.holds", "report");
+  }
+
+  @Test
+  void hasTheMetersOfTheClient(@Autowired Client client) {
     client.kv().withTimeout(Duration.ofSeconds(30)).put("a", "b").join();
-    Contexts.until(() -> get("metrics/etcd.client.calls").body().contains("Put"));
-    Contexts.until(() -> get("metrics/etcd.client.leases").body().contains("\"value\":1.0"));
+    awaitBody("metrics/etcd.client.calls", "Put");
+    awaitBody("metrics/etcd.client.leases", "\"value\":1\\.0");
   }
 }

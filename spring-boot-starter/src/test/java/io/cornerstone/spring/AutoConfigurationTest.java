@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.mock.env.MockEnvironment;
 
 @WithCluster
@@ -147,8 +148,8 @@ class AutoConfigurationTest {
 
   @Test
   void hasTheDefaultsOfTheLibrary() {
-    MockEnvironment environment =
-        new MockEnvironment().withProperty("cornerstone.endpoints", "127.0.0.1:" + Ports.free());
+    MockEnvironment environment = new MockEnvironment();
+    TestPropertyValues.of("cornerstone.endpoints=127.0.0.1:" + Ports.free()).applyTo(environment);
     ClientConfig config;
     try (Client client = Clients.connect(Binder.get(environment))) {
       config = client.config();

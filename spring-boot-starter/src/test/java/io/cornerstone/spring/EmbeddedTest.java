@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.mock.env.MockEnvironment;
 
 class EmbeddedTest {
@@ -59,8 +60,8 @@ class EmbeddedTest {
 
   @Test
   void servesAnImportAndThenTheContext() {
-    MockEnvironment early =
-        new MockEnvironment().withProperty("cornerstone.embedded.enabled", "true");
+    MockEnvironment early = new MockEnvironment();
+    TestPropertyValues.of("cornerstone.embedded.enabled=true").applyTo(early);
     ClientConfig config;
     try (Client client = Clients.connect(Binder.get(early))) {
       config = client.config();

@@ -6,6 +6,8 @@ import io.cornerstone.spring.internal.CornerstoneProperties;
 import io.cornerstone.spring.internal.EmbeddedMembers;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -36,6 +38,24 @@ final class ActuatorAutoConfiguration {
   @ConditionalOnMissingBean(ApplicationAvailability.class)
   MemberAvailability applicationAvailability(ObjectProvider<EmbeddedMembers.Share> embedded) {
     return new MemberAvailability(embedded);
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
+  static final class WithEndpoints {
+    @Bean
+    @ConditionalOnAvailableEndpoint
+    HoldsEndpoint cornerstoneEndpoint() {
+      return new HoldsEndpoint();
+    }
+
+    /** A client of the application's own making is observed from the end of the start on. */
+    @Bean
+    @ConditionalOnAvailableEndpoint(endpoint = HoldsEndpoint.class)
+    SmartInitializingSingleton cornerstoneEndpointStart(
+        HoldsEndpoint endpoint, Coordinator coordinator) {
+      return () -> endpoint.observe(coordinator.client());
+    }
   }
 
   @Configuration(proxyBeanMethods = false)
