@@ -16,9 +16,14 @@ import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.spring.internal.Calls;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
@@ -74,7 +79,7 @@ public final class CornerstoneLockProvider implements ExtensibleLockProvider {
       if (present.isPresent() && !deleteIfOverdue(present.get())) {
         return Optional.empty();
       }
-      return acquire(key, Compare.missing(key), configuration).map(SimpleLock.class::cast);
+      return acquire(key, Compare.missing(key), configuration, expiries::revokeEventually);
     } catch (EtcdException e) {
       throw new LockException("cannot acquire the lock " + configuration.getName(), e);
     }
@@ -94,14 +99,20 @@ public final class CornerstoneLockProvider implements ExtensibleLockProvider {
     return true;
   }
 
-  private Optional<Held> acquire(Bytes key, Compare condition, LockConfiguration configuration) {
+  private Optional<SimpleLock> acquire(
+      Bytes key, Compare condition, LockConfiguration configuration, Consumer<LeaseId> inDoubt) {
     Duration time = bounded(configuration.getLockAtMostFor());
-    return write(key, condition, time)
+    return write(key, condition, time, inDoubt)
         .map(written -> new Held(configuration, written, expiries.observe(written, time)));
   }
 
-  /** Writes the key with a new lease; empty if the condition does not hold. */
-  private Optional<KeyValue> write(Bytes key, Compare condition, Duration time) {
+  /**
+   * Writes the key with a new lease; empty if the condition does not hold.
+   *
+   * @param inDoubt gets the lease if the write fails, since the key may have it then or later
+   */
+  private Optional<KeyValue> write(
+      Bytes key, Compare condition, Duration time, Consumer<LeaseId> inDoubt) {
     long millis = Math.max(1, time.plusNanos(999_999).toMillis());
     LeaseId lease = Calls.join(client.leases().grant(Duration.ofMillis(millis))).id();
     Bytes value = Bytes.of(millis + "ms " + Utils.getHostname());
@@ -115,15 +126,13 @@ public final class CornerstoneLockProvider implements ExtensibleLockProvider {
     try {
       result = commit(txn);
     } catch (EtcdException e) {
-      if (condition.equals(Compare.missing(key))) { // Otherwise the lease may carry a running job.
-        expiries.revokeEventually(lease);
-      }
+      inDoubt.accept(lease);
       throw e;
     }
     Optional<KeyValue> written =
         result.get(result.succeeded() ? 1 : 0).first().filter(kv -> kv.lease().equals(lease));
     if (written.isEmpty()) {
-      revoke(lease);
+      expiries.revokeEventually(lease);
     }
     return written;
   }
@@ -137,10 +146,6 @@ public final class CornerstoneLockProvider implements ExtensibleLockProvider {
     }
   }
 
-  private void revoke(LeaseId lease) {
-    var unused = client.leases().revoke(lease); // If this fails, the lease expires.
-  }
-
   private static Duration bounded(Duration time) {
     return time.compareTo(TIME_MAX) > 0 ? TIME_MAX : time;
   }
@@ -151,15 +156,33 @@ public final class CornerstoneLockProvider implements ExtensibleLockProvider {
     private final Expiries.Expiry expiry;
     private final long sinceNanos = System.nanoTime();
 
+    /**
+     * The key is this lock's while it has one of these leases: that of the write, or of a later one
+     * with an unknown outcome. Such a write moves the key only down the list. A create revision
+     * would also fit an operator's value, and a successor's key in a restored cluster.
+     */
+    private final List<LeaseId> leases = new CopyOnWriteArrayList<>();
+
     Held(LockConfiguration configuration, KeyValue written, Expiries.Expiry expiry) {
       super(configuration);
       this.written = written;
       this.expiry = expiry;
+      leases.add(written.lease());
     }
 
-    /** Also holds after an extension with an unknown outcome, but not for a successor's key. */
-    private Compare isOwn() {
-      return Compare.createRevision(written.key(), Relation.EQUAL, written.createRevision());
+    private Stream<Compare> signsOfOwnership() {
+      return leases.stream().map(lease -> Compare.lease(written.key(), Relation.EQUAL, lease));
+    }
+
+    /** Repeats a write under each sign of ownership, until one holds. */
+    private <T> Optional<T> rewrite(Function<Compare, Optional<T>> write) {
+      return signsOfOwnership().map(write).flatMap(Optional::stream).findFirst();
+    }
+
+    /** Deletes the key if it is still this lock's, and stops the writes that are on their way. */
+    private void end() {
+      expiries.forget(written);
+      leases.forEach(expiries::revokeEventually);
     }
 
     @Override
@@ -168,9 +191,10 @@ public final class CornerstoneLockProvider implements ExtensibleLockProvider {
         return Optional.empty();
       }
       try {
-        Optional<Held> extended = acquire(written.key(), isOwn(), next);
-        revoke(written.lease());
-        return extended.map(SimpleLock.class::cast);
+        Optional<SimpleLock> extended =
+            rewrite(isOwn -> acquire(written.key(), isOwn, next, leases::add));
+        end();
+        return extended;
       } catch (EtcdException e) {
         throw new LockException("cannot extend the lock " + next.getName(), e);
       }
@@ -183,19 +207,18 @@ public final class CornerstoneLockProvider implements ExtensibleLockProvider {
       long endNanos = System.nanoTime() + rest.toNanos();
       try {
         if (rest.isNegative() || rest.isZero()) {
-          Calls.join(expiries.delete(written.key(), isOwn()));
-          expiries.forget(written);
+          signsOfOwnership().forEach(isOwn -> Calls.join(expiries.delete(written.key(), isOwn)));
         } else {
-          write(written.key(), isOwn(), rest)
+          rewrite(isOwn -> write(written.key(), isOwn, rest, leases::add))
               .ifPresent(shortened -> expiries.observe(shortened, until(endNanos)));
         }
-        revoke(written.lease());
+        end();
       } catch (EtcdException e) {
         LOG.warn(
             "the release of the lock {} continues in the background: {}",
             lockConfiguration.getName(),
             e.toString());
-        Calls.after(until(endNanos), () -> expiries.deleteEventually(written.key(), isOwn()));
+        Calls.after(until(endNanos), this::end);
       }
     }
 

@@ -59,7 +59,9 @@ final class Expiries {
   }
 
   private void expire(KeyValue version) {
-    var unused = deleteEventually(version.key(), unchanged(version)).thenRun(() -> forget(version));
+    var unused =
+        repeatInOutage(() -> delete(version.key(), unchanged(version)))
+            .thenRun(() -> forget(version));
   }
 
   /** Ends the timer of a version that is gone. */
@@ -78,11 +80,6 @@ final class Expiries {
 
   CompletableFuture<?> delete(Bytes key, Compare condition) {
     return client.txn().when(condition).then(Op.delete(key)).commit();
-  }
-
-  @CanIgnoreReturnValue
-  CompletableFuture<?> deleteEventually(Bytes key, Compare condition) {
-    return repeatInOutage(() -> delete(key, condition));
   }
 
   /** Also makes a write with this lease fail that is still on its way. */

@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import net.javacrumbs.shedlock.core.LockAssert;
 import net.javacrumbs.shedlock.core.LockConfiguration;
@@ -177,6 +179,45 @@ class LockProviderTest {
 
     assertThat(one.lock(job())).isEmpty();
     assertThat(one.lock(job())).isEmpty();
+  }
+
+  @Test
+  void aRunningJobLeavesTheKeyOfAnOperatorAlone() {
+    List<Consumer<SimpleLock>> ends =
+        List.of(SimpleLock::unlock, lock -> assertThat(lock.extend(HOUR, HOUR)).isEmpty());
+    for (Duration atLeast : List.of(Duration.ZERO, HOUR)) {
+      for (Consumer<SimpleLock> end : ends) {
+        SimpleLock running = one.lock(job(HOUR, atLeast)).orElseThrow();
+        cluster.put("shedlock/job", "paused");
+
+        end.accept(running);
+
+        assertThat(cluster.under("shedlock/"))
+            .extracting(kv -> kv.value().utf8())
+            .containsExactly("paused");
+        cluster.client().kv().delete("shedlock/job").join();
+      }
+    }
+  }
+
+  @Test
+  void keepsItsLockAfterAnExtensionWithAnUnknownOutcome() {
+    AtomicInteger losses = new AtomicInteger();
+    LockProvider provider =
+        new CornerstoneLockProvider(losing(Client.class, cluster.client(), losses), "shedlock/");
+    List<UnaryOperator<SimpleLock>> sequels =
+        List.of(lock -> lock, lock -> lock.extend(HOUR, Duration.ZERO).orElseThrow());
+    for (UnaryOperator<SimpleLock> sequel : sequels) {
+      SimpleLock lock = provider.lock(job()).orElseThrow();
+      losses.set(2);
+      assertThatThrownBy(() -> lock.extend(HOUR, Duration.ZERO)).isInstanceOf(LockException.class);
+      SimpleLock last = sequel.apply(lock);
+      assertThat(other.lock(job())).isEmpty();
+
+      last.unlock();
+
+      assertThat(cluster.under("shedlock/")).isEmpty();
+    }
   }
 
   @Test
