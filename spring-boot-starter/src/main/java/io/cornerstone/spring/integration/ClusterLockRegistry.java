@@ -3,26 +3,27 @@ package io.cornerstone.spring.integration;
 import io.cornerstone.recipes.CoordinatedLock;
 import io.cornerstone.recipes.Coordinator;
 import java.lang.ref.WeakReference;
+import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 import java.util.WeakHashMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import org.springframework.integration.support.locks.ExpirableLockRegistry;
+import org.springframework.integration.support.locks.RenewableLockRegistry;
+import org.springframework.scheduling.TaskScheduler;
 
 /**
  * Hands out the coordinator's locks. The interface is raw in Spring Integration 7, where Spring
  * therefore injects this registry for any type argument.
  */
-final class ClusterLockRegistry implements ExpirableLockRegistry {
+final class ClusterLockRegistry implements ExpirableLockRegistry, RenewableLockRegistry {
   private final Coordinator coordinator;
   private final String prefix;
 
   /** The view of each lock of the coordinator that is in use. Guarded by itself. */
   private final Map<Lock, WeakReference<Lock>> views = new WeakHashMap<>();
 
-  /** Not in the views, since an application need not keep the view of a lock that it holds. */
-  private final Map<String, RegistryLock.TimeLimit> limits = new ConcurrentHashMap<>();
+  private final RegistryLock.Owners owners = new RegistryLock.Owners();
 
   ClusterLockRegistry(Coordinator coordinator, String prefix) {
     this.coordinator = coordinator;
@@ -31,17 +32,42 @@ final class ClusterLockRegistry implements ExpirableLockRegistry {
 
   @Override
   public Lock obtain(Object lockKey) {
-    String name = prefix + text(lockKey);
+    String name = name(lockKey);
     CoordinatedLock lock = coordinator.lock(name);
     synchronized (views) {
       WeakReference<Lock> known = views.get(lock.asLock());
       Lock view = known == null ? null : known.get();
       if (view == null) {
-        view = new RegistryLock(name, lock, limits).asDistributedLock();
+        view = new RegistryLock(name, lock, owners).asDistributedLock();
         views.put(lock.asLock(), new WeakReference<>(view));
       }
       return view;
     }
+  }
+
+  @Override
+  public void renewLock(Object lockKey) {
+    lockOf(lockKey).renew();
+  }
+
+  /** Of the interface in Spring Integration 7. */
+  public void renewLock(Object lockKey, Duration ttl) {
+    lockOf(lockKey).renew(ttl);
+  }
+
+  /** The session renews each lock, so this only ends the effect of later times to live. */
+  @Override
+  public void setRenewalTaskScheduler(TaskScheduler scheduler) {
+    owners.isRenewing = true;
+  }
+
+  private RegistryLock lockOf(Object lockKey) {
+    String name = name(lockKey);
+    return new RegistryLock(name, coordinator.lock(name), owners);
+  }
+
+  private String name(Object lockKey) {
+    return prefix + text(lockKey);
   }
 
   /** The text of other objects can differ between processes, which would then share no lock. */

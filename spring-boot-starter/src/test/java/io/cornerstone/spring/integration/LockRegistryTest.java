@@ -10,9 +10,8 @@ import io.cornerstone.spring.AdapterCluster;
 import java.time.Duration;
 import java.util.ConcurrentModificationException;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Lock;
@@ -22,8 +21,14 @@ import org.springframework.beans.factory.config.DependencyDescriptor;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.ResolvableType;
+import org.springframework.integration.leader.Candidate;
+import org.springframework.integration.leader.Context;
+import org.springframework.integration.leader.DefaultCandidate;
+import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
 import org.springframework.integration.support.locks.DefaultLockRegistry;
 import org.springframework.integration.support.locks.LockRegistry;
+import org.springframework.integration.support.locks.RenewableLockRegistry;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.util.ClassUtils;
 
 class LockRegistryTest {
@@ -82,7 +87,8 @@ class LockRegistryTest {
             });
 
     assertThat(result).isEqualTo("first");
-    assertThat(cluster.under("locks/")).isEmpty();
+    eventually(
+        () -> cluster.under("locks/").isEmpty()); // A wait that timed out leaves a bit later.
   }
 
   @Test
@@ -103,6 +109,34 @@ class LockRegistryTest {
   }
 
   @Test
+  void aLeaderInitiatorOnTheRegistryNoticesALossAndCampaignsAgain() {
+    List<String> log = new CopyOnWriteArrayList<>();
+    Candidate candidate =
+        new DefaultCandidate("id", "role") {
+          @Override
+          public void onGranted(Context context) {
+            log.add("granted");
+          }
+
+          @Override
+          public void onRevoked(Context context) {
+            log.add("revoked");
+          }
+        };
+    LockRegistryLeaderInitiator initiator = new LockRegistryLeaderInitiator(one, candidate);
+    initiator.setHeartBeatMillis(250);
+    initiator.setBusyWaitMillis(1);
+    AutoCloseable unused = cluster.closing(initiator::destroy);
+    initiator.start();
+    eventually(() -> !log.isEmpty());
+
+    cluster.expire("locks/role/");
+
+    eventually(() -> log.size() >= 3);
+    assertThat(log).startsWith("granted", "revoked", "granted");
+  }
+
+  @Test
   void tryLockFailsInAnOutage() throws Exception {
     cluster.beginOutage();
     assertThat(one.obtain("order").tryLock(50, TimeUnit.MILLISECONDS)).isFalse();
@@ -113,19 +147,53 @@ class LockRegistryTest {
 
   @Test
   void aTimeToLiveEndsTheLock() throws Exception {
-    Map<String, RegistryLock.TimeLimit> limits = new ConcurrentHashMap<>();
+    RegistryLock.Owners owners = new RegistryLock.Owners();
     Coordinator coordinator = cluster.closing(Coordinator.of(cluster.client()));
-    RegistryLock lock = new RegistryLock("locks/order", coordinator.lock("locks/order"), limits);
+    RegistryLock lock = new RegistryLock("locks/order", coordinator.lock("locks/order"), owners);
     assertThat(lock.tryLock(Duration.ofSeconds(30), Duration.ofHours(1))).isTrue();
     assertThat(isFree(other.obtain("order"))).isFalse();
     lock.unlock();
-    assertThat(limits).isEmpty();
+    assertThat(owners.byName).isEmpty();
 
     lock.lock(Duration.ofNanos(1));
 
     eventually(() -> isFree(other.obtain("order")));
     assertThatThrownBy(lock::unlock).isInstanceOf(ConcurrentModificationException.class);
     assertThat(Thread.interrupted()).isFalse();
+  }
+
+  @Test
+  void renewsOnlyALockThatTheThreadStillHolds() {
+    assertThatThrownBy(() -> one.renewLock("order"))
+        .isInstanceOf(IllegalMonitorStateException.class);
+    one.obtain("order").lock();
+    one.renewLock("order");
+    one.renewLock("order", Duration.ofHours(1));
+    one.renewLock("order");
+    assertThat(isFree(other.obtain("order"))).isFalse();
+    assertThatThrownBy(CompletableFuture.runAsync(() -> one.renewLock("order"))::join)
+        .hasCauseInstanceOf(IllegalMonitorStateException.class);
+
+    one.renewLock("order", Duration.ofNanos(1));
+
+    eventually(() -> isFree(other.obtain("order")));
+    assertThatThrownBy(() -> one.renewLock("order")).isInstanceOf(IllegalStateException.class);
+    assertThatThrownBy(one.obtain("order")::lock)
+        .isInstanceOf(ConcurrentModificationException.class);
+    assertThatThrownBy(one.obtain("order")::unlock)
+        .isInstanceOf(ConcurrentModificationException.class);
+    eventually(() -> isFree(one.obtain("order")));
+  }
+
+  @Test
+  void noTimeToLiveEndsUnderARenewalScheduler() {
+    one.setRenewalTaskScheduler(new ThreadPoolTaskScheduler());
+    one.obtain("order").lock();
+
+    one.renewLock("order", Duration.ofNanos(1));
+
+    assertThat(isFree(other.obtain("order"))).isFalse();
+    one.obtain("order").unlock();
   }
 
   @Test
@@ -141,7 +209,7 @@ class LockRegistryTest {
 
                     @Override
                     public ResolvableType getResolvableType() {
-                      return ResolvableType.forClassWithGenerics(LockRegistry.class, type);
+                      return ResolvableType.forClassWithGenerics(RenewableLockRegistry.class, type);
                     }
                   };
               Object registry =
@@ -149,6 +217,9 @@ class LockRegistryTest {
               assertThat(registry).isSameAs(context.getBean(LockRegistry.class));
               Lock lock = context.getBean(LockRegistry.class).obtain("order");
               type.getMethod("lock", Duration.class).invoke(lock, Duration.ofHours(1));
+              RenewableLockRegistry.class
+                  .getMethod("renewLock", Object.class, Duration.class)
+                  .invoke(registry, "order", Duration.ofHours(1));
               assertThat(
                       type.getMethod("tryLock", Duration.class, Duration.class)
                           .invoke(other.obtain("order"), Duration.ZERO, Duration.ofHours(1)))
@@ -185,5 +256,5 @@ class LockRegistryTest {
         .withPropertyValues("cornerstone.integration.leader.enabled=false");
   }
 
-  record Injected(LockRegistry registry) {}
+  record Injected(RenewableLockRegistry registry) {}
 }
