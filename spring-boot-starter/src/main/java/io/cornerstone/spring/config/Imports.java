@@ -8,13 +8,16 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.spring.internal.Calls;
 import io.cornerstone.spring.internal.SetupException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +41,15 @@ final class Imports {
   /** Null until the first load. The starting thread writes it, and then only the refresher. */
   private volatile @Nullable Loaded loaded;
 
-  private record Location(String name, boolean isOptional, List<Layer> layers) {}
+  /** The layers that the user may not read, and that the application does without. */
+  private final Set<Layer> denied = ConcurrentHashMap.newKeySet();
+
+  /**
+   * @param required the layers that the application has asked for: none of an optional location, or
+   *     of a default profile
+   */
+  private record Location(
+      String name, boolean isOptional, List<Layer> layers, List<Layer> required) {}
 
   /** The keys whose values are in the environment, and the cluster that they are from. */
   record Loaded(ClientConfig cluster, Map<Bytes, KeyValue> keys) {}
@@ -56,11 +67,13 @@ final class Imports {
     List<Location> found = new ArrayList<>();
     for (PropertySource<?> source : environment.getPropertySources()) {
       if (source instanceof ImportResolver.Mark mark) {
+        boolean isOptional = mark.isOptional || isLenient;
         found.add(
             new Location(
                 mark.getName(),
-                mark.isOptional || isLenient,
-                Layer.of(mark.path, application, profiles)));
+                isOptional,
+                Layer.of(mark.path, application, profiles),
+                isOptional ? List.of() : Layer.of(mark.path, application, List.of(active))));
       }
     }
     this.locations = List.copyOf(found);
@@ -76,9 +89,13 @@ final class Imports {
   }
 
   List<KeyRange> ranges() {
+    return layers().stream().map(Layer::range).distinct().toList();
+  }
+
+  private List<Layer> layers() {
     return locations.stream()
         .flatMap(location -> location.layers().stream())
-        .map(Layer::range)
+        .filter(layer -> !denied.contains(layer))
         .distinct()
         .toList();
   }
@@ -121,6 +138,38 @@ final class Imports {
 
   /** Reads the keys of all imports, at one revision if their ranges fit a transaction. */
   Map<Bytes, KeyValue> read(Client client) {
+    try {
+      return readTogether(client);
+    } catch (EtcdException e) {
+      if (e.code() != StatusCode.PERMISSION_DENIED) {
+        throw e;
+      }
+      layers().forEach(layer -> leaveOutIfDenied(client, layer));
+      return readTogether(client);
+    }
+  }
+
+  /** One denied range fails a whole transaction. A layer that has given values stays. */
+  private void leaveOutIfDenied(Client client, Layer layer) {
+    try {
+      Calls.join(client.kv().get(layer.range()));
+    } catch (EtcdException e) {
+      if (e.code() != StatusCode.PERMISSION_DENIED) {
+        throw e;
+      }
+      if (locations.stream().anyMatch(location -> location.required().contains(layer))
+          || loaded().stream()
+              .flatMap(last -> last.keys().keySet().stream())
+              .anyMatch(layer.range()::contains)) {
+        throw new EtcdException(
+            e.code(), e.error().orElse(null), "the user may not read " + layer.key());
+      }
+      denied.add(layer);
+      LOG.warn("the imports leave out {}, which the user may not read", layer.key());
+    }
+  }
+
+  private Map<Bytes, KeyValue> readTogether(Client client) {
     List<Op> reads = ranges().stream().map(Op::get).toList();
     Map<Bytes, KeyValue> keys = new TreeMap<>();
     for (int from = 0; from < reads.size(); from += OPERATIONS_MAX) {

@@ -199,11 +199,11 @@ final class Rebinder {
         LOG.info("imported properties have changed: {}", changed);
       }
       return Optional.empty();
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
       before.restore();
       try {
         rebind(imports.parse(accepted()), changed);
-      } catch (RuntimeException again) {
+      } catch (Throwable again) {
         LOG.error("the last good values were refused too", again);
       }
       return Optional.of(new Refusal(BindingCheck.describe(e), true));

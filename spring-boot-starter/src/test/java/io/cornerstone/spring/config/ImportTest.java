@@ -34,6 +34,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cloud.autoconfigure.ConfigurationPropertiesRebinderAutoConfiguration;
 import org.springframework.cloud.autoconfigure.RefreshAutoConfiguration;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
+import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -212,6 +213,24 @@ class ImportTest {
 
     assertThat(context.getBean(Shop.class).getLimit()).isEqualTo(7);
     assertThat(context.getBean(Greeter.class).greeting()).isEqualTo("none");
+  }
+
+  @Test
+  void takesBackAValueForWhichAListenerThrowsAnError() {
+    cluster.put("config/shop/shop/limit", "7");
+    ConfigurableApplicationContext context = start("cornerstone:config/shop/");
+    context.addApplicationListener(
+        event -> {
+          if (event instanceof EnvironmentChangeEvent) {
+            assertThat(context.getEnvironment().getProperty("shop.limit")).isEqualTo("7");
+          }
+        });
+
+    cluster.put("config/shop/shop/limit", "8");
+    awaitRefresh(context);
+
+    assertThat(context.getEnvironment().getProperty("shop.limit")).isEqualTo("7");
+    assertThat(context.getBean(Shop.class).getLimit()).isEqualTo(7);
   }
 
   @Test
