@@ -59,7 +59,7 @@ export const asKey = (name) => name.replaceAll('\\', '\\\\');
 
 /** @param {Named} recipe */
 export const recipeLink = ({ name, shape, kind }) =>
-  h('a.name', { href: address(KINDS[kind].page, { name, shape: shape === 'read-write' ? shape : undefined }) }, name);
+  h('a.name', { href: address(KINDS[kind].page, { name, shape: shape === 'line' || shape === 'queue' ? undefined : shape }) }, name);
 
 /** @param {Named} recipe */
 export const kindBadge = ({ kind, possibleKinds }) => (possibleKinds
@@ -116,7 +116,7 @@ export function stateBadge({ role, mode, permits }, kind) {
   if (kind === 'election') {
     return role === 'holder' ? badge('Leads', 'good') : badge('Stands by');
   }
-  const what = mode ? ` to ${mode}` : permits > 1 ? `, ${permits} permits` : '';
+  const what = mode === 'read' || mode === 'write' ? ` to ${mode}` : permits > 1 ? `, ${permits} permits` : '';
   return role === 'holder' ? badge(`Holds${what}`, 'good') : badge(`Waits${what}`, 'warn');
 }
 

@@ -36,7 +36,7 @@ export function recipePage(context, section) {
     if (one.releaseRequest) {
       return [badge(one.releaseRequest.forced ? 'Release is forced' : 'Asked to release', 'warn'), h('small', {}, one.releaseRequest.reason)];
     }
-    return context.allowsWrites && one.role === 'holder' && button(words.release, () => askToRelease(id, one, words.release));
+    return context.allowsWrites && one.role === 'holder' && one.mode !== 'shedlock' && button(words.release, () => askToRelease(id, one, words.release));
   }
 
   /** @param {Participant} one */
