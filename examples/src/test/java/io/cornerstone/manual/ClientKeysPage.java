@@ -1,0 +1,38 @@
+package io.cornerstone.manual;
+
+import io.cornerstone.client.Client;
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.txn.Compare;
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.client.txn.Relation;
+import io.cornerstone.client.txn.TxnResult;
+import java.util.List;
+import java.util.Optional;
+
+/** The code of {@code docs/client-keys.md}. */
+@SuppressWarnings("UnusedVariable")
+abstract class ClientKeysPage extends Surroundings {
+  void example1() throws Exception {
+    try (Client client = Client.connect("http://127.0.0.1:2379")) {
+      long revision = client.kv().put("settings/color", "red").join().revision();
+      Optional<KeyValue> color = client.kv().get("settings/color").join().first();
+      List<KeyValue> all = client.kv().get(KeyRange.prefix("settings/")).join().kvs();
+      client.kv().delete("settings/color").join();
+    }
+  }
+
+  void example2() throws Exception {
+    TxnResult result =
+        client
+            .txn()
+            .when(Compare.modRevision("settings/color", Relation.EQUAL, revision))
+            .then(Op.put("settings/color", "green"))
+            .otherwise(Op.get("settings/color"))
+            .commit()
+            .join();
+    if (!result.succeeded()) {
+      Optional<KeyValue> current = result.get(0).first();
+    }
+  }
+}

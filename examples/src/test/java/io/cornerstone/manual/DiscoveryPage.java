@@ -1,0 +1,17 @@
+package io.cornerstone.manual;
+
+import io.cornerstone.client.codec.Codec;
+import io.cornerstone.recipes.discovery.Balancer;
+import io.cornerstone.recipes.discovery.Service;
+import io.cornerstone.recipes.discovery.ServiceView;
+
+/** The code of {@code docs/recipes/discovery.md}. */
+@SuppressWarnings("UnusedVariable")
+abstract class DiscoveryPage extends Surroundings {
+  void example() throws Exception {
+    Service<String> orders = new Service<>(client, "services/orders", Codec.UTF8);
+    orders.register(sessions, "10.0.0.7:8080");
+    ServiceView<String> view = orders.discover().ready().join();
+    String address = view.choose(Balancer.sticky(userId)).orElseThrow();
+  }
+}

@@ -1,0 +1,118 @@
+package io.cornerstone.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** The pages show only code that compiles, and their links lead somewhere. */
+class ManualTest {
+  private static final Path ROOT = Path.of(System.getProperty("cornerstone.root", ".."));
+  private static final Set<String> GENERATED = Set.of("target", "node_modules", ".git");
+  private static final Pattern JAVA = Pattern.compile("(?s)```java\\R(.*?)```");
+  private static final Pattern CODE = Pattern.compile("(?s)```.*?```");
+  private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#\\s]*)#?([^)\\s]*)\\)");
+  private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)");
+
+  @Test
+  void allJavaCodeIsPartOfASource() throws IOException {
+    StringBuilder sources = new StringBuilder();
+    for (Path file : files(".java")) {
+      if (ROOT.relativize(file).toString().matches("(examples|spring-boot).*")) {
+        sources.append(withoutLayout(Files.readString(file))).append('\n');
+      }
+    }
+    List<String> missing = new ArrayList<>();
+    int blocks = 0;
+    for (Path page : files(".md")) {
+      for (MatchResult block : JAVA.matcher(Files.readString(page)).results().toList()) {
+        String code = block.group(1);
+        blocks++;
+        if (!code.startsWith("// Curator") && sources.indexOf(withoutLayout(code)) < 0) {
+          missing.add(ROOT.relativize(page) + ":\n" + code);
+        }
+      }
+    }
+    assertThat(blocks).isPositive();
+    assertThat(missing).as("code that no example and no class of this package has").isEmpty();
+  }
+
+  /** The formatter moves white space, and wraps comments. */
+  private static String withoutLayout(String code) {
+    return code.replaceAll("\\s+|//", "");
+  }
+
+  @Test
+  void allLinksLeadToAFileAndAHeading() throws IOException {
+    List<String> broken = new ArrayList<>();
+    for (Path page : files(".md")) {
+      for (MatchResult link : LINK.matcher(prose(page)).results().toList()) {
+        Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
+        String anchor = link.group(2);
+        if (!Files.exists(target) || !(anchor.isEmpty() || anchors(target).contains(anchor))) {
+          broken.add(ROOT.relativize(page) + ": " + link.group());
+        }
+      }
+    }
+    assertThat(broken).isEmpty();
+  }
+
+  @Test
+  void theReadmeListsEveryPage() throws IOException {
+    String readme = prose(ROOT.resolve("README.md"));
+    List<String> pages =
+        files(".md").stream()
+            .map(page -> ROOT.relativize(page).toString().replace('\\', '/'))
+            .filter(page -> page.startsWith("docs/") && !page.startsWith("docs/adr/"))
+            .toList();
+    assertThat(pages).isNotEmpty().filteredOn(page -> !readme.contains("](" + page)).isEmpty();
+  }
+
+  private static String prose(Path page) throws IOException {
+    return CODE.matcher(Files.readString(page)).replaceAll("");
+  }
+
+  /** Returns the anchors that GitHub gives the headings. */
+  private static List<String> anchors(Path page) throws IOException {
+    return HEADING
+        .matcher(prose(page))
+        .results()
+        .map(heading -> heading.group(1).strip().toLowerCase(Locale.ROOT))
+        .map(text -> text.replaceAll("[^\\w\\- ]", "").replace(' ', '-'))
+        .toList();
+  }
+
+  private static List<Path> files(String ending) throws IOException {
+    List<Path> found = new ArrayList<>();
+    Files.walkFileTree(
+        ROOT,
+        new SimpleFileVisitor<>() {
+          @Override
+          public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+            boolean isOurs =
+                directory.equals(ROOT) || !GENERATED.contains(directory.getFileName().toString());
+            return isOurs ? FileVisitResult.CONTINUE : FileVisitResult.SKIP_SUBTREE;
+          }
+
+          @Override
+          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+            if (file.toString().endsWith(ending)) {
+              found.add(file);
+            }
+            return FileVisitResult.CONTINUE;
+          }
+        });
+    return found;
+  }
+}

@@ -1,0 +1,16 @@
+package io.cornerstone.manual;
+
+import io.cornerstone.client.observe.micrometer.MicrometerObserver;
+import io.cornerstone.client.observe.opentelemetry.OpenTelemetryObserver;
+import io.micrometer.core.instrument.Tag;
+
+/** The code of {@code docs/observe.md}. */
+@SuppressWarnings("UnusedVariable")
+abstract class ObservePage extends Surroundings {
+  void example() throws Exception {
+    client.observe(
+        new MicrometerObserver(
+            registry, Tag.of("cluster", "orders"))); // io.micrometer:micrometer-core
+    client.observe(new OpenTelemetryObserver(openTelemetry)); // io.opentelemetry:opentelemetry-api
+  }
+}

@@ -1,0 +1,16 @@
+package io.cornerstone.manual;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.recipes.session.EphemeralKey;
+import io.cornerstone.recipes.session.SessionKeeper;
+import java.time.Duration;
+
+/** The code of {@code docs/recipes/sessions.md}. */
+@SuppressWarnings("UnusedVariable")
+abstract class SessionsPage extends Surroundings {
+  void example() throws Exception {
+    SessionKeeper sessions = SessionKeeper.start(client, Duration.ofSeconds(10));
+    EphemeralKey status = EphemeralKey.start(sessions, "hosts/host-1", Bytes.of("starting"));
+    status.update(Bytes.of("ready")).join();
+  }
+}

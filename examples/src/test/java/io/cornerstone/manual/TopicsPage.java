@@ -1,0 +1,15 @@
+package io.cornerstone.manual;
+
+import io.cornerstone.client.Registration;
+import io.cornerstone.client.codec.Codec;
+import io.cornerstone.recipes.pubsub.Topic;
+
+/** The code of {@code docs/recipes/topics.md}. */
+@SuppressWarnings("UnusedVariable")
+abstract class TopicsPage extends Surroundings {
+  void example() throws Exception {
+    Topic<String> prices = new Topic<>(client, "topics/prices", Codec.UTF8);
+    Registration subscription = prices.subscribe((message, revision) -> store(message, revision));
+    prices.publish("42").join();
+  }
+}
