@@ -13,12 +13,13 @@
   <artifactId>cornerstone-benchmarks-baselines</artifactId>
   <packaging>pom</packaging>
   <name>Cornerstone benchmarks of other clients</name>
-  <description>Other clients of etcd, and Curator with ZooKeeper, each in its own jar; built only with -Pbaselines, never published.</description>
+  <description>Other clients of etcd, Curator with ZooKeeper, and Hazelcast, each in its own jar; built only with -Pbaselines, never published.</description>
 
   <modules>
     <module>jetcd</module>
     <module>etcd-java</module>
     <module>curator</module>
+    <module>hazelcast</module>
   </modules>
 
   <properties>

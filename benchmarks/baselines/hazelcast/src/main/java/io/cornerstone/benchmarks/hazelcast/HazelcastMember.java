@@ -1,0 +1,72 @@
+package io.cornerstone.benchmarks.hazelcast;
+
+import com.hazelcast.config.Config;
+import com.hazelcast.config.NetworkConfig;
+import com.hazelcast.core.Hazelcast;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.cp.IAtomicLong;
+import com.hazelcast.cp.internal.RaftService;
+import com.hazelcast.cp.internal.raft.impl.RaftNode;
+import com.hazelcast.cp.lock.FencedLock;
+import com.hazelcast.instance.impl.HazelcastInstanceProxy;
+import io.cornerstone.benchmarks.embedded.Instance;
+import java.util.List;
+import java.util.concurrent.locks.Lock;
+
+/** A member of Hazelcast's CP subsystem, which keeps nothing on disk. */
+public final class HazelcastMember implements Instance {
+  private final HazelcastInstance member;
+  private final FencedLock lock;
+  private final IAtomicLong counter;
+
+  private HazelcastMember(HazelcastInstance member) {
+    this.member = member;
+    this.lock = member.getCPSubsystem().getLock("lock");
+    this.counter = member.getCPSubsystem().getAtomicLong("counter");
+  }
+
+  /** Takes the own address and all addresses. Hazelcast contacts these and no others. */
+  public static void main(String[] arguments) throws Exception {
+    List<String> addresses = List.of(arguments[1].split(","));
+    Config config =
+        new Config()
+            .setProperty("hazelcast.phone.home.enabled", "false")
+            .setProperty("hazelcast.socket.bind.any", "false")
+            .setProperty("hazelcast.logging.type", "none");
+    NetworkConfig network = config.getNetworkConfig();
+    network.setPort(Integer.parseInt(arguments[0].replaceAll(".*:", "")));
+    network.setPortAutoIncrement(false).getInterfaces().setEnabled(true).addInterface("127.0.0.1");
+    network.getJoin().getAutoDetectionConfig().setEnabled(false);
+    network.getJoin().getMulticastConfig().setEnabled(false);
+    network.getJoin().getTcpIpConfig().setEnabled(true).setMembers(addresses);
+    config
+        .getCPSubsystemConfig()
+        .setCPMemberCount(addresses.size())
+        .setSessionTimeToLiveSeconds((int) SESSION_TTL.toSeconds())
+        .setSessionHeartbeatIntervalSeconds((int) SESSION_TTL.toSeconds() / 3);
+    new HazelcastMember(Hazelcast.newHazelcastInstance(config)).serve();
+  }
+
+  @Override
+  public Lock lock() {
+    return lock;
+  }
+
+  @Override
+  public void increment() {
+    counter.incrementAndGet();
+  }
+
+  /** The public API does not tell who leads a group. */
+  @Override
+  public boolean isLeader() {
+    RaftService service =
+        ((HazelcastInstanceProxy) member)
+            .getOriginal()
+            .node
+            .getNodeEngine()
+            .getService(RaftService.SERVICE_NAME);
+    RaftNode node = service.getRaftNode(lock.getGroupId());
+    return node.getLocalMember().equals(node.getLeader());
+  }
+}
