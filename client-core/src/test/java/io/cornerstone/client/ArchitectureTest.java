@@ -244,6 +244,7 @@ class ArchitectureTest {
         boolean clean =
             base.isPrimitive()
                 || base.getName().startsWith("java.")
+                || base.getName().startsWith("javax.net.ssl.")
                 || PROTOCOL_IN_PUBLIC.contains(base.getName())
                 || (base.getName().startsWith("io.cornerstone.client.")
                     && !base.getPackageName().contains(".internal"));
