@@ -84,6 +84,7 @@
     <jackson2.version>2.21.4</jackson2.version>
     <jackson3.version>3.1.8</jackson3.version>
     <gson.version>2.14.0</gson.version>
+    <shedlock.version>6.9.2</shedlock.version>
     <picocli.version>4.7.7</picocli.version>
     <jose4j.version>0.9.6</jose4j.version>
     <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>

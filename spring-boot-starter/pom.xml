@@ -20,7 +20,6 @@
     <spring.version>6.2.19</spring.version>
     <spring-cloud.version>4.3.0</spring-cloud.version>
     <spring-integration.version>6.5.10</spring-integration.version>
-    <shedlock.version>6.9.2</shedlock.version>
     <micrometer.version>1.15.12</micrometer.version>
     <snakeyaml.version>2.4</snakeyaml.version>
     <awaitility.version>4.2.2</awaitility.version>

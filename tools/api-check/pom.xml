@@ -47,6 +47,19 @@
       <artifactId>cornerstone-cli</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.cornerstone</groupId>
+      <artifactId>cornerstone-spring-boot-starter</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- Optional for the starter, but part of its signatures. -->
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId>
+      <artifactId>shedlock-core</artifactId>
+      <version>${shedlock.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- Optional for the client, but part of the signatures of its observers and codecs. -->
     <dependency>
       <groupId>io.micrometer</groupId>

@@ -28,7 +28,10 @@ final class PublishedApi {
           "io.cornerstone.cli.gateway",
           "io.cornerstone.cli.proxy",
           "io.cornerstone.client.observe.micrometer",
-          "io.cornerstone.client.observe.opentelemetry");
+          "io.cornerstone.client.observe.opentelemetry",
+          "io.cornerstone.spring",
+          "io.cornerstone.spring.shedlock",
+          "io.cornerstone.spring.test");
 
   private static final String PROGRAM = "io.cornerstone.cli.server";
   private static final String PROTOCOL = "io.cornerstone.protocol";
