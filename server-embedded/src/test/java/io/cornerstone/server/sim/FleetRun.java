@@ -23,12 +23,15 @@ final class FleetRun {
 
   private final RandomGenerator random;
   private final Fleet fleet;
+  private final boolean hasTwoGroups; // Each half of a list has enough machines to form.
 
   private FleetRun(long seed) {
     this.random = new SplittableRandom(seed);
-    final int voters = random.nextInt(5) == 0 ? 5 : 3;
-    this.fleet = new Fleet(seed, random, voters, random.nextBoolean());
-    for (int i = voters + List.of(0, 0, 1, 3).get(random.nextInt(4)); i > 0; i--) {
+    this.hasTwoGroups = seed % 8 == 0;
+    final int voters = !hasTwoGroups && random.nextInt(5) == 0 ? 5 : 3;
+    this.fleet = new Fleet(seed, random, voters, hasTwoGroups || random.nextBoolean());
+    final int spares = hasTwoGroups ? voters : List.of(0, 0, 1, 3).get(random.nextInt(4));
+    for (int i = voters + spares; i > 0; i--) {
       fleet.add();
     }
   }
@@ -59,7 +62,7 @@ final class FleetRun {
   }
 
   private void form() {
-    if (random.nextBoolean()) {
+    if (hasTwoGroups || random.nextBoolean()) {
       fleet.partition(shuffled().subList(0, fleet.machines().size() / 2));
     }
     final long spread = random.nextBoolean() ? 1 : SECOND;
