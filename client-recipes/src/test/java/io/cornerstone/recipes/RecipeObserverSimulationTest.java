@@ -35,6 +35,7 @@ class RecipeObserverSimulationTest {
   private static final class Log implements RecipeObserver {
     final List<String> lines = new ArrayList<>();
     final List<QueueDepth> depths = new ArrayList<>();
+    final List<String> measured = new ArrayList<>();
 
     @Override
     public void waitEnded(String kind, String name, Duration waited, String outcome) {
@@ -61,6 +62,7 @@ class RecipeObserverSimulationTest {
     @Override
     public void queueMeasured(String name, QueueDepth depth) {
       depths.add(depth);
+      measured.add(name);
     }
   }
 
@@ -148,6 +150,37 @@ class RecipeObserverSimulationTest {
           world.advance(MINUTE);
           assertThat(client.recipeObserver()).isEmpty();
           assertThat(reads).hasValue(0);
+        });
+  }
+
+  @Test
+  void measuresEachNameOnceAndAtMostAHundredNames() {
+    Simulation.run(
+        1,
+        world -> {
+          Client client = connect(world);
+          Log log = new Log();
+          client.observe(log);
+          SessionKeeper sessions = SessionKeeper.start(client, MINUTE);
+          List<WorkQueue<Bytes>> queues = new ArrayList<>();
+          for (int i = 0; i < 110; i++) {
+            queues.add(new WorkQueue<>(sessions, i < 5 ? "same" : "q" + i, Codec.BYTES));
+            var unused = queues.get(i).tryTake();
+          }
+          world.advance(Duration.ofSeconds(5));
+          done(world, queues.get(0).closeAsync()); // Others with its name are open.
+          log.measured.clear();
+
+          world.advance(Duration.ofSeconds(10));
+
+          assertThat(log.measured).hasSize(100).doesNotHaveDuplicates().contains("same");
+
+          queues.subList(0, 109).forEach(WorkQueue::closeAsync);
+          world.advance(Duration.ofSeconds(10));
+          log.measured.clear();
+          done(world, queues.get(109).tryTake());
+          world.advance(Duration.ofSeconds(1));
+          assertThat(log.measured).containsExactly("q109");
         });
   }
 

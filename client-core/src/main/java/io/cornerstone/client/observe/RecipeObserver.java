@@ -37,8 +37,8 @@ public interface RecipeObserver extends ClientObserver {
   default void handlerEnded(String kind, String name, Duration took, boolean hasFailed) {}
 
   /**
-   * Called every ten seconds for each open queue object that has put or taken an item. Each
-   * measurement costs a few reads.
+   * Called every ten seconds for each queue that an open object has put to or taken from, for at
+   * most 100 names at a time. Each measurement costs a few reads.
    */
   default void queueMeasured(String name, QueueDepth depth) {}
 }
