@@ -10,12 +10,15 @@ import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.group.Group;
+import io.cornerstone.recipes.group.Membership;
 import io.cornerstone.recipes.lock.Mutex;
 import io.cornerstone.recipes.queue.ItemOptions;
 import io.cornerstone.recipes.queue.QueueCounts;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.session.SessionKeeper;
 import io.cornerstone.testkit.junit.WithCluster;
 import io.cornerstone.testkit.namespace.TestNamespace;
 import java.time.Duration;
@@ -76,6 +79,17 @@ class CtlRecipesIT {
   }
 
   @Test
+  void releasesWhatCanBeAMemberOnlyByItsToken() {
+    try (SessionKeeper plain = SessionKeeper.start(coordinator.client(), Duration.ofSeconds(10));
+        Membership member = new Group(coordinator.client(), "g").join(plain, Bytes.EMPTY)) {
+      member.joined().join();
+
+      assertThat(recipes("release", prefix + "g", "--grace", "1ms").err())
+          .contains("do not tell whether", "--token");
+    }
+  }
+
+  @Test
   void printsNoControlCharacter() {
     new Mutex(session, "a" + CONTROLS, CONTROLS).acquire().join();
 
@@ -92,6 +106,8 @@ class CtlRecipesIT {
     Client client = coordinator.client();
     LeaseId lease = client.leases().grant(Duration.ofMinutes(1)).join().id();
     client.kv().put("shedlock/mail", "60000ms web-1", PutOptions.DEFAULT.withLease(lease)).join();
+    Bytes binary = Bytes.of("1ms ").concat(Bytes.fromHex("ff"));
+    client.kv().put(Bytes.of("shedlock/odd"), binary, PutOptions.DEFAULT.withLease(lease)).join();
 
     assertThat(recipes("list", prefix).out()).containsPattern("shedlock/mail +lock +held by web-1");
     assertThat(recipes("release", prefix + "shedlock/mail").err()).contains("ShedLock has no");

@@ -80,9 +80,10 @@ final class RecipesReleaseCommand extends RecipesCommand {
                 + "; choose a row of \"recipes show\" with --token");
   }
 
-  /** An operator who names a token knows that an unclear recipe is a lock or an election. */
+  /** An operator who names a token knows that what could be a group is a lock or an election. */
   private Stream<Participant> askable(Recipe recipe) {
-    if (recipe instanceof Recipe.Queue) {
+    if (recipe instanceof Recipe.Queue
+        || (token == 0 && recipe.kinds().contains(RecipeKind.GROUP))) {
       return Stream.empty();
     }
     return recipe.holders().isEmpty() && token != 0 && recipe.kinds().contains(RecipeKind.LOCK)

@@ -80,8 +80,8 @@ public final class RecipeText {
   /** The best name that is known for the process of a participant; not escaped yet. */
   public static String who(Participant one) {
     if (one.mode().equals("shedlock")) {
-      String[] timeAndHost = value(one.key().value()).split(" ", 2);
-      return timeAndHost[1] + " (ShedLock, at most " + timeAndHost[0] + ")";
+      String[] timeAndHost = one.key().value().utf8().split(" ", 2);
+      return value(Bytes.of(timeAndHost[1])) + " (ShedLock, at most " + timeAndHost[0] + ")";
     }
     return one.identity()
         .map(RecipeText::process)
