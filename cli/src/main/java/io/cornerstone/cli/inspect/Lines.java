@@ -42,12 +42,25 @@ final class Lines {
     this.id = id;
     this.keys = keys;
     Map<Long, List<KeyValue>> byRevision = new TreeMap<>();
+    List<String> folders = folders(id).stream().filter(this::isOwn).toList();
     keys.values().stream()
-        .filter(kv -> folders(id).stream().anyMatch(folder -> RecipeKeys.isContender(folder, kv)))
+        .filter(kv -> folders.stream().anyMatch(folder -> RecipeKeys.isContender(folder, kv)))
         .sorted(Comparator.comparing(Lines::isNamedByLease).thenComparing(KeyValue::key))
         .forEach(
             kv -> byRevision.computeIfAbsent(kv.createRevision(), r -> new ArrayList<>()).add(kv));
     this.requests = List.copyOf(byRevision.values());
+  }
+
+  /** {@code a/write/} is a part of the read-write lock {@code a}, unless it has notes itself. */
+  private boolean isOwn(String folder) {
+    if (RecipeKeys.readWriteLockOf(folder).isEmpty()) {
+      return true;
+    }
+    String name = folder.substring(0, folder.length() - 1);
+    boolean hasNotes =
+        keys.values().stream()
+            .anyMatch(kv -> RecipeKeys.isContender(folder, kv) && note(name, kv, keys).isPresent());
+    return hasNotes == (id.shape() == Shape.LINE);
   }
 
   /** Where the contenders are. */

@@ -75,14 +75,16 @@ public final class RecipeKeys {
     if (asked.isPresent()) {
       return ofFolder(asked.get() + "/");
     }
-    Optional<String> sides = before(folder, "/" + READ).or(() -> before(folder, "/" + WRITE));
-    if (sides.isPresent()) {
-      return List.of(new RecipeId(Shape.READ_WRITE, sides.get()));
-    }
     RecipeId line = new RecipeId(Shape.LINE, folder.substring(0, folder.length() - 1));
-    return queueOf(folder)
-        .map(queue -> List.of(new RecipeId(Shape.QUEUE, queue), line))
+    return readWriteLockOf(folder)
+        .map(lock -> List.of(new RecipeId(Shape.READ_WRITE, lock), line))
+        .or(() -> queueOf(folder).map(queue -> List.of(new RecipeId(Shape.QUEUE, queue), line)))
         .orElse(List.of(line));
+  }
+
+  /** The read-write lock that would have its readers or its writers in a folder. */
+  static Optional<String> readWriteLockOf(String folder) {
+    return before(folder, "/" + READ).or(() -> before(folder, "/" + WRITE));
   }
 
   /** The queue that would have its sessions' keys in a folder. */

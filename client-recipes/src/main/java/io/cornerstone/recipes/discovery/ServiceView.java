@@ -9,6 +9,7 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.recipes.internal.Note;
 import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.internal.Slot;
 import java.util.LinkedHashMap;
@@ -106,6 +107,9 @@ public final class ServiceView<T> implements AutoCloseable {
     public void onKeys(Map<Bytes, KeyValue> keys) {
       Map<Bytes, Decoded<T>> now = new LinkedHashMap<>();
       for (KeyValue kv : keys.values()) {
+        if (Note.isKey(kv.key())) {
+          continue; // Of a recipe with a longer name, such as "a/v2" in the view of "a".
+        }
         Decoded<T> last = known.get(kv.key());
         now.put(kv.key(), last != null && last.encoded().equals(kv.value()) ? last : decode(kv));
       }

@@ -51,6 +51,7 @@ public final class Describer {
     private final Subject subject;
     private final Bytes key;
     private final Op put;
+    private volatile boolean mayExist;
 
     private Draft(Session session, Subject subject, String suffix) {
       Instant now = Delays.clock(session.client().callbackExecutor()).instant();
@@ -63,12 +64,14 @@ public final class Describer {
               PutOptions.DEFAULT.withLease(session.leaseId()));
     }
 
-    /** False once a note of its recipe was refused. */
+    /** False once a note of its recipe was refused, unless this one may have to be deleted. */
     public boolean isWanted() {
-      return mayDescribe(subject);
+      return mayExist || mayDescribe(subject);
     }
 
+    /** For a request that is sent now. */
     public Op put() {
+      mayExist = true;
       return put;
     }
 
@@ -78,6 +81,7 @@ public final class Describer {
 
     /** Records that a request with this note was denied. */
     public void refused() {
+      mayExist = false;
       if (refusedNames.size() < REFUSED_MAX) {
         refusedNames.add(subject.name());
       }

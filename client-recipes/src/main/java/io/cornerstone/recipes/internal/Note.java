@@ -24,6 +24,12 @@ public record Note(RecipeKind kind, Identity identity, Instant requested) {
     return Bytes.of(name + INFIX + suffix);
   }
 
+  /** Whether a key is that of a note, of any recipe. */
+  public static boolean isKey(Bytes key) {
+    String text = key.utf8();
+    return text.startsWith(INFIX, text.lastIndexOf('/') + 1 - INFIX.length());
+  }
+
   public Bytes encode() {
     return Bytes.of(
         ("kind=" + kind.label())

@@ -18,6 +18,7 @@ import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.discovery.Service;
+import io.cornerstone.recipes.discovery.ServiceView;
 import io.cornerstone.recipes.election.Election;
 import io.cornerstone.recipes.group.Group;
 import io.cornerstone.recipes.group.Membership;
@@ -145,6 +146,37 @@ class SelfDescriptionIT {
   }
 
   @Test
+  void aNoteIsNoInstanceOfAnEnclosingService(Client client) {
+    try (Coordinator coordinator = Coordinator.of(client, SHOP)) {
+      new Service<>(client, "orders/v2", Codec.UTF8)
+          .register(coordinator.sessions(), "10.0.0.7:8080")
+          .registered()
+          .join();
+
+      try (ServiceView<String> all = new Service<>(client, "orders", Codec.UTF8).discover()) {
+        assertThat(all.ready().join().instances()).containsExactly("10.0.0.7:8080");
+      }
+    }
+  }
+
+  @Test
+  void locksNamedReadAndWriteAreNoReadWriteLock(Client client) {
+    try (Coordinator coordinator = Coordinator.of(client, SHOP)) {
+      Session session = session(coordinator);
+      new Mutex(session, "db/write").acquire().join();
+      new Mutex(session, "db/read").acquire().join();
+      new ReadWriteLock(session, "rw").acquireRead().join();
+      Inspector inspector = new Inspector(client);
+
+      assertThat(inspector.list("", "", 10).items())
+          .extracting(one -> one.id().name() + " " + one.kinds() + " " + one.holders().size())
+          .containsExactly("db/read [LOCK] 1", "db/write [LOCK] 1", "rw [READ_WRITE_LOCK] 1");
+      assertThat(inspector.show("db")).isEmpty();
+      assertThat(inspector.show("rw/read")).isEmpty();
+    }
+  }
+
+  @Test
   void itCanBeTurnedOff(Client client) {
     try (Coordinator coordinator = Coordinator.of(client, SHOP.withSelfDescription(false))) {
       new Mutex(session(coordinator), "a").acquire().join();
@@ -198,6 +230,13 @@ class SelfDescriptionIT {
     }
     try (Client user = cluster.newClient("member", Permission.readWrite(KeyRange.prefix("g/")));
         Coordinator coordinator = Coordinator.of(user, SHOP)) {
+      Session session = session(coordinator);
+      Hold noted = new Mutex(session, "g/a").acquire().join();
+      // The refusal of the note for "g" does not tell which name it is about.
+      assertThat(new MultiLock(session, List.of("g", "g/a")).tryAcquire().join()).isEmpty();
+      noted.close();
+      assertThat(user.kv().get(KeyRange.prefix("g/")).join().kvs()).isEmpty();
+
       Group group = new Group(user, "g");
       try (Membership member = group.join(coordinator.sessions(), Bytes.EMPTY)) {
         member.joined().join();
