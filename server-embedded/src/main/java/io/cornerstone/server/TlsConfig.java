@@ -169,7 +169,8 @@ public final class TlsConfig {
   /**
    * Encrypts connections and admits only callers that know this secret, without files. It sets the
    * certificate, the trusted CA and the server name, and turns the address check off. Give it to
-   * all members, and to clients in {@code TlsFiles.withSharedSecret}.
+   * all members, and to clients in {@code TlsFiles.withSharedSecret}. A member with it refuses to
+   * start on {@code http} URLs, except those for metrics.
    *
    * @param secret at least 16 characters; white space around it is ignored
    * @throws IllegalArgumentException if the secret is too short

@@ -14,6 +14,7 @@ import io.cornerstone.internal.input.TlsManagers;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;
+import io.cornerstone.server.ServerStartException;
 import io.cornerstone.server.TlsConfig;
 import java.io.IOException;
 import java.io.InputStream;
@@ -74,6 +75,26 @@ class SharedSecretIT {
       assertThatThrownBy(() -> version(server, right)).isInstanceOf(IOException.class);
       assertThatThrownBy(() -> version(server, right, TlsManagers.key(wrong)))
           .isInstanceOf(IOException.class);
+    }
+  }
+
+  @Test
+  void aSecretBesideAUrlWithoutEncryptionStopsTheStart() {
+    TlsConfig secret = TlsConfig.DEFAULT.withSharedSecret(SECRET);
+    ServerConfig plain = ServerConfig.singleMember(directory.resolve("data"));
+    ListenerConfig openGateway =
+        plain
+            .listeners()
+            .withClientUrls(List.of(URI.create("https://127.0.0.1:0")))
+            .withHttpUrls(List.of(URI.create("http://127.0.0.1:0")));
+    for (ServerConfig open :
+        List.of(
+            plain.withClientTls(secret),
+            plain.withPeerTls(secret),
+            plain.withClientTls(secret).withListeners(openGateway))) {
+      assertThatThrownBy(() -> EmbeddedServer.start(open).close())
+          .isInstanceOf(ServerStartException.class)
+          .hasMessageContainingAll("shared secret", "http://127.0.0.1:0");
     }
   }
 

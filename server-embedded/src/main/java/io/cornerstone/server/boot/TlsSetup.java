@@ -2,6 +2,7 @@ package io.cornerstone.server.boot;
 
 import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.internal.input.PemFile;
+import io.cornerstone.internal.input.SecretCertificates;
 import io.cornerstone.internal.input.Source;
 import io.cornerstone.internal.input.TextFile;
 import io.cornerstone.server.ListenerConfig;
@@ -69,6 +70,8 @@ public final class TlsSetup {
   /** Returns empty if no client connects to an {@code https} URL. */
   Optional<TlsAcceptor> clients() {
     final ListenerConfig listeners = config.listeners();
+    checkSecret("client", config.clientTls(), listeners.clientUrls());
+    checkSecret("client", config.clientTls(), listeners.httpUrls());
     final List<URI> urls =
         Stream.of(listeners.clientUrls(), listeners.httpUrls(), listeners.metricsUrls())
             .flatMap(Collection::stream)
@@ -78,11 +81,23 @@ public final class TlsSetup {
 
   /** Returns empty if no other member connects to an {@code https} URL. */
   Optional<TlsAcceptor> peers() {
+    checkSecret("peer", config.peerTls(), config.listeners().peerUrls());
     return acceptor(
         "peer",
         config.peerTls(),
         config.listeners().peerUrls(),
         FoundingPlan.peerUrls(config, List.of()));
+  }
+
+  /** A secret promises to keep strangers out, which an {@code http} URL would let in. */
+  private static void checkSecret(String kind, TlsConfig tls, List<URI> urls) {
+    final boolean hasSecret = tls.serverName().equals(Optional.of(SecretCertificates.SERVER_NAME));
+    for (URI url : urls) {
+      if (hasSecret && "http".equals(url.getScheme())) {
+        throw new ServerStartException(
+            "%sTls has a shared secret, but %s admits everybody: use https".formatted(kind, url));
+      }
+    }
   }
 
   public Optional<TlsAcceptor> acceptor(
