@@ -186,9 +186,16 @@ public final class ProxyConfig {
   /**
    * Sets TLS for members. The certificate must have no common name, since all clients without a
    * token would act as that user.
+   *
+   * @throws IllegalArgumentException if it has a trust manager or a key manager
    */
   public ProxyConfig withMemberTls(TlsFiles memberTls) {
-    return with(changed -> changed.memberTls = requireNonNull(memberTls, "memberTls"));
+    requireNonNull(memberTls, "memberTls");
+    if (memberTls.trustManager().isPresent() || memberTls.keyManager().isPresent()) {
+      throw new IllegalArgumentException(
+          "memberTls takes files or a shared secret, not a trust manager or a key manager");
+    }
+    return with(changed -> changed.memberTls = memberTls);
   }
 
   /** Sets whether the certificates of members are verified. Default true. */
