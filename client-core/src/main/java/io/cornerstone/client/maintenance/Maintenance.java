@@ -14,8 +14,8 @@ import java.util.concurrent.CompletableFuture;
  *
  * <pre>{@code
  * SnapshotResult saved = client.maintenance().snapshot(Path.of("backup.db")).join();
- * for (String endpoint : client.config().endpoints()) {
- *   client.maintenance().withTimeout(Duration.ofMinutes(1)).defragment(endpoint).join();
+ * for (Diagnosis.Endpoint endpoint : client.diagnose().join().endpoints()) {
+ *   client.maintenance().withTimeout(Duration.ofMinutes(1)).defragment(endpoint.address()).join();
  * }
  * }</pre>
  */

@@ -3,6 +3,7 @@ package io.cornerstone.testkit.client;
 import static io.cornerstone.testkit.view.LiveTarget.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
@@ -11,6 +12,7 @@ import io.cornerstone.client.Diagnosis;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.TlsFiles;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.testkit.cluster.TestCluster;
@@ -68,6 +70,36 @@ class LocalClientIT {
             "an answer of the local member",
             () -> await(client.kv().get("k")).header().memberId() == own.server().memberId());
       }
+    }
+  }
+
+  @Test
+  void findsTheLeaderAmongTheOthersButNeverLeavesTls() {
+    try (TestCluster cluster = TestCluster.start(2)) {
+      cluster.awaitAllApplied();
+      TestMember own = cluster.awaitFollower();
+      TlsFiles tls = TlsFiles.DEFAULT.withSharedSecret("0123456789abcdef");
+      try (Client encrypted = own.server().newClient(PATIENT.withTls(tls));
+          Client client = own.server().newClient(PATIENT)) {
+        CompletableFuture<?> moved = client.maintenance().moveLeader(own.server().memberId());
+        assertAll(
+            () -> assertThat(moved).succeedsWithin(TestCluster.PATIENCE),
+            () ->
+                assertThat(endpoints(encrypted))
+                    .extracting(Diagnosis.Endpoint::address)
+                    .containsExactly("local"));
+      }
+    }
+  }
+
+  @Test
+  void reachesItsMemberAfterARestart() {
+    try (TestCluster cluster = TestCluster.start(1);
+        Client client = cluster.member(0).server().newClient(PATIENT)) {
+      long first = await(client.kv().put("k", "before")).revision();
+      cluster.member(0).stop();
+      cluster.member(0).restart();
+      assertThat(await(client.kv().put("k", "after")).revision()).isEqualTo(first + 1);
     }
   }
 

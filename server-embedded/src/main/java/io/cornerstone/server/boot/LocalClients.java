@@ -45,9 +45,12 @@ public final class LocalClients {
         });
   }
 
+  /** After the stop, a server that starts on the member's data is one of the others. */
   private static List<String> otherVoters(ServerRun run) {
+    final boolean hasStopped = run.localPort().isClosed();
     return run.member().members().stream()
-        .filter(member -> member.getID() != run.memberId() && !member.getIsLearner())
+        .filter(
+            member -> (hasStopped || member.getID() != run.memberId()) && !member.getIsLearner())
         .flatMap(member -> member.getClientURLsList().stream())
         .toList();
   }

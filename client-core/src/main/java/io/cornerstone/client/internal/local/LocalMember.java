@@ -8,6 +8,6 @@ public interface LocalMember {
   /** Returns the port of the member that runs now; null if none does. */
   @Nullable LocalPort port();
 
-  /** Returns the client URLs of the other members, as far as they are known. */
+  /** Returns the client URLs of the members to reach by a socket, as far as they are known. */
   List<String> others();
 }

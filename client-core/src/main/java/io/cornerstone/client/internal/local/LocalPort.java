@@ -69,7 +69,8 @@ public final class LocalPort {
     return hasLeader.getAsBoolean();
   }
 
-  boolean isClosed() {
+  /** Whether the member has stopped. */
+  public boolean isClosed() {
     return state.get() == State.CLOSED;
   }
 

@@ -112,7 +112,7 @@ public record GrpcMaintenance(Transport transport, Duration timeout) implements 
   @Override
   public CompletableFuture<Header> moveLeader(long memberId) {
     MoveLeaderRequest request = MoveLeaderRequest.newBuilder().setTargetID(memberId).build();
-    return leader(transport.config().endpoints())
+    return leader(transport.endpoints())
         .thenCompose(endpoint -> transport.callAt(endpoint, MOVE_LEADER, request, timeout));
   }
 

@@ -1,5 +1,6 @@
 package io.cornerstone.client.internal.transport;
 
+import io.cornerstone.client.TlsFiles;
 import io.cornerstone.client.internal.address.Address;
 import io.cornerstone.client.internal.address.EndpointSpec;
 import io.cornerstone.client.internal.local.LocalMember;
@@ -43,7 +44,12 @@ final class LocalSync {
     List<Address> addresses = new ArrayList<>(List.of(Address.LOCAL));
     for (String url : others) {
       try {
-        addresses.add(EndpointSpec.parseAddress(url));
+        Address address = EndpointSpec.parseAddress(url);
+        if (address.isPrivate() || transport.config().tls().equals(TlsFiles.DEFAULT)) {
+          addresses.add(address);
+        } else {
+          LOG.warn("not using {}: the client has TLS settings, and it is not encrypted", address);
+        }
       } catch (IllegalArgumentException e) {
         LOG.debug("a member announces an invalid address: {}", url, e);
       }

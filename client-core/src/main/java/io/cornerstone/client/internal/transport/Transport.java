@@ -81,6 +81,7 @@ public final class Transport {
     pool.setListener(new HealthListener());
     discovery.start();
     if (localSync != null) {
+      localSync.update(); // Before the loop runs, so that the first call knows all endpoints.
       env.loop().execute(localSync::start);
       return;
     }
@@ -217,6 +218,13 @@ public final class Transport {
     StreamKeeper<Q, P> keeper = new StreamKeeper<>(this, method, handler);
     tokens.onRenewed(keeper::tokenRenewed);
     return keeper;
+  }
+
+  /** The configured endpoints; for a client of a local member, the ones that replace them. */
+  public List<String> endpoints() {
+    return localSync == null
+        ? config.endpoints()
+        : pool.addresses().stream().map(Address::toString).toList();
   }
 
   /** The state of the endpoints. */
