@@ -141,9 +141,10 @@ public final class HttpCall {
   private void write(String text, Runnable write) {
     if (text.length() <= SMALL_CHARS_MAX || exchange.hasEnded()) {
       write.run();
-    } else if (unsentBytes.get() >= Math.min(UNSENT_BYTES_MAX, memory.responseBytes())) {
+    } else if (unsentBytes.get() >= unsentBytesMax()) {
       // Not 503: the request may have had its effect.
-      exchange.refuse(500, "too much unsent response data");
+      String limit = memory.describe(unsentBytesMax(), "it");
+      exchange.refuse(500, "too much unsent response data: it exceeds " + limit);
       exchange.closed(); // No later chunk may follow the gap.
     } else {
       int bytes = ByteBufUtil.utf8Bytes(text);
@@ -151,6 +152,10 @@ public final class HttpCall {
       unsentBytes.addAndGet(bytes);
       exchange.afterSent(() -> unsentBytes.addAndGet(-bytes));
     }
+  }
+
+  private long unsentBytesMax() {
+    return Math.min(UNSENT_BYTES_MAX, memory.responseBytes());
   }
 
   private void onLoop(Runnable task) {

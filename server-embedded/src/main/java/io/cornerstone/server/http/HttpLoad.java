@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class HttpLoad {
   static final int CONNECTIONS_MAX = 4096;
   private static final long BODY_BYTES_MAX = 64L << 20;
+  private static final int SMALL_BYTES_MAX = 2 << 10;
 
   private final AtomicInteger connections = new AtomicInteger();
   private final AtomicLong bodyBytes = new AtomicLong();
@@ -35,13 +36,14 @@ public final class HttpLoad {
 
   /**
    * Reserves memory for a request body. Returns false without reserving it if the limit would be
-   * exceeded. One body alone always fits.
+   * exceeded. One body alone always fits, and so does a small one, of which each connection has at
+   * most one.
    *
    * @param ownBytes what this body has reserved already
    */
   boolean reserve(long bytes, long ownBytes) {
     long total = bodyBytes.addAndGet(bytes);
-    if (total > bodyBytesMax() && total > ownBytes + bytes) {
+    if (total > bodyBytesMax() && total > ownBytes + bytes && ownBytes + bytes > SMALL_BYTES_MAX) {
       bodyBytes.addAndGet(-bytes);
       return false;
     }

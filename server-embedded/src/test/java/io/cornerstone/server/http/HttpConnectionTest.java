@@ -74,7 +74,7 @@ class HttpConnectionTest {
     made.pipeline()
         .addLast(
             new HttpServerCodec(),
-            new HttpConnection(routes, new HttpRules(Set.of(), Set.of(), 1000), load));
+            new HttpConnection(routes, new HttpRules(Set.of(), Set.of(), 4000), load));
     return made;
   }
 
@@ -173,7 +173,7 @@ class HttpConnectionTest {
   @Test
   void refusalCancelsTheHandler() {
     send(channel, "POST /later HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n");
-    send(channel, "3e9\r\n" + "a".repeat(1001) + "\r\n");
+    send(channel, "fa1\r\n" + "a".repeat(4001) + "\r\n");
     assertThat(received(channel)).startsWith("HTTP/1.1 413 ");
     assertThat(isCancelled).isTrue();
   }
@@ -232,20 +232,29 @@ class HttpConnectionTest {
   /** Refused before the client sends any of the body. */
   @Test
   void refusesAnAnnouncedBodyThatIsTooLarge() {
-    send(channel, "POST /later HTTP/1.1\r\nContent-Length: 1001\r\nExpect: 100-continue\r\n\r\n");
+    send(channel, "POST /later HTTP/1.1\r\nContent-Length: 4001\r\nExpect: 100-continue\r\n\r\n");
     assertThat(received(channel)).startsWith("HTTP/1.1 413 ");
     assertThat(channel.isOpen()).isFalse();
   }
 
   @Test
   void limitsTheTotalSizeOfBodies() {
-    assertThat(load.reserve(load.bodyBytesMax() - 10, 0)).isTrue();
-    send(channel, "POST /later HTTP/1.1\r\nContent-Length: 100\r\n\r\n0123456789");
+    assertThat(load.reserve(load.bodyBytesMax() - 3000, 0)).isTrue();
+    send(channel, "POST /later HTTP/1.1\r\nContent-Length: 4000\r\n\r\n" + "a".repeat(3000));
     assertThat(received(channel)).isEmpty();
-    send(channel, "0");
+    send(channel, "a");
     assertThat(received(channel)).startsWith("HTTP/1.1 503 Service Unavailable");
     assertThat(channel.isOpen()).isFalse();
-    load.release(load.bodyBytesMax() - 10);
+    load.release(load.bodyBytesMax() - 3000);
+  }
+
+  @Test
+  void acceptsSmallRequestsBesideABodyThatExceedsTheLimitAlone() {
+    assertThat(load.reserve(load.bodyBytesMax() + 1, 0)).isTrue();
+    send(channel, "POST /later HTTP/1.1\r\nContent-Length: 100\r\n\r\n" + "a".repeat(100));
+    load.release(load.bodyBytesMax() + 1);
+    assertThat(received(channel)).isEmpty();
+    assertThat(isCancelled).isFalse();
   }
 
   private void pass(int seconds) {

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A call whose bytes do not fit is refused before its request is handled, which leaves room for
  * the others to complete. One request alone always fits. A request that arrives so slowly that
- * others were refused meanwhile is refused too.
+ * others were refused meanwhile is refused too. A call ends only when its client has accepted the
+ * response; if that takes long while others are refused, its connection is closed.
  *
  * <p>The server needs {@link #TRACERS}. This must be the first interceptor that can delay a call.
  */
@@ -40,6 +41,10 @@ public final class RequestBudget implements ServerInterceptor {
       };
 
   static final int SMALL_BYTES_MAX = 8 << 10;
+
+  /** A response is overdue after this many periods of grace. */
+  private static final int UNACCEPTED_CHECKS_MAX = 6;
+
   private static final Context.Key<Tracer> TRACER = Context.key("request bytes");
 
   private final MemoryBudget memory;
@@ -110,6 +115,13 @@ public final class RequestBudget implements ServerInterceptor {
     }
 
     @Override
+    public void outboundMessage(int number) {
+      if (claim != null) {
+        claim.hasResponded = true;
+      }
+    }
+
+    @Override
     public void inboundUncompressedSize(long bytes) {
       if (claim != null) {
         claim.grow(0, bytes);
@@ -127,6 +139,8 @@ public final class RequestBudget implements ServerInterceptor {
     private boolean isHandled; // The request may have an effect, so it cannot be refused.
     private boolean isRefused;
     private boolean hasEnded;
+    private volatile boolean hasResponded; // Set by the thread that sends.
+    private int unacceptedChecks;
     private @Nullable Future<?> check;
 
     Claim(ServerCall<?, ?> call, boolean isStream) {
@@ -154,8 +168,8 @@ public final class RequestBudget implements ServerInterceptor {
     private void checkLater() {
       final ClientSocket socket = call.getAttributes().get(ClientSocket.KEY);
       final long before = refusals.count();
-      if (socket != null && !isHandled) {
-        final Runnable task = () -> check(before);
+      if (socket != null) {
+        final Runnable task = () -> check(socket, before);
         check =
             socket
                 .channel()
@@ -164,11 +178,17 @@ public final class RequestBudget implements ServerInterceptor {
       }
     }
 
-    private void check(long refusalsBefore) {
-      if (refusals.count() == refusalsBefore) {
-        checkLater();
-      } else {
+    private void check(ClientSocket socket, long refusalsBefore) {
+      final boolean isNeeded = refusals.count() != refusalsBefore;
+      if (hasResponded && call.getMethodDescriptor().getType().serverSendsOneMessage()) {
+        unacceptedChecks++;
+      }
+      if (isNeeded && !isHandled) {
         refuse();
+      } else if (isNeeded && unacceptedChecks > UNACCEPTED_CHECKS_MAX) {
+        ResponseBudget.close(socket.channel());
+      } else {
+        checkLater();
       }
     }
 

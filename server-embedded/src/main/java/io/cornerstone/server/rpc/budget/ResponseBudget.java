@@ -147,7 +147,11 @@ public final class ResponseBudget {
       connection.isDropped = true;
       connection.waiting.clear();
     }
-    final Channel channel = connection.channel;
+    close(connection.channel);
+  }
+
+  /** Closes the connection of a client that does not accept its responses. */
+  static void close(Channel channel) {
     log.warn(
         "connection closed, too much unsent response data: remote={}", channel.remoteAddress());
     // A graceful close would wait for the unsent data.

@@ -84,6 +84,35 @@ class RequestBudgetTest {
     assertThat(put(all).isRefused()).isFalse();
   }
 
+  @Test
+  void aClientThatDoesNotAcceptItsResponseLosesItsRoomOnlyIfOthersNeedIt() {
+    Arriving<PutRequest, ?> unread = put(all);
+    unread.complete(PUT);
+    unread.tracer.outboundMessage(0);
+    assertThat(put(all).isRefused()).isTrue();
+    passChecks(20);
+    assertThat(client.isOpen()).isTrue();
+
+    assertThat(put(all).isRefused()).isTrue();
+    passChecks(1);
+    assertThat(client.isOpen()).isFalse();
+    assertThat(unread.isRefused()).isFalse();
+  }
+
+  @Test
+  void aCallThatWaitsForItsAnswerKeepsItsConnection() {
+    put(all).complete(PUT);
+    for (int i = 0; i < 20; i++) {
+      assertThat(put(all).isRefused()).isTrue();
+      passChecks(1);
+    }
+    assertThat(client.isOpen()).isTrue();
+  }
+
+  private void passChecks(int count) {
+    advanceSeconds(client, count * ResponseBudget.GRACE_SECONDS);
+  }
+
   private Arriving<PutRequest, ?> put(long bytes) {
     return new Arriving<>(KVGrpc.getPutMethod(), bytes);
   }
