@@ -102,7 +102,9 @@ final class LongPolls {
           tree.index());
     }
     if (polls.size() >= POLLS_MAX) {
-      throw new RefusedException(EtcdError.REQUEST_TOO_MANY_REQUESTS);
+      String text = EtcdError.REQUEST_TOO_MANY_REQUESTS.message();
+      throw new V2Exception(
+          V2Error.INTERNAL, text + ": a member serves at most " + POLLS_MAX + " long polls");
     }
     Poll poll = new Poll(call, caller, request, from);
     call.begin(Replies.JSON, replies.headers(tree.index()));

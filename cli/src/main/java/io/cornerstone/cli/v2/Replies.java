@@ -6,6 +6,7 @@ import io.cornerstone.cli.v2.tree.V2Exception;
 import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.http.HttpCall;
 import io.cornerstone.server.member.MemberApi;
+import io.cornerstone.server.mvcc.ReadAllowance;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -81,6 +82,9 @@ final class Replies {
   private static V2Exception convert(Throwable failure) {
     if (failure instanceof V2Exception known) {
       return known;
+    }
+    if (failure instanceof ReadAllowance.ExceededException) {
+      return new V2Exception(V2Error.INTERNAL, String.valueOf(failure.getMessage()));
     }
     if (!(failure instanceof RefusedException refused)) {
       log.error("v2 request failed", failure);

@@ -66,7 +66,14 @@ final class StoreView implements Keys {
   @Override
   public byte @Nullable [] get(String key) {
     List<KeyValue> found = run(from(key));
-    return found.isEmpty() ? null : found.get(0).getValue().toByteArray();
+    if (found.isEmpty()) {
+      return null;
+    }
+    byte[] value = found.get(0).getValue().toByteArray();
+    // If a v3 client has overwritten the index, all members continue above any that was used.
+    return key.equals(Layout.INDEX)
+        ? Layout.indexOrElse(value, found.get(0).getModRevision() * WriteLoop.BATCH_WRITES_MAX)
+        : value;
   }
 
   @Override

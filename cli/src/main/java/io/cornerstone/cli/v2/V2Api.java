@@ -3,8 +3,9 @@ package io.cornerstone.cli.v2;
 import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
 import io.cornerstone.cli.v2.tree.Layout;
+import io.cornerstone.cli.v2.tree.V2Error;
+import io.cornerstone.cli.v2.tree.V2Exception;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.WatchCreateRequest;
 import io.cornerstone.protocol.WatchRequest;
 import io.cornerstone.protocol.WatchResponse;
@@ -53,6 +54,7 @@ public final class V2Api implements HttpExtension {
   private final MembersEndpoint members;
   private final SerialExecutor timer;
   private final Semaphore room;
+  private final String noRoom;
   private @Nullable WatchStream headWatch; // Belongs to the timer.
 
   private interface Handler {
@@ -65,7 +67,12 @@ public final class V2Api implements HttpExtension {
     MemberLimits limits = member.limits();
     long share =
         Math.max(limits.memory().requestBytes(), REQUEST_BYTES + 2L * limits.requestBytesMax());
-    this.room = new Semaphore((int) Math.min(ADMITTED_BYTES_MAX, share));
+    int roomBytes = (int) Math.min(ADMITTED_BYTES_MAX, share);
+    this.room = new Semaphore(roomBytes);
+    this.noRoom =
+        EtcdError.REQUEST_TOO_MANY_REQUESTS.message()
+            + ": they exceed "
+            + limits.memory().describe(roomBytes, "v2 requests");
     this.replies = new Replies(member);
     this.logins = new BasicLogins(host);
     this.stats = new Stats(host, config.name(), clock);
@@ -142,7 +149,7 @@ public final class V2Api implements HttpExtension {
     }
     int bytes = REQUEST_BYTES + call.body().length;
     if (!room.tryAcquire(bytes)) {
-      replies.fail(call, new RefusedException(EtcdError.REQUEST_TOO_MANY_REQUESTS));
+      replies.fail(call, new V2Exception(V2Error.INTERNAL, noRoom));
       return;
     }
     var unused =

@@ -44,14 +44,27 @@ class V2MisuseIT {
   }
 
   @Test
-  void anImpossibleIndexIsReportedAsDamage() {
-    for (long index : List.of(Long.MAX_VALUE, -1L)) {
-      byte[] value = ByteBuffer.allocate(9).put((byte) 1).putLong(index).array();
+  void theTreeContinuesWithHigherIndexesWhenItsIndexIsOverwritten() {
+    List<byte[]> values = List.of(storedIndex(Long.MAX_VALUE), storedIndex(-1), new byte[0]);
+    for (byte[] value : values) {
+      long before = modifiedIndex("PUT /k value=x");
       v3.kv().put(Bytes.of(Layout.INDEX), Bytes.of(value)).join();
-      for (String request : List.of("PUT /k", "GET /k?wait=true")) {
-        assertThat(http.send(request).body()).contains("was not written by the v2 API");
-      }
+      assertThat(http.ok("GET /k").value()).isEqualTo("x");
+      long after = modifiedIndex("PUT /k value=y");
+      assertThat(after).isGreaterThan(before);
+      assertThat(http.ok("GET /k?wait=true&waitIndex=" + after).value()).isEqualTo("y");
     }
+    http.ok("PUT /short ttl=0");
+    v3.kv().put(Bytes.of(Layout.INDEX), Bytes.of("foreign")).join();
+    Waits.until("the key has expired", () -> http.send("GET /short").status() == 404);
+  }
+
+  private static byte[] storedIndex(long index) {
+    return ByteBuffer.allocate(9).put((byte) 1).putLong(index).array();
+  }
+
+  private long modifiedIndex(String request) {
+    return http.ok(request).node().get("modifiedIndex").getAsLong();
   }
 
   @Test

@@ -185,7 +185,7 @@ class V2ServerIT {
         while (sockets.size() < LongPolls.POLLS_MAX) {
           sockets.add(poll(http, "/k?wait=true"));
         }
-        assertThat(http.send("GET /k?wait=true").body()).contains("too many requests");
+        assertThat(http.send("GET /k?wait=true").body()).contains("too many requests", "2048");
         http.ok("PUT /other value=x");
       } finally {
         for (Socket socket : sockets) {

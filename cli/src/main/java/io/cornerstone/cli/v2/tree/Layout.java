@@ -98,6 +98,15 @@ public final class Layout {
     return index;
   }
 
+  /** Returns the value of {@link #INDEX} if it is an index, and otherwise that of another index. */
+  public static byte[] indexOrElse(byte[] bytes, long other) {
+    try {
+      return encode(decodeIndex(bytes));
+    } catch (V2Exception e) {
+      return encode(other);
+    }
+  }
+
   /** Decodes the value of a node's key, or throws a {@link V2Exception}. */
   public static Node decodeNode(String path, byte[] bytes) {
     return decode(node(path), bytes, in -> readNode(path, in));
