@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** The product keeps all that its baselines have. {@code tools/api-check/record} adds what is new. */
+/** The product keeps all that its baselines have. The script {@code record} adds what is new. */
 @Timeout(120)
 class CompatibilityTest {
   private static final Path ROOT = Path.of(System.getProperty("cornerstone.root", "../.."));
