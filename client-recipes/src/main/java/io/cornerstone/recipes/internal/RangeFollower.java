@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.internal;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
@@ -11,20 +12,30 @@ import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
+import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.protocol.StatusCode;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a local copy of the keys in a range: lists them at one revision, and watches from the next
- * one. Continues after lost connections, and lists the keys again after a compaction or a restore.
+ * Keeps a local copy of the keys in a range: starts a watcher, lists the keys, and applies the
+ * later events. Continues after lost connections, and starts again after a compaction or a restore.
  * Ends if the client is closed, and by default if the cluster refuses a request.
+ *
+ * <p>The watcher comes first for the reason that {@link KeyWatch} gives. One thread at a time owns
+ * the copy: first that of the list, then that of the watcher. The listener runs on it, so a slow
+ * one holds the watcher back, which the steps of a {@link SerialExecutor} could not.
  */
 public final class RangeFollower implements Registration {
   private static final Logger LOG = LoggerFactory.getLogger(RangeFollower.class);
@@ -121,31 +132,37 @@ public final class RangeFollower implements Registration {
     if (isClosed) {
       return;
     }
+    Events events = new Events();
+    Slot own = new Slot(); // First: the watcher may be replaced at once.
+    watcher.put(own);
+    Watcher started = client.watch().range(range).listen(events);
+    own.put(started::close);
+    // If the watcher is refused, the read names the cause more exactly.
     var unused =
-        Retry.untilAnswered(client, () -> client.kv().get(range), failure -> isClosed)
-            .whenComplete(
+        started
+            .created()
+            .handle((revision, refused) -> isClosed)
+            .thenCompose(
+                isOver ->
+                    isOver
+                        ? CompletableFuture.<GetResult>failedFuture(new CancellationException())
+                        : Retry.untilAnswered(client, () -> client.kv().get(range), e -> isClosed))
+            .whenCompleteAsync(
                 (found, failure) -> {
-                  if (isClosed) {
-                    return;
+                  if (failure == null) {
+                    events.listed(found);
+                  } else if (!isClosed) {
+                    own.close();
+                    end(asRefusal(Retry.unwrap(failure)));
                   }
-                  if (failure instanceof EtcdException refused) {
-                    end(refused);
-                  } else if (failure != null) {
-                    end(new EtcdException(StatusCode.INTERNAL, null, failure.toString()));
-                  } else {
-                    listed(found);
-                  }
-                });
+                },
+                client.callbackExecutor());
   }
 
-  private void listed(GetResult found) {
-    keys.clear();
-    found.kvs().forEach(kv -> keys.put(kv.key(), kv));
-    report();
-    if (isClosed) {
-      return;
-    }
-    watcher.put(client.watch().range(range).from(found.revision() + 1).listen(new Events())::close);
+  private static EtcdException asRefusal(Throwable failure) {
+    return failure instanceof EtcdException refused
+        ? refused
+        : new EtcdException(StatusCode.INTERNAL, null, failure.toString());
   }
 
   private void report() {
@@ -181,11 +198,54 @@ public final class RangeFollower implements Registration {
   }
 
   private final class Events implements WatchListener {
+    /** The calls of the watcher before it owns the copy; null from then on. */
+    @GuardedBy("this")
+    private @Nullable Queue<Runnable> early = new ArrayDeque<>();
+
+    private long listedAt;
+
+    void listed(GetResult found) {
+      listedAt = found.revision();
+      keys.clear();
+      found.kvs().forEach(kv -> keys.put(kv.key(), kv));
+      report();
+      for (Runnable call = nextEarly(); call != null; call = nextEarly()) {
+        call.run();
+      }
+    }
+
+    private synchronized @Nullable Runnable nextEarly() {
+      Runnable call = early == null ? null : early.poll();
+      if (call == null) {
+        early = null;
+      }
+      return call;
+    }
+
+    private void afterList(Runnable call) {
+      synchronized (this) {
+        if (early != null) {
+          early.add(call);
+          return;
+        }
+      }
+      call.run();
+    }
+
     @Override
     public void onEvents(WatchBatch batch) {
+      afterList(
+          () ->
+              apply(batch.events().stream().filter(one -> one.modRevision() > listedAt).toList()));
+    }
+
+    private void apply(List<WatchEvent> events) {
+      if (events.isEmpty()) {
+        return;
+      }
       pauseMillis = PAUSE_MILLIS;
       long revision = 0;
-      for (WatchEvent event : batch.events()) {
+      for (WatchEvent event : events) {
         if (listener.needsEachRevision() && isNext(event, revision)) {
           report();
         }
@@ -206,6 +266,10 @@ public final class RangeFollower implements Registration {
 
     @Override
     public void onClosed(WatchEnd end) {
+      afterList(() -> closed(end));
+    }
+
+    private void closed(WatchEnd end) {
       if (isClosed) {
         return;
       }

@@ -3,7 +3,7 @@ package io.cornerstone.recipes.pubsub;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.kv.GetResult;
-import io.cornerstone.recipes.internal.Delays;
+import io.cornerstone.recipes.internal.Blocking;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import java.util.concurrent.CompletableFuture;
@@ -38,7 +38,7 @@ final class StartingPoint {
     return found;
   }
 
-  /** Sends the read, and waits a short time for its response. */
+  /** Sends the read, and waits a short time for its response if this thread may. */
   void find() {
     CompletableFuture<GetResult> reading =
         Retry.untilAnswered(client, () -> client.kv().get(key), failure -> found.isDone());
@@ -49,8 +49,8 @@ final class StartingPoint {
           finishIfComplete();
         },
         failure -> serial.deliver(() -> found.completeExceptionally(failure)));
-    if (Delays.isSimulated(client.callbackExecutor())) {
-      return; // A simulation has one thread.
+    if (!Blocking.mayWait(client)) {
+      return;
     }
     try {
       reading.get(WAIT_SECONDS, TimeUnit.SECONDS);

@@ -94,9 +94,10 @@ public final class Topic<T> {
 
   /**
    * Receives all messages that are published after this method has returned. For that it reads the
-   * current revision, and waits for the response for at most two seconds. If the cluster takes
-   * longer, the subscription starts when it responds, but still includes the messages that this
-   * object publishes meanwhile. {@link #subscribeFrom} never waits.
+   * current revision, and waits for the response for at most two seconds. It does not wait in a
+   * callback of a client or a recipe. If it returns before the response, the subscription starts
+   * with the response, but still includes the messages that this object publishes meanwhile. {@link
+   * #subscribeFrom} never waits.
    */
   public Registration subscribe(Subscriber<? super T> subscriber) {
     Subscription<T> subscription = new Subscription<>(client, key, codec, subscriber);

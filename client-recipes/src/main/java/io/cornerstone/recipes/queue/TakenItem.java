@@ -17,6 +17,8 @@ import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.SerialExecutor;
+import io.cornerstone.recipes.internal.Steps;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.HeldWork;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
@@ -39,6 +41,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The delivery of an item. It ends with one {@link Settlement}: a transaction that deletes the key
  * of the delivery together with, or in exchange for, the other keys of the item.
+ *
+ * <pre>
+ * OPEN      ack, nack, release or timeout   SETTLING
+ * SETTLING  answered                        SETTLED; an ack that finds the item lost: OPEN
+ *           refused                         OPEN, for another attempt
+ * </pre>
  */
 final class TakenItem<T> implements Delivery<T> {
   private final QueueSpec<T> spec;
@@ -49,12 +57,23 @@ final class TakenItem<T> implements Delivery<T> {
   private final @Nullable Bytes body;
   private final Visibility visibility;
 
-  /** The last attempt to end the delivery; null before the first one. */
-  private final AtomicReference<@Nullable Settlement> settlement = new AtomicReference<>();
+  private final SerialExecutor steps;
+  private State state = State.OPEN;
+
+  /** The last attempt to end the delivery; null before the first one. Only steps write it. */
+  private volatile @Nullable Settlement settlement;
+
+  /** Set by the first call that ends the delivery, so that it counts before its step has run. */
+  private volatile boolean isEnding;
 
   /** Of an acknowledgement that has failed but may have been applied, for its repetition. */
-  private final AtomicReference<@Nullable IndeterminateException> ackDoubt =
-      new AtomicReference<>();
+  private @Nullable IndeterminateException ackDoubt;
+
+  private enum State {
+    OPEN,
+    SETTLING,
+    SETTLED
+  }
 
   private enum Kind {
     ACK,
@@ -65,10 +84,6 @@ final class TakenItem<T> implements Delivery<T> {
   private record Settlement(Kind kind, CompletableFuture<ReleaseOutcome> done) {
     Settlement(Kind kind) {
       this(kind, new CompletableFuture<>());
-    }
-
-    boolean hasFailed() {
-      return done.isCompletedExceptionally();
     }
   }
 
@@ -91,6 +106,7 @@ final class TakenItem<T> implements Delivery<T> {
     this.id = id;
     this.deliveries = (int) deliveries;
     this.body = body;
+    this.steps = Steps.withoutHandOff(session.client());
     this.visibility = new Visibility(client().callbackExecutor(), this::timeOut);
   }
 
@@ -146,13 +162,13 @@ final class TakenItem<T> implements Delivery<T> {
 
   @Override
   public boolean isHeld() {
-    return settlement.get() == null && hold.isHeld();
+    return !isEnding && hold.isHeld();
   }
 
   @Override
   public Duration remaining() {
     Duration ofSession = hold.remaining();
-    Duration ofItem = settlement.get() == null ? visibility.remaining() : Duration.ZERO;
+    Duration ofItem = isEnding ? Duration.ZERO : visibility.remaining();
     return ofItem.compareTo(ofSession) < 0 ? ofItem : ofSession;
   }
 
@@ -174,7 +190,7 @@ final class TakenItem<T> implements Delivery<T> {
     requireNonNull(listener, "listener");
     return hold.onLost(
         cause -> {
-          Settlement last = settlement.get();
+          Settlement last = settlement;
           if (last == null || last.kind() == Kind.TIMEOUT) { // Else the caller has deleted the key.
             listener.accept(cause);
           }
@@ -208,13 +224,26 @@ final class TakenItem<T> implements Delivery<T> {
   public CompletableFuture<Void> ack(List<Op> results) {
     List<Op> all = Stream.concat(List.copyOf(results).stream(), ackOps().stream()).toList();
     Settlement next = new Settlement(Kind.ACK);
-    Settlement before = begin(next);
-    if (before == null) {
-      settle(all, next);
-    } else if (before.kind() != Kind.ACK) {
-      return CompletableFuture.failedFuture(over());
+    begin(next, () -> settle(all, next), before -> joinAck(before, next));
+    return next.done().thenAccept(done -> {});
+  }
+
+  /** An acknowledgement shares the outcome of an earlier one, and fails after anything else. */
+  private void joinAck(Settlement before, Settlement next) {
+    if (before.kind() == Kind.ACK) {
+      steps.whenDone(
+          before.done(), outcome -> report(next, outcome), failure -> report(next, failure));
+    } else {
+      report(next, over());
     }
-    return (before == null ? next : before).done().thenAccept(done -> {});
+  }
+
+  private void report(Settlement ended, ReleaseOutcome outcome) {
+    steps.deliver(() -> ended.done().complete(outcome));
+  }
+
+  private void report(Settlement ended, Throwable failure) {
+    steps.deliver(() -> ended.done().completeExceptionally(failure));
   }
 
   boolean isLastDelivery() {
@@ -225,17 +254,23 @@ final class TakenItem<T> implements Delivery<T> {
     return new HoldLostException("the item was lost or given back: " + id);
   }
 
-  /** Returns the settlement that has been made or is under way; null if this one can start. */
-  private @Nullable Settlement begin(Settlement next) {
-    while (true) {
-      Settlement before = settlement.get();
-      if (before != null && !before.hasFailed()) {
-        return before;
-      }
-      if (settlement.compareAndSet(before, next)) {
-        return null;
-      }
-    }
+  /** Runs one of two steps; the second gets the settlement that has been made or is under way. */
+  private void begin(Settlement next, Runnable start, Consumer<Settlement> otherwise) {
+    isEnding = true;
+    steps.execute(
+        () -> {
+          if (state == State.OPEN) {
+            state = State.SETTLING;
+            settlement = next;
+            try {
+              start.run();
+            } catch (RuntimeException e) { // The client refuses the user's operations.
+              reopen(next, e);
+            }
+          } else {
+            otherwise.accept(requireNonNull(settlement));
+          }
+        });
   }
 
   @Override
@@ -263,13 +298,22 @@ final class TakenItem<T> implements Delivery<T> {
   /** Waits for an acknowledgement that is under way, and gives the item back if that fails. */
   private CompletableFuture<ReleaseOutcome> giveBack(long dueMillis, Kind kind) {
     Settlement next = new Settlement(kind);
-    Settlement before = begin(next);
-    if (before != null) {
-      return before
-          .done()
-          .handle((outcome, failure) -> failure == null)
-          .thenCompose(isOver -> isOver ? before.done().copy() : giveBack(dueMillis, kind));
-    }
+    giveBack(dueMillis, next);
+    return next.done().copy();
+  }
+
+  private void giveBack(long dueMillis, Settlement next) {
+    begin(
+        next,
+        () -> sendBack(dueMillis, next),
+        before ->
+            steps.whenDone(
+                before.done(),
+                outcome -> report(next, outcome),
+                failure -> giveBack(dueMillis, next)));
+  }
+
+  private void sendBack(long dueMillis, Settlement next) {
     Bytes count = Codec.DECIMAL.encode((long) deliveries);
     Op ready = Op.delete(spec.layout().ready(id));
     if (spec.isExhausted(deliveries)) {
@@ -280,33 +324,51 @@ final class TakenItem<T> implements Delivery<T> {
     } else {
       settle(List.of(Op.delete(key())), next);
     }
-    return next.done().copy();
   }
 
   /** Returns an item that no caller has received, and does not count the delivery. */
   void undo() {
     Settlement next = new Settlement(Kind.GIVE_BACK);
-    if (begin(next) == null) {
-      Bytes count = Codec.DECIMAL.encode(deliveries - 1L);
-      settle(List.of(Op.delete(key()), Op.put(spec.layout().ready(id), count)), next);
-    }
+    Op uncount = Op.put(spec.layout().ready(id), Codec.DECIMAL.encode(deliveries - 1L));
+    begin(next, () -> settle(List.of(Op.delete(key()), uncount), next), before -> {});
   }
 
   /** Acknowledges the deliveries of each session in batches. */
   static CompletableFuture<Void> ackAll(List<? extends Delivery<?>> deliveries) {
     List<CompletableFuture<?>> outcomes = new ArrayList<>();
-    Map<Session, List<Ending>> bySession = new LinkedHashMap<>();
+    List<CompletableFuture<Optional<Ending>>> begun = new ArrayList<>();
     for (Delivery<?> delivery : deliveries) {
-      Settlement next = new Settlement(Kind.ACK);
-      if (delivery instanceof TakenItem<?> item && item.begin(next) == null) {
-        bySession
-            .computeIfAbsent(item.session, session -> new ArrayList<>())
-            .add(new Ending(item, item.ackOps(), next));
+      if (delivery instanceof TakenItem<?> item) {
+        Settlement next = new Settlement(Kind.ACK);
+        begun.add(item.beginAck(next));
         outcomes.add(next.done());
       } else {
         outcomes.add(delivery.ack());
       }
     }
+    var unused =
+        CompletableFuture.allOf(begun.toArray(CompletableFuture<?>[]::new))
+            .thenRun(() -> sendAll(begun.stream().flatMap(one -> one.join().stream()).toList()));
+    return CompletableFuture.allOf(outcomes.toArray(CompletableFuture<?>[]::new));
+  }
+
+  /** Completes with what the caller has to send; empty if another settlement came first. */
+  private CompletableFuture<Optional<Ending>> beginAck(Settlement next) {
+    CompletableFuture<Optional<Ending>> begun = new CompletableFuture<>();
+    begin(
+        next,
+        () -> begun.complete(Optional.of(new Ending(this, ackOps(), next))),
+        before -> {
+          joinAck(before, next);
+          begun.complete(Optional.empty());
+        });
+    return begun;
+  }
+
+  private static void sendAll(List<Ending> endings) {
+    Map<Session, List<Ending>> bySession = new LinkedHashMap<>();
+    endings.forEach(
+        one -> bySession.computeIfAbsent(one.item().session, key -> new ArrayList<>()).add(one));
     for (List<Ending> all : bySession.values()) {
       for (int i = 0; i < all.size(); i += Claims.BATCH_MAX) {
         List<Ending> batch = all.subList(i, Math.min(all.size(), i + Claims.BATCH_MAX));
@@ -314,7 +376,6 @@ final class TakenItem<T> implements Delivery<T> {
         send(txn, batch, TxnResult::nested);
       }
     }
-    return CompletableFuture.allOf(outcomes.toArray(CompletableFuture<?>[]::new));
   }
 
   /** A settlement that has begun, with its operations. */
@@ -350,13 +411,14 @@ final class TakenItem<T> implements Delivery<T> {
                   }
                   for (int i = 0; i < endings.size(); i++) {
                     Ending ending = endings.get(i);
-                    if (failure == null) {
-                      ending
-                          .item()
-                          .answered(part.apply(answer, i), doubt.get(), ending.settlement());
-                    } else {
-                      ending.item().failed(failure, doubt.get(), ending);
-                    }
+                    TakenItem<?> item = ending.item();
+                    int index = i;
+                    item.steps.execute(
+                        failure == null
+                            ? () ->
+                                item.answered(
+                                    part.apply(answer, index), doubt.get(), ending.settlement())
+                            : () -> item.failed(failure, doubt.get(), ending));
                   }
                 });
   }
@@ -370,11 +432,11 @@ final class TakenItem<T> implements Delivery<T> {
       settle(List.of(Op.delete(key())), next);
     } else {
       if (next.kind() != Kind.ACK) {
-        ackDoubt.set(null);
+        ackDoubt = null;
       } else if (doubt != null) {
-        ackDoubt.set(doubt);
+        ackDoubt = doubt;
       }
-      next.done().completeExceptionally(doubt == null ? failure : doubt);
+      reopen(next, doubt == null ? failure : doubt);
     }
   }
 
@@ -388,14 +450,13 @@ final class TakenItem<T> implements Delivery<T> {
   /** The guard also fails if an earlier attempt was successful and its response was lost. */
   private void answered(
       TxnResult answer, @Nullable IndeterminateException latest, Settlement next) {
-    IndeterminateException doubt =
-        latest == null && next.kind() == Kind.ACK ? ackDoubt.get() : latest;
+    IndeterminateException doubt = latest == null && next.kind() == Kind.ACK ? ackDoubt : latest;
     if (answer.succeeded()) {
       settled(next, ReleaseOutcome.RELEASED);
     } else if (next.kind() != Kind.ACK) {
       settled(next, doubt == null ? ReleaseOutcome.ALREADY_LOST : ReleaseOutcome.RELEASED);
     } else if (doubt == null || !answer.get(0).kvs().isEmpty()) {
-      next.done().completeExceptionally(over());
+      reopen(next, over());
     } else {
       confirmAck(doubt, next);
     }
@@ -408,26 +469,28 @@ final class TakenItem<T> implements Delivery<T> {
    */
   private void confirmAck(IndeterminateException doubt, Settlement next) {
     ContenderKey proof = new ContenderKey(session, spec.layout().consumers(), Bytes.EMPTY);
-    var unused =
+    steps.whenDone(
         proof
             .enter(List.of(), failure -> session.state().isFinal())
-            .whenComplete(
-                (written, failure) -> {
-                  proof.abandon();
-                  if (failure == null) {
-                    settled(next, ReleaseOutcome.RELEASED);
-                  } else {
-                    next.done().completeExceptionally(doubt);
-                  }
-                });
+            .whenComplete((written, failure) -> proof.abandon()),
+        written -> settled(next, ReleaseOutcome.RELEASED),
+        failure -> reopen(next, doubt));
+  }
+
+  private void reopen(Settlement failed, Throwable failure) {
+    state = State.OPEN;
+    report(failed, failure);
   }
 
   private void settled(Settlement last, ReleaseOutcome outcome) {
+    state = State.SETTLED;
     visibility.close();
-    if (last.kind()
-        != Kind.TIMEOUT) { // After a timeout, the listeners are still notified of the loss.
-      hold.release();
-    }
-    last.done().complete(outcome);
+    steps.deliver(
+        () -> {
+          if (last.kind() != Kind.TIMEOUT) { // After a timeout, the listeners hear of the loss.
+            hold.release();
+          }
+          last.done().complete(outcome);
+        });
   }
 }

@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.queue;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.internal.Delays;
 import io.cornerstone.recipes.internal.Slot;
@@ -8,15 +9,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/** The time that a worker may keep an item. */
+/**
+ * The time that a worker may keep an item. The user's threads set it and ask for it, and cannot
+ * wait for a step. So a lock guards the state.
+ */
 final class Visibility implements Registration {
   private static final Duration UNLIMITED = Duration.ofSeconds(Long.MAX_VALUE);
 
   private final Executor executor;
   private final Runnable onOver;
   private final Slot timer = new Slot();
-  private volatile boolean isLimited;
-  private volatile long endNanos;
+
+  @GuardedBy("this")
+  private long limits; // How many were set. The timer of an earlier one has no effect.
+
+  @GuardedBy("this")
+  private long endNanos;
 
   /** Unlimited until it is {@linkplain #limit limited}. */
   Visibility(Executor executor, Runnable onOver) {
@@ -25,11 +33,23 @@ final class Visibility implements Registration {
   }
 
   /** Ends the time after this duration, counted from now, instead of any earlier limit. */
-  void limit(Duration duration) {
+  synchronized void limit(Duration duration) {
     endNanos =
         Delays.nanos(executor) + TimeUnit.NANOSECONDS.convert(duration); // At most 292 years.
-    isLimited = true;
-    timer.put(after(duration, executor, onOver));
+    long number = ++limits;
+    timer.put(
+        after(
+            duration,
+            executor,
+            () -> {
+              if (isLast(number)) {
+                onOver.run();
+              }
+            }));
+  }
+
+  private synchronized boolean isLast(long number) {
+    return number == limits;
   }
 
   /** Runs a task after a time, unless the registration is closed before. */
@@ -45,8 +65,10 @@ final class Visibility implements Registration {
     return () -> pause.complete(false);
   }
 
-  Duration remaining() {
-    return isLimited ? Duration.ofNanos(Math.max(0, endNanos - Delays.nanos(executor))) : UNLIMITED;
+  synchronized Duration remaining() {
+    return limits > 0
+        ? Duration.ofNanos(Math.max(0, endNanos - Delays.nanos(executor)))
+        : UNLIMITED;
   }
 
   /** Ends the timer. */

@@ -4,13 +4,14 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.Blocking;
 import io.cornerstone.recipes.internal.Delays;
 import io.cornerstone.recipes.internal.Meters;
 import io.cornerstone.recipes.internal.RecipeKind;
-import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.SerialExecutor;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CancellationException;
@@ -34,9 +35,9 @@ import org.slf4j.LoggerFactory;
  * }</pre>
  *
  * <p>The operations that the handler returns are written in one transaction with the
- * acknowledgement of the item. If the handler throws or returns null, or the transaction is
- * refused, the item is delivered again after a delay. The delay is one second at first and doubles
- * up to a minute. The handler is interrupted if the item is lost.
+ * acknowledgement of the item. If the handler throws or returns null, its executor rejects it, or
+ * the transaction is refused, the item is delivered again after a delay. The delay is one second at
+ * first and doubles up to a minute. The handler is interrupted if the item is lost.
  *
  * @param <T> the type of the payloads
  */
@@ -53,7 +54,28 @@ public final class Worker<T> implements AutoCloseable {
   private final Executor executor;
   private final Handler<T> handler;
   private final List<Lane> lanes;
-  private volatile boolean isClosed;
+  private final SerialExecutor steps;
+  private boolean isClosed;
+
+  /**
+   * The states of a lane.
+   *
+   * <pre>
+   * TAKING   an item                            BUSY
+   *          a refusal                          PAUSING
+   *          cancelled                          (next)
+   * BUSY     the item is acknowledged or back   (next)
+   * PAUSING  the pause is over, or close        (next)
+   * </pre>
+   *
+   * <p>(next) is ENDED if the worker or the queue is closed, and otherwise TAKING.
+   */
+  private enum State {
+    TAKING,
+    BUSY,
+    PAUSING,
+    ENDED
+  }
 
   /** Handles an item. */
   @FunctionalInterface
@@ -73,6 +95,7 @@ public final class Worker<T> implements AutoCloseable {
     this.client = queue.client();
     this.executor = requireNonNull(executor, "executor");
     this.handler = requireNonNull(handler, "handler");
+    this.steps = new SerialExecutor(client.callbackExecutor());
     this.lanes = Stream.generate(Lane::new).limit(concurrency).toList();
   }
 
@@ -116,7 +139,7 @@ public final class Worker<T> implements AutoCloseable {
       throw new IllegalArgumentException("concurrency must be positive: " + concurrency);
     }
     Worker<T> worker = new Worker<>(queue, concurrency, executor, handler);
-    worker.lanes.forEach(lane -> lane.next());
+    worker.steps.execute(() -> worker.lanes.forEach(lane -> lane.next()));
     return worker;
   }
 
@@ -126,8 +149,11 @@ public final class Worker<T> implements AutoCloseable {
    */
   @CanIgnoreReturnValue
   public CompletableFuture<Void> closeAsync() {
-    isClosed = true;
-    lanes.forEach(Lane::endPause);
+    steps.execute(
+        () -> {
+          isClosed = true;
+          lanes.forEach(Lane::stopWaiting);
+        });
     return CompletableFuture.allOf(
         lanes.stream().map(lane -> lane.ended).toArray(CompletableFuture<?>[]::new));
   }
@@ -154,54 +180,61 @@ public final class Worker<T> implements AutoCloseable {
   private final class Lane {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-    /** What the lane waits for before the next item. */
-    private volatile CompletableFuture<?> pause = CompletableFuture.completedFuture(null);
+    private State state = State.TAKING;
+    private Registration wait = () -> {}; // For an item, or for the end of a pause.
 
-    void endPause() {
-      pause.cancel(true);
+    void stopWaiting() {
+      wait.close();
+      if (state == State.PAUSING) {
+        next();
+      }
     }
 
     void next() {
       if (isClosed) {
-        ended.complete(null);
+        end();
         return;
       }
       CompletableFuture<Delivery<T>> taking;
       try {
         taking = queue.take();
       } catch (IllegalStateException e) {
-        ended.complete(null); // The queue is closed.
+        end(); // The queue is closed.
         return;
       }
-      pauseFor(taking);
-      var unused =
-          taking.whenCompleteAsync(
-              (item, failure) -> {
-                if (failure == null) {
-                  handle(item);
-                } else if (failure instanceof CancellationException) {
-                  next();
-                } else {
-                  refused(failure);
-                }
-              },
-              executor);
+      state = State.TAKING;
+      wait = () -> taking.cancel(false);
+      steps.whenDone(taking, this::taken, this::notTaken);
     }
 
-    private void pauseFor(CompletableFuture<?> next) {
-      pause = next;
-      if (isClosed) {
-        endPause();
+    private void end() {
+      state = State.ENDED;
+      steps.deliver(() -> ended.complete(null));
+    }
+
+    private void notTaken(Throwable failure) {
+      if (failure instanceof CancellationException || isClosed) {
+        next();
+      } else {
+        LOG.warn("no item can be taken; trying again", failure);
+        state = State.PAUSING;
+        wait = steps.schedule(REFUSAL_PAUSE, this::next);
       }
     }
 
-    private void refused(Throwable failure) {
-      LOG.warn("no item can be taken; trying again", failure);
-      CompletableFuture<Boolean> timer = Delays.timer(REFUSAL_PAUSE, client.callbackExecutor());
-      pauseFor(timer);
-      var unused = timer.whenCompleteAsync((done, cancelled) -> next(), executor);
+    private void taken(Delivery<T> item) {
+      state = State.BUSY;
+      steps.deliver(
+          () -> {
+            try {
+              executor.execute(() -> handle(item));
+            } catch (Throwable rejection) {
+              giveBack(item, rejection);
+            }
+          });
     }
 
+    /** Runs on the executor of the handler. */
     private void handle(Delivery<T> item) {
       List<Op> results;
       Meters.Run run = Meters.handler(client, RecipeKind.QUEUE.label(), queue.name());
@@ -215,17 +248,10 @@ public final class Worker<T> implements AutoCloseable {
         return;
       }
       run.ended(false);
-      var unused =
-          item.ack(results)
-              .whenCompleteAsync(
-                  (done, failure) -> {
-                    if (failure == null) {
-                      next();
-                    } else {
-                      giveBack(item, Retry.unwrap(failure));
-                    }
-                  },
-                  executor);
+      steps.whenDone(
+          item.ack(results),
+          done -> next(),
+          failure -> steps.deliver(() -> giveBack(item, failure)));
     }
 
     private void giveBack(Delivery<T> item, Throwable failure) {
@@ -241,9 +267,7 @@ public final class Worker<T> implements AutoCloseable {
             item.deliveries(),
             failure);
       }
-      var unused =
-          item.nack(retryDelay(item.deliveries()))
-              .whenCompleteAsync((done, refusal) -> next(), executor);
+      steps.whenDone(item.nack(retryDelay(item.deliveries())), done -> next(), refusal -> next());
     }
   }
 }

@@ -10,7 +10,7 @@ import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.internal.Blocking;
 import io.cornerstone.recipes.internal.Delays;
 import io.cornerstone.recipes.internal.Listeners;
-import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.SessionControl;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,19 +46,40 @@ public final class SessionKeeper implements AutoCloseable {
   private final Duration ttl;
   private final Consumer<Session> prepare;
   private final Listeners<Boolean> endListeners;
-  private final Object lock = new Object();
-  // Guarded by the lock.
+  private final SerialExecutor steps;
   private final List<Consumer<? super Session>> listeners = new ArrayList<>();
+
+  /**
+   * The states of the keeper.
+   *
+   * <pre>
+   * OPENING   a session                              OPEN; after a loss: REVOKING
+   *           a failure                              PAUSING; the client is closed: ENDED
+   * PAUSING   the pause is over                      OPENING
+   * REVOKING  the lost lease is gone, or it is late  OPEN
+   * OPEN      the session ends                       OPENING
+   * any       close or detach                        ENDED
+   * </pre>
+   */
+  private enum State {
+    OPENING,
+    PAUSING,
+    REVOKING,
+    OPEN,
+    ENDED
+  }
+
+  private State state = State.OPENING;
   private CompletableFuture<Session> lastOpening = new CompletableFuture<>();
-  private @Nullable Session current;
   private @Nullable Session previous; // The last session that was lost.
-  private boolean isClosed;
-  private boolean isRecovering; // A session was lost, or could not be opened.
+  private long pauseMillis = PAUSE_MILLIS; // After the next failure.
+  private volatile @Nullable Session current; // Only steps write it.
 
   private SessionKeeper(Client client, Duration ttl, Consumer<Session> prepare) {
     this.prepare = prepare;
     this.client = client;
     this.ttl = ttl;
+    this.steps = new SerialExecutor(client.callbackExecutor());
     this.endListeners = new Listeners<>(client.callbackExecutor());
   }
 
@@ -76,7 +97,7 @@ public final class SessionKeeper implements AutoCloseable {
   private static SessionKeeper start(Client client, Duration ttl, Consumer<Session> prepare) {
     requireNonNull(client, "client");
     SessionKeeper keeper = new SessionKeeper(client, Session.requireTtl(ttl), prepare);
-    keeper.open(PAUSE_MILLIS);
+    keeper.steps.execute(keeper::open);
     return keeper;
   }
 
@@ -87,9 +108,7 @@ public final class SessionKeeper implements AutoCloseable {
 
   /** The current session; empty while there is none. */
   public Optional<Session> current() {
-    synchronized (lock) {
-      return Optional.ofNullable(current).filter(session -> !session.state().isFinal());
-    }
+    return Optional.ofNullable(current).filter(session -> !session.state().isFinal());
   }
 
   /**
@@ -102,19 +121,16 @@ public final class SessionKeeper implements AutoCloseable {
     requireNonNull(listener, "listener");
     Consumer<Session> added =
         listener::accept; // A distinct object, so that equal listeners are removed separately.
-    Session session;
-    synchronized (lock) {
-      listeners.add(added);
-      session = current;
-    }
-    if (session != null) {
-      inform(added, session);
-    }
-    return () -> {
-      synchronized (lock) {
-        listeners.remove(added);
-      }
-    };
+    steps.execute(
+        () -> {
+          if (state != State.ENDED) {
+            listeners.add(added);
+          }
+          if (current != null) {
+            inform(added, current);
+          }
+        });
+    return () -> steps.execute(() -> listeners.remove(added));
   }
 
   /**
@@ -129,101 +145,76 @@ public final class SessionKeeper implements AutoCloseable {
     return endListeners.add(ended -> listener.run());
   }
 
-  private void open(long pauseMillis) {
-    CompletableFuture<Session> opening;
-    Session lost;
-    synchronized (lock) {
-      if (isClosed) {
-        return;
-      }
-      opening = Session.open(client, ttl);
-      lastOpening = opening;
-      lost = previous;
+  private void open() {
+    if (state != State.ENDED) {
+      state = State.OPENING;
+      lastOpening = Session.open(client, ttl);
+      steps.whenDone(lastOpening, this::granted, this::failed);
     }
-    var unused =
-        opening.whenComplete(
-            (session, failure) -> {
-              if (failure == null) {
-                afterRevocation(lost, () -> opened(session));
-              } else {
-                failed(Retry.unwrap(failure), pauseMillis);
-              }
-            });
   }
 
   /** The keys of the lost session go first, so that a process is never in a group twice. */
-  private void afterRevocation(@Nullable Session lost, Runnable then) {
-    if (lost == null) {
-      then.run();
+  private void granted(Session session) {
+    if (state == State.ENDED || previous == null) {
+      opened(session);
       return;
     }
-    CompletableFuture<Void> settled = lost.settled();
+    state = State.REVOKING;
+    CompletableFuture<Void> settled = previous.settled();
     Delays.limit(settled, null, REVOCATION_WAIT, client.callbackExecutor());
-    var unused = settled.thenRunAsync(then, client.callbackExecutor());
+    var unused =
+        settled.thenRunAsync(() -> steps.execute(() -> opened(session)), client.callbackExecutor());
   }
 
   private void opened(Session session) {
-    prepare.accept(session);
-    List<Consumer<? super Session>> informed = List.of();
-    boolean isWanted;
-    boolean hasRecovered;
-    synchronized (lock) {
-      hasRecovered = isRecovering;
-      isWanted = !isClosed;
-      if (isWanted) {
-        current = session;
-        informed = List.copyOf(listeners);
-      }
-    }
-    if (!isWanted) {
+    if (state == State.ENDED) {
       return; // The close or the detach has taken over the session.
     }
-    if (hasRecovered) {
+    prepare.accept(session);
+    state = State.OPEN;
+    current = session;
+    if (previous != null || pauseMillis > PAUSE_MILLIS) {
       LOG.info("recovered with the new session {}", session.leaseId());
     }
-    var unused = session.onEnded(last -> reopen());
-    informed.forEach(listener -> inform(listener, session));
+    pauseMillis = PAUSE_MILLIS;
+    var unused = session.onEnded(last -> steps.execute(this::reopen));
+    listeners.forEach(listener -> inform(listener, session));
   }
 
   private void inform(Consumer<? super Session> listener, Session session) {
-    client
-        .callbackExecutor()
-        .execute(
-            () -> {
-              try {
-                listener.accept(session);
-              } catch (Throwable e) {
-                LOG.error("a listener for new sessions threw; the others are still called", e);
-              }
-            });
+    steps.deliver(
+        () -> {
+          try {
+            listener.accept(session);
+          } catch (Throwable e) {
+            LOG.error("a listener for new sessions threw; the others are still called", e);
+          }
+        });
   }
 
   private void reopen() {
-    synchronized (lock) {
-      previous = current;
-      current = null;
-      isRecovering = true;
-    }
-    open(PAUSE_MILLIS);
+    previous = current;
+    current = null;
+    open();
   }
 
-  private void failed(Throwable failure, long pauseMillis) {
-    boolean isClientClosed = failure instanceof EtcdException e && e.code() == StatusCode.CANCELLED;
-    if (isClientClosed) {
-      endListeners.tell(true);
-      return;
-    }
-    synchronized (lock) {
-      if (isClosed) {
-        return;
+  private void failed(Throwable failure) {
+    if (failure instanceof EtcdException e && e.code() == StatusCode.CANCELLED) {
+      end(); // The client is closed.
+    } else if (state != State.ENDED) {
+      if (pauseMillis == PAUSE_MILLIS) { // The first failure of a series.
+        LOG.warn("no session can be opened: {}; trying again", failure.getMessage());
       }
-      isRecovering = true;
+      state = State.PAUSING;
+      steps.schedule(Duration.ofMillis(pauseMillis), this::open);
+      pauseMillis = Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX);
     }
-    if (pauseMillis == PAUSE_MILLIS) { // The first failure of a series.
-      LOG.warn("no session can be opened: {}; trying again", failure.getMessage());
-    }
-    Delays.after(Duration.ofMillis(pauseMillis), client.callbackExecutor())
-        .execute(() -> open(Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX)));
+  }
+
+  private void end() {
+    state = State.ENDED;
+    listeners.clear();
+    steps.deliver(() -> endListeners.tell(true));
   }
 
   /**
@@ -231,36 +222,35 @@ public final class SessionKeeper implements AutoCloseable {
    * the session stay until its TTL has passed.
    */
   public void detach() {
-    var unused = stop().thenAccept(Session::detach);
-    Session lost;
-    synchronized (lock) {
-      lost = previous;
-    }
-    if (lost != null) {
-      lost.detach();
-    }
-  }
-
-  /** Prevents further sessions, and returns the last one. */
-  private CompletableFuture<Session> stop() {
-    CompletableFuture<Session> last;
-    synchronized (lock) {
-      isClosed = true;
-      listeners.clear();
-      last = lastOpening;
-    }
-    endListeners.tell(true);
-    return last;
+    steps.execute(
+        () -> {
+          end();
+          steps.whenDone(lastOpening, Session::detach, none -> {});
+          if (previous != null) {
+            previous.detach();
+          }
+        });
+    current().ifPresent(Session::detach); // At once, even if another thread runs the step.
   }
 
   /** Closes the current session, as {@link Session#closeAsync} does, and opens no other. */
   @CanIgnoreReturnValue
   public CompletableFuture<Void> closeAsync() {
-    return stop()
-        .handle((session, failure) -> Optional.ofNullable(session))
-        .thenCompose(
-            session ->
-                session.map(Session::closeAsync).orElse(CompletableFuture.completedFuture(null)));
+    CompletableFuture<Void> closed = new CompletableFuture<>();
+    steps.execute(
+        () -> {
+          end();
+          steps.whenDone(
+              lastOpening.exceptionally(none -> null).thenCompose(SessionKeeper::closeIfPresent),
+              done -> steps.deliver(() -> closed.complete(null)),
+              failure -> steps.deliver(() -> closed.completeExceptionally(failure)));
+        });
+    current().ifPresent(Session::closeAsync); // At once, even if another thread runs the step.
+    return closed;
+  }
+
+  private static CompletableFuture<Void> closeIfPresent(@Nullable Session session) {
+    return session == null ? CompletableFuture.completedFuture(null) : session.closeAsync();
   }
 
   /** Closes the current session, as {@link Session#close} does, and opens no other. */

@@ -7,9 +7,12 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.watch.WatchEnd;
+import io.cornerstone.recipes.internal.Blocking;
 import io.cornerstone.testkit.junit.WithCluster;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 
@@ -58,5 +61,30 @@ class TopicIT {
     replay.close();
     client.close();
     assertThat(ended.get(30, SECONDS)).isInstanceOf(WatchEnd.Closed.class);
+  }
+
+  /** The read completes only on the one callback thread, so a wait for it would be in vain. */
+  @Test
+  void aSubscriptionInACallbackDoesNotWait(Client other) throws Exception {
+    ExecutorService callbacks = Executors.newSingleThreadExecutor();
+    try (Client client = Client.connect(other.config().withCallbackExecutor(callbacks))) {
+      Topic<Long> topic = new Topic<>(client, "nested", Codec.DECIMAL);
+      CompletableFuture<Long> received = new CompletableFuture<>();
+      CompletableFuture<Boolean> mayWait = new CompletableFuture<>();
+      new Topic<>(client, "outer", Codec.DECIMAL)
+          .subscribeFrom(
+              client.kv().put("outer", "1").join().revision(),
+              (first, at) -> {
+                topic.subscribe((message, revision) -> received.complete(message));
+                mayWait.complete(Blocking.mayWait(client));
+                var unused = topic.publish(7L);
+              });
+
+      assertThat(mayWait.get(30, SECONDS)).isFalse();
+      assertThat(Blocking.mayWait(client)).isTrue();
+      assertThat(received.get(30, SECONDS)).isEqualTo(7);
+    } finally {
+      callbacks.shutdown();
+    }
   }
 }

@@ -12,12 +12,16 @@ import io.cornerstone.testkit.simulation.Simulation;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** Dead processes, foreign keys and faulty handlers do not stop a queue. */
@@ -113,5 +117,36 @@ class QueueProgressTest {
     QueueSpec<String> spec =
         new QueueSpec<>(new Layout("q"), Codec.UTF8, QueueOptions.DEFAULT, clock);
     assertThat(spec.dueMillis(Duration.ofMillis(200))).isEqualTo(1_201);
+  }
+
+  @Test
+  void aWorkerGoesOnAfterItsExecutorHasRejectedAHandler() {
+    QueueRig.run(
+        rig -> {
+          List<Integer> handled = new ArrayList<>();
+          AtomicBoolean isFirst = new AtomicBoolean(true);
+          Executor full =
+              task -> {
+                if (isFirst.getAndSet(false)) {
+                  throw new RejectedExecutionException("an executor of the test that is full");
+                }
+                rig.client.callbackExecutor().execute(task);
+              };
+          Worker<String> worker =
+              Worker.start(
+                  rig.queue,
+                  1,
+                  full,
+                  item -> {
+                    handled.add(item.deliveries());
+                    return List.of();
+                  });
+
+          rig.await(rig.queue.put("a"));
+          rig.settle();
+
+          assertThat(handled).containsExactly(2);
+          rig.await(worker.closeAsync());
+        });
   }
 }

@@ -15,6 +15,7 @@ import io.cornerstone.recipes.internal.Meters;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.SessionControl;
+import io.cornerstone.recipes.internal.Steps;
 import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.internal.contention.JointAcquirer.Part;

@@ -21,6 +21,7 @@ import io.cornerstone.recipes.internal.Describer;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.SessionControl;
+import io.cornerstone.recipes.internal.Steps;
 import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;

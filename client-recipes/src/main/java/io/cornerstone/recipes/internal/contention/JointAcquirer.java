@@ -4,6 +4,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.SerialExecutor;
+import io.cornerstone.recipes.internal.Steps;
 import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.session.SessionExpiredException;
 import java.time.Duration;

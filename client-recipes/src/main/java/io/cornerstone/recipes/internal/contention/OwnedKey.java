@@ -25,7 +25,9 @@ import io.cornerstone.recipes.internal.KeyWatch;
 import io.cornerstone.recipes.internal.Listeners;
 import io.cornerstone.recipes.internal.Meters;
 import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.Slot;
+import io.cornerstone.recipes.internal.Steps;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.List;
@@ -33,8 +35,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +45,14 @@ import org.slf4j.LoggerFactory;
  * A hold with one key, which is attached to the lease of a session. The hold lasts while the key
  * keeps its create revision and its lease; the value can change. It also ends when it finds the
  * marker of a {@linkplain ReleaseRequester forced release}, and then deletes its key.
+ *
+ * <pre>
+ * UNWATCHED   a question of the user, or a short time   WATCHED
+ * WATCHED     key deleted or marked, session ended      LOST
+ * RELEASING   key deleted                               RELEASED
+ *             deletion refused                          REFUSED
+ * others but RELEASED   release                         RELEASING
+ * </pre>
  */
 public class OwnedKey implements Hold {
   private static final Logger LOG = LoggerFactory.getLogger(OwnedKey.class);
@@ -61,17 +69,29 @@ public class OwnedKey implements Hold {
   private final CompletableFuture<LossCause> lost = new CompletableFuture<>();
   private final CompletableFuture<Void> over = new CompletableFuture<>();
 
-  /** The last release; null before the first one. */
-  private final AtomicReference<@Nullable CompletableFuture<ReleaseOutcome>> release =
-      new AtomicReference<>();
+  private final SerialExecutor steps;
 
-  private final AtomicReference<CompletableFuture<?>> lastWrite =
-      new AtomicReference<>(CompletableFuture.completedFuture(null));
+  /** Completes with the first release, which counts before its step has run. */
+  private final CompletableFuture<Void> releaseBegun = new CompletableFuture<>();
 
-  /** Of the key, as far as it is known. Writes follow one another. */
-  private volatile long modRevision;
+  private final CompletableFuture<Void> workStopped = new CompletableFuture<>();
 
-  private final AtomicBoolean isWatching = new AtomicBoolean();
+  private enum State {
+    UNWATCHED,
+    WATCHED,
+    LOST,
+    RELEASING,
+    REFUSED,
+    RELEASED
+  }
+
+  private volatile State state = State.UNWATCHED; // Only steps write it.
+  private CompletableFuture<ReleaseOutcome> release = new CompletableFuture<>(); // The last one.
+  private boolean wasLost;
+
+  private CompletableFuture<?> lastWrite = CompletableFuture.completedFuture(null);
+  private long modRevision; // Of the key, as far as it is known. Writes follow one another.
+
   private final Slot watchTimer = new Slot();
   private final Slot keyWatch = new Slot();
   private final Slot sessionEnd = new Slot();
@@ -88,6 +108,7 @@ public class OwnedKey implements Hold {
     this.modRevision = fencingToken;
     this.lossListeners = new Listeners<>(session.client().callbackExecutor());
     this.guarantee = new Guarantee(session);
+    this.steps = Steps.withoutHandOff(session.client());
     this.work = new WorkGroup(session.client());
     place.subject().ifPresent(subject -> Meters.hold(session.client(), subject, over, lost));
     watchSoon(); // Last: the timer uses the fields above, and calls no method of a subclass.
@@ -201,35 +222,48 @@ public class OwnedKey implements Hold {
     return stopAndDelete();
   }
 
+  /** Not in a step: the work of the calling thread is neither stopped nor awaited. */
   private CompletableFuture<ReleaseOutcome> stopAndDelete() {
-    CompletableFuture<ReleaseOutcome> before = release.get();
-    if (before != null && !before.isCompletedExceptionally()) {
-      return before.copy();
+    if (releaseBegun.complete(null)) {
+      var unused = work.stopOthers().thenRun(() -> workStopped.complete(null));
     }
-    CompletableFuture<ReleaseOutcome> next = new CompletableFuture<>();
-    if (!release.compareAndSet(before, next)) {
-      return stopAndDelete(); // Another thread was faster.
-    }
+    CompletableFuture<ReleaseOutcome> result = new CompletableFuture<>();
+    steps.execute(
+        () -> {
+          if (state != State.RELEASING && state != State.RELEASED) {
+            deleteKey();
+          }
+          steps.whenDone(
+              release,
+              outcome -> steps.deliver(() -> result.complete(outcome)),
+              refusal -> steps.deliver(() -> result.completeExceptionally(refusal)));
+        });
+    return result;
+  }
+
+  private void deleteKey() {
+    state = State.RELEASING;
     watchTimer.close();
     stopWatching();
-    boolean wasLost = lost.isDone();
-    var unused =
-        work.stopOthers()
-            .thenCompose(stopped -> place.remove())
-            .whenComplete(
-                (existed, failure) -> {
-                  if (failure != null) {
-                    endWithSession();
-                    next.completeExceptionally(Retry.unwrap(failure));
-                  } else {
-                    next.complete(
-                        existed && !wasLost
-                            ? ReleaseOutcome.RELEASED
-                            : ReleaseOutcome.ALREADY_LOST);
-                    over.complete(null);
-                  }
-                });
-    return next.copy();
+    CompletableFuture<ReleaseOutcome> next = new CompletableFuture<>();
+    release = next;
+    steps.whenDone(
+        workStopped.thenCompose(stopped -> place.remove()),
+        existed -> {
+          state = State.RELEASED;
+          ReleaseOutcome outcome =
+              existed && !wasLost ? ReleaseOutcome.RELEASED : ReleaseOutcome.ALREADY_LOST;
+          steps.deliver(
+              () -> {
+                next.complete(outcome);
+                over.complete(null);
+              });
+        },
+        refusal -> {
+          state = State.REFUSED;
+          endWithSession();
+          steps.deliver(() -> next.completeExceptionally(refusal));
+        });
   }
 
   /** The key stays until a later release succeeds, or until the session ends. */
@@ -250,8 +284,12 @@ public class OwnedKey implements Hold {
    */
   protected final CompletableFuture<Void> write(Bytes value) {
     CompletableFuture<Void> written = new CompletableFuture<>();
-    CompletableFuture<?> before = lastWrite.getAndSet(written);
-    var unused = before.whenComplete((done, failure) -> write(value, written));
+    steps.execute(
+        () -> {
+          steps.whenDone(
+              lastWrite, done -> write(value, written), failure -> write(value, written));
+          lastWrite = written;
+        });
     return written.copy();
   }
 
@@ -265,20 +303,25 @@ public class OwnedKey implements Hold {
             .when(Compare.modRevision(key(), Relation.EQUAL, modRevision))
             .then(Op.put(key(), value, PutOptions.DEFAULT.withLease(session.leaseId())))
             .otherwise(Op.get(key()));
-    var unused =
-        Retry.untilAnswered(session.client(), put::commit, failure -> isOver() || isSessionOver())
-            .whenComplete(
-                (result, failure) -> {
-                  if (failure != null) {
-                    written.completeExceptionally(
-                        isOver() || isSessionOver() ? over(failure) : failure);
-                  } else if (result.succeeded()) {
-                    modRevision = result.revision();
-                    written.complete(null);
-                  } else {
-                    writeAgain(value, written, result.get(0));
-                  }
-                });
+    steps.whenDone(
+        Retry.untilAnswered(session.client(), put::commit, failure -> isOver() || isSessionOver()),
+        result -> {
+          if (result.succeeded()) {
+            modRevision = result.revision();
+            notifyUser(() -> written.complete(null));
+          } else {
+            writeAgain(value, written, result.get(0));
+          }
+        },
+        failure -> {
+          Throwable reported = isOver() || isSessionOver() ? over(failure) : failure;
+          notifyUser(() -> written.completeExceptionally(reported));
+        });
+  }
+
+  /** Leaves the thread of the step, which may be one that runs work under this hold. */
+  private void notifyUser(Runnable task) {
+    steps.deliver(() -> session.client().callbackExecutor().execute(task));
   }
 
   private HoldLostException over(@Nullable Throwable cause) {
@@ -290,22 +333,29 @@ public class OwnedKey implements Hold {
   /** The key has changed: by an attempt whose response was lost, or by another client. */
   private void writeAgain(Bytes value, CompletableFuture<Void> written, GetResult read) {
     if (!isOurs(read)) {
-      written.completeExceptionally(over(null));
+      notifyUser(() -> written.completeExceptionally(over(null)));
       return;
     }
     KeyValue present = read.kvs().get(0);
     modRevision = present.modRevision();
     if (present.value().equals(value)) {
-      written.complete(null);
+      notifyUser(() -> written.complete(null));
     } else {
       write(value, written);
     }
   }
 
   private void watchOnce() {
-    if (release.get() == null && isWatching.compareAndSet(false, true)) {
-      sessionEnd.put(session.onEnded(last -> lose(LossCause.SESSION_ENDED)));
-      sessionStates.put(guarantee.follow(this::readKey));
+    if (state == State.UNWATCHED) {
+      steps.execute(this::beginWatching);
+    }
+  }
+
+  private void beginWatching() {
+    if (state == State.UNWATCHED && !releaseBegun.isDone()) {
+      state = State.WATCHED;
+      sessionEnd.put(session.onEnded(last -> steps.execute(() -> lose(LossCause.SESSION_ENDED))));
+      sessionStates.put(guarantee.follow(() -> steps.execute(this::readKey)));
       watch(fencingToken + 1);
     }
   }
@@ -317,6 +367,9 @@ public class OwnedKey implements Hold {
   }
 
   private void watch(long from) {
+    if (state != State.WATCHED) {
+      return;
+    }
     KeyWatch next = new KeyWatch(session.client(), new KeyListener());
     keyWatch.put(next);
     next.start(key(), from);
@@ -324,59 +377,70 @@ public class OwnedKey implements Hold {
 
   private void lose(LossCause cause) {
     stopWatching();
-    if (release.get() == null && lost.complete(cause)) {
-      lossListeners.tell(cause);
-      over.complete(null);
+    if (state == State.WATCHED && !releaseBegun.isDone()) {
+      state = State.LOST;
+      wasLost = true;
+      notifyUser(
+          () -> {
+            lost.complete(cause);
+            lossListeners.tell(cause);
+            over.complete(null);
+          });
     }
   }
 
   private final class KeyListener implements KeyWatch.Listener {
     @Override
     public void onChange(boolean isDeleted) {
-      if (isDeleted) {
-        lose(LossCause.KEY_DELETED);
-      } else {
-        readKey();
-      }
+      steps.execute(isDeleted ? () -> lose(LossCause.KEY_DELETED) : OwnedKey.this::readKey);
     }
 
     @Override
     public void onRefused(EtcdException reason) {
-      lose(LossCause.ACCESS_REFUSED);
+      steps.execute(() -> lose(LossCause.ACCESS_REFUSED));
     }
   }
 
   private void readKey() {
     Runnable confirm = guarantee.beforeRead();
-    var unused =
-        read(key(), GetOptions.DEFAULT)
-            .whenComplete(
-                (read, failure) -> {
-                  if (failure != null || !isOurs(read)) {
-                    loseAfterRead(failure);
-                  } else if (read.kvs().get(0).modRevision() == fencingToken) {
-                    confirm.run(); // A forced release would have written the key.
-                    watch(read.revision() + 1);
-                  } else {
-                    readMarker(read.revision(), confirm);
-                  }
-                });
+    steps.whenDone(
+        read(key(), GetOptions.DEFAULT),
+        read -> {
+          if (!isOurs(read)) {
+            loseAfterRead(null);
+          } else if (read.kvs().get(0).modRevision() == fencingToken) {
+            confirm.run(); // A forced release would have written the key.
+            watch(read.revision() + 1);
+          } else {
+            readMarker(read.revision(), confirm);
+          }
+        },
+        this::loseAfterRead);
   }
 
+  /** A user who may not read the marker learns of the deletion only. */
   private void readMarker(long revision, Runnable confirm) {
-    var unused =
-        read(ReleaseRequests.markerKey(key()), GetOptions.DEFAULT.withRevision(revision))
-            .whenComplete(
-                (marker, failure) -> {
-                  if (failure == null && ReleaseRequests.isMarked(marker, fencingToken)) {
-                    acknowledge();
-                  } else if (isRevisionGone(failure)) {
-                    readKey();
-                  } else { // A user who may not read the marker learns of the deletion only.
-                    confirm.run();
-                    watch(revision + 1);
-                  }
-                });
+    Runnable goOn =
+        () -> {
+          confirm.run();
+          watch(revision + 1);
+        };
+    steps.whenDone(
+        read(ReleaseRequests.markerKey(key()), GetOptions.DEFAULT.withRevision(revision)),
+        marker -> {
+          if (ReleaseRequests.isMarked(marker, fencingToken)) {
+            acknowledge();
+          } else {
+            goOn.run();
+          }
+        },
+        failure -> {
+          if (isRevisionGone(failure)) {
+            readKey();
+          } else {
+            goOn.run();
+          }
+        });
   }
 
   private CompletableFuture<GetResult> read(Bytes key, GetOptions options) {
@@ -406,6 +470,10 @@ public class OwnedKey implements Hold {
   /** Gives way to a forced release. The key goes last, when the work has stopped. */
   private void acknowledge() {
     lose(LossCause.KEY_DELETED);
+    notifyUser(this::giveWay);
+  }
+
+  private void giveWay() {
     var unused =
         stopAndDelete()
             .exceptionally(
@@ -416,7 +484,7 @@ public class OwnedKey implements Hold {
   }
 
   private boolean isOver() {
-    return release.get() != null || lost.isDone();
+    return releaseBegun.isDone() || state == State.LOST;
   }
 
   private boolean isSessionOver() {

@@ -1,12 +1,10 @@
-package io.cornerstone.recipes.internal.contention;
+package io.cornerstone.recipes.internal;
 
 import io.cornerstone.client.Client;
-import io.cornerstone.recipes.internal.Delays;
-import io.cornerstone.recipes.internal.SerialExecutor;
 import java.util.concurrent.Executor;
 
-/** Creates the serial executors on the path of a hand-over. */
-final class Steps {
+/** Creates the serial executors on paths whose latency counts. */
+public final class Steps {
   private Steps() {}
 
   /**
@@ -14,7 +12,7 @@ final class Steps {
    * arrive on the callback executor already, and a second hand-off would delay each holder. Its
    * {@code schedule} must not be used: the step would run on the thread of the JVM's timers.
    */
-  static SerialExecutor withoutHandOff(Client client) {
+  public static SerialExecutor withoutHandOff(Client client) {
     Executor callbacks = client.callbackExecutor();
     return new SerialExecutor(Delays.isSimulated(callbacks) ? callbacks : Runnable::run);
   }
