@@ -6,6 +6,12 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.Kv;
 import io.cornerstone.client.kv.PutOptions;
+import io.cornerstone.client.txn.OpResult;
+import io.cornerstone.client.txn.Txn;
+import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.client.watch.WatchBatch;
+import io.cornerstone.client.watch.WatchEvent;
+import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.World;
@@ -61,18 +67,17 @@ class DoubleBarrierSimulationTest {
         });
   }
 
-  /** Counts the keys of all reads and the messages of all watchers. */
+  /** The bytes of the keys and values in all responses and events. */
   private static double receivedPerMember(World world, Client client, int size) {
-    AtomicLong keys = new AtomicLong();
-    Session session = world.await(Session.open(counting(Client.class, client, keys), TTL));
-    long before = world.await(client.diagnose()).watches().received();
+    AtomicLong bytes = new AtomicLong();
+    Session session = world.await(Session.open(counting(Client.class, client, bytes), TTL));
     var members = Stream.generate(() -> new DoubleBarrier(session, "b", size)).limit(size).toList();
     inTurn(world, members, DoubleBarrier::enter);
     List<DoubleBarrier> youngestFirst = new ArrayList<>(members);
     Collections.reverse(youngestFirst);
     inTurn(world, youngestFirst, DoubleBarrier::leave);
-    long messages = world.await(client.diagnose()).watches().received() - before;
-    return (keys.get() + messages) / (double) size;
+    assertThat(bytes).hasPositiveValue();
+    return bytes.get() / (double) size;
   }
 
   /** Spreads the calls over three seconds; none completes before the last one. */
@@ -89,21 +94,39 @@ class DoubleBarrierSimulationTest {
     calls.forEach(world::await);
   }
 
-  private static <T> T counting(Class<T> type, Object target, AtomicLong keys) {
+  /** Also wraps the parts of a client that lead to responses, and the listeners of watchers. */
+  private static <T> T counting(Class<T> type, Object target, AtomicLong bytes) {
     return type.cast(
         Proxy.newProxyInstance(
             type.getClassLoader(),
             new Class<?>[] {type},
             (proxy, method, arguments) -> {
+              if (arguments != null && arguments[0] instanceof WatchListener listener) {
+                arguments[0] = counting(WatchListener.class, listener, bytes);
+              } else if (arguments != null && arguments[0] instanceof WatchBatch batch) {
+                batch.events().forEach(event -> bytes.addAndGet(size(event)));
+              }
               Object result = method.invoke(target, arguments);
               if (result instanceof CompletableFuture<?> call) {
-                var unused =
-                    call.thenAccept(
-                        answer ->
-                            keys.addAndGet(
-                                answer instanceof GetResult read ? read.kvs().size() : 0));
+                var unused = call.thenAccept(answer -> bytes.addAndGet(size(answer)));
               }
-              return method.getReturnType() == Kv.class ? counting(Kv.class, result, keys) : result;
+              Class<?> part = method.getReturnType();
+              boolean isPart =
+                  part == Kv.class
+                      || part == Txn.class
+                      || part.getPackage() == WatchListener.class.getPackage();
+              return isPart && part.isInterface() ? counting(part, result, bytes) : result;
             }));
+  }
+
+  private static long size(Object received) {
+    if (received instanceof GetResult read) {
+      return read.kvs().stream().mapToLong(kv -> kv.key().size() + kv.value().size()).sum();
+    } else if (received instanceof TxnResult txn) {
+      return txn.results().stream()
+          .mapToLong(result -> result instanceof OpResult.Get get ? size(get.result()) : 0)
+          .sum();
+    }
+    return received instanceof WatchEvent event ? event.key().size() : 0; // Values are empty.
   }
 }

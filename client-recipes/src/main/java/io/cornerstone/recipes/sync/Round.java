@@ -1,0 +1,261 @@
+package io.cornerstone.recipes.sync;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.Registration;
+import io.cornerstone.client.kv.GetOptions;
+import io.cornerstone.client.kv.GetResult;
+import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.txn.Compare;
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.client.txn.Relation;
+import io.cornerstone.client.txn.Txn;
+import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.recipes.internal.KeyParts;
+import io.cornerstone.recipes.internal.RangeFollower;
+import io.cornerstone.recipes.internal.RecipeKind;
+import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.SerialExecutor;
+import io.cornerstone.recipes.internal.SessionControl;
+import io.cornerstone.recipes.internal.Subject;
+import io.cornerstone.recipes.internal.contention.ContenderKey;
+import io.cornerstone.recipes.internal.contention.ContenderNames;
+import io.cornerstone.recipes.session.Session;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one member of a {@link DoubleBarrier} does between entering and leaving.
+ *
+ * <p>Only a member that may be the last one reads the others. If they are complete it leaves a
+ * mark, and all others wait for that mark. A mark from before the own entry is a remainder of an
+ * earlier round.
+ *
+ * <pre>
+ * ENTERING            the request for the key has ended  GATHERING
+ * GATHERING           the mark is stored                 INSIDE
+ * GATHERING, INSIDE   the entry fails, or is cancelled   REVERTING
+ * GATHERING, INSIDE   leave                              LEAVING
+ * </pre>
+ */
+final class Round {
+  private enum State {
+    ENTERING,
+    GATHERING,
+    INSIDE,
+    REVERTING,
+    LEAVING
+  }
+
+  private final Session session;
+  private final Client client;
+  private final Bytes prefix;
+  private final Bytes mark;
+  private final int members;
+  private final ContenderKey place;
+  private final SerialExecutor steps;
+  private final CompletableFuture<Void> entered = new CompletableFuture<>();
+  private final CompletableFuture<Void> left = new CompletableFuture<>();
+
+  /** Completes once the key of an entry that failed is gone: a member counts once. */
+  private final CompletableFuture<Void> reverted = new CompletableFuture<>();
+
+  private State state = State.ENTERING;
+  private boolean mustLeave; // Once no request can create the key any longer.
+  private long createdAt;
+  private long markedAt; // The revision of the mark that says that all have entered.
+  private Registration markWait = () -> {};
+
+  Round(Session session, String name, int members) {
+    this.session = session;
+    this.client = session.client();
+    this.prefix = Bytes.of(name + "/");
+    this.mark = prefix.concat(Bytes.of(KeyParts.COMPLETE));
+    this.members = members;
+    this.place = new ContenderKey(session, prefix, new Subject(RecipeKind.DOUBLE_BARRIER, name));
+    this.steps = new SerialExecutor(client.callbackExecutor());
+  }
+
+  /** Frees the name of the key, for a round that is never entered. */
+  void discard() {
+    place.abandon();
+  }
+
+  boolean hasFailed() {
+    return entered.isCompletedExceptionally();
+  }
+
+  /** Has no effect if all have entered. */
+  void cancelEntry() {
+    entered.cancel(true);
+  }
+
+  /**
+   * Completes when all have entered.
+   *
+   * @param earlier a round of this member that has failed, and whose key goes first
+   */
+  CompletableFuture<Void> enter(@Nullable Round earlier) {
+    Registration sessionEnd =
+        session.onEnded(
+            last -> entered.completeExceptionally(SessionControl.of(session).expired()));
+    steps.whenDone(entered, done -> entryEnded(sessionEnd), failure -> entryEnded(sessionEnd));
+    if (earlier == null) {
+      steps.execute(this::createKey);
+    } else {
+      steps.whenDone(earlier.reverted, gone -> createKey(), failure -> createKey());
+    }
+    return entered;
+  }
+
+  private void createKey() {
+    if (entered.isDone()) {
+      requestEnded();
+      return;
+    }
+    Op count = Op.get(KeyRange.prefix(prefix), GetOptions.DEFAULT.withCountOnly());
+    steps.whenDone(
+        place.enter(List.of(count), failure -> entered.isDone()),
+        this::created,
+        failure -> {
+          failEntry(failure);
+          requestEnded();
+        });
+  }
+
+  /** The key is not deleted earlier, since the request may still create it. */
+  private void requestEnded() {
+    state = State.GATHERING;
+    revertIfFailed();
+    if (mustLeave) {
+      removeKey();
+    }
+  }
+
+  private void entryEnded(Registration sessionEnd) {
+    sessionEnd.close();
+    markWait.close();
+    revertIfFailed();
+  }
+
+  private void revertIfFailed() {
+    if (hasFailed() && (state == State.GATHERING || state == State.INSIDE)) {
+      state = State.REVERTING;
+      steps.whenDone(
+          place.abandon(), gone -> reverted.complete(null), refusal -> reverted.complete(null));
+    }
+  }
+
+  private void created(TxnResult entry) {
+    requestEnded();
+    if (entered.isDone()) {
+      return;
+    }
+    createdAt = ContenderKey.createRevision(entry);
+    if (entry.succeeded() && entry.get(0).count() + 1 < members) {
+      awaitMark();
+    } else {
+      whileGathering(
+          Retry.untilAnswered(
+              client, () -> client.kv().get(KeyRange.prefix(prefix)), failure -> entered.isDone()),
+          this::counted);
+    }
+  }
+
+  private void counted(GetResult all) {
+    if (all.kvs().stream().filter(kv -> ContenderNames.isContender(prefix, kv)).count()
+        >= members) {
+      putMark();
+    } else {
+      awaitMark();
+    }
+  }
+
+  private void awaitMark() {
+    long entry = createdAt;
+    CompletableFuture<Void> seen =
+        RangeFollower.await(
+            client,
+            KeyRange.single(mark),
+            keys -> keys.values().stream().anyMatch(kv -> kv.modRevision() > entry));
+    markWait = () -> seen.cancel(false);
+    whileGathering(seen, done -> putMark());
+  }
+
+  private void putMark() {
+    Txn put =
+        client
+            .txn()
+            .when(
+                Compare.createRevision(place.key(), Relation.EQUAL, createdAt),
+                Compare.modRevision(mark, Relation.LESS, createdAt))
+            .then(Op.put(mark, Bytes.EMPTY))
+            .otherwise(Op.get(mark));
+    whileGathering(send(put), this::marked);
+  }
+
+  private void marked(TxnResult put) {
+    state = State.INSIDE;
+    markedAt =
+        put.succeeded() ? put.revision() : put.get(0).first().map(KeyValue::modRevision).orElse(0L);
+    steps.deliver(() -> entered.complete(null));
+  }
+
+  private <T> void whileGathering(CompletableFuture<T> response, Consumer<T> next) {
+    steps.whenDone(
+        response,
+        value -> {
+          if (!entered.isDone()) {
+            next.accept(value);
+          }
+        },
+        this::failEntry);
+  }
+
+  private void failEntry(Throwable failure) {
+    steps.deliver(() -> entered.completeExceptionally(failure));
+  }
+
+  /** Completes when all have left. Call it once, after an entry that has not failed. */
+  CompletableFuture<Void> leave() {
+    steps.execute(
+        () -> {
+          mustLeave = true;
+          if (state != State.ENTERING) { // Else the user has completed the entry.
+            removeKey();
+          }
+        });
+    return left;
+  }
+
+  private void removeKey() {
+    state = State.LEAVING;
+    steps.whenDone(place.remove(), existed -> awaitStragglers(), this::failLeave);
+  }
+
+  private void awaitStragglers() {
+    CompletableFuture<Void> gone = new Stragglers(client, prefix, mark, markedAt).await();
+    steps.whenDone(left, done -> gone.cancel(false), failure -> gone.cancel(false));
+    steps.whenDone(gone, done -> removeMark(), this::failLeave);
+  }
+
+  private void removeMark() {
+    Txn delete =
+        client
+            .txn()
+            .when(Compare.modRevision(mark, Relation.EQUAL, markedAt))
+            .then(Op.delete(mark));
+    steps.whenDone(send(delete), done -> steps.deliver(() -> left.complete(null)), this::failLeave);
+  }
+
+  private void failLeave(Throwable failure) {
+    steps.deliver(() -> left.completeExceptionally(failure));
+  }
+
+  private CompletableFuture<TxnResult> send(Txn txn) {
+    return Retry.untilAnswered(client, txn::commit, failure -> session.state().isFinal());
+  }
+}
