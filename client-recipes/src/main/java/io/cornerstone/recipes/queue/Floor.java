@@ -121,7 +121,7 @@ final class Floor {
   /** This consumer has taken the item with a key. */
   void taken(Bytes item) {
     takenSinceRaise++;
-    if (target == null || target.compareTo(key) <= 0) {
+    if (target == null || target.compareTo(key) <= 0 || item.compareTo(target) < 0) {
       target = item;
     }
   }

@@ -178,6 +178,7 @@ class ConsumerCostTest {
             bench.world.await(bench.world.await(queue.take()).ack());
           }
           assertThat(bench.meter.walked).isLessThan(50 * 300);
+          assertThat(bench.meter.bytes).isLessThan(50 * 300);
           assertThat(bench.meter.requests).isEqualTo(50 * 3);
         });
   }

@@ -164,4 +164,24 @@ class FloorTest {
           assertThat(rig.drain()).containsExactly("above");
         });
   }
+
+  @Test
+  void theFloorFollowsABacklogOfUrgentItems() {
+    QueueRig.run(
+        rig -> {
+          rig.await(rig.queue.put("usual"));
+          takeAndAck(rig);
+          ItemOptions urgent = ItemOptions.DEFAULT.withPriority(1);
+          Stream.generate(() -> rig.queue.put("urgent", urgent))
+              .limit(200)
+              .toList()
+              .forEach(rig::await);
+
+          for (int i = 0; i < 4; i++) {
+            rig.await(rig.queue.ackAll(rig.await(rig.queue.takeBatch(32))));
+          }
+
+          assertThat(rig.await(rig.client.kv().get(LAYOUT.floor())).kvs()).hasSize(1);
+        });
+  }
 }
