@@ -235,11 +235,11 @@ public final class Candidate implements AutoCloseable {
     }
     Registration unusedRequests =
         key.onReleaseRequested(request -> listener.onReleaseRequested(key, request));
-    CompletableFuture<LossCause> lost = key.lost();
     var unusedEnd =
         key.over()
             .thenRun(
                 () -> {
+                  CompletableFuture<LossCause> lost = key.lost();
                   if (lost.isDone()) {
                     reportLoss(key, lost.join());
                   }

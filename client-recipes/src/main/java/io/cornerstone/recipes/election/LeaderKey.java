@@ -21,8 +21,7 @@ final class LeaderKey extends OwnedKey implements Leadership {
   static LeaderKey won(ContenderKey place, long fencingToken) {
     LeaderKey leader = new LeaderKey(place, fencingToken);
     LOG.info("leadership won: key={} fencingToken={}", leader.key(), fencingToken);
-    CompletableFuture<LossCause> lost = leader.lost();
-    var unused = leader.over().thenRun(() -> leader.logEnd(lost));
+    var unused = leader.over().thenRun(() -> leader.logEnd(leader.lost()));
     return leader;
   }
 

@@ -57,13 +57,16 @@ public final class Session implements AutoCloseable {
     SessionControl.register(session -> session.control);
   }
 
+  // No serial executor: the end and the close happen once, and their callers, like those that take
+  // a suffix, need the effect before they return.
   private final SessionControl control = new Control();
   private final Client client;
   private final KeepAlive keepAlive;
   private final StateListeners states;
   private final SessionLog log;
   private final Listeners<LeaseState> endListeners;
-  private final CompletableFuture<LeaseState> ended = new CompletableFuture<>();
+  private final CompletableFuture<LeaseState> ended = new CompletableFuture<>(); // Has no stages.
+  private final CompletableFuture<LeaseState> endReport = new CompletableFuture<>();
   private final CompletableFuture<Void> lost = new CompletableFuture<>();
   private final AtomicBoolean closed = new AtomicBoolean();
   private final CompletableFuture<Void> revoked = new CompletableFuture<>();
@@ -225,8 +228,11 @@ public final class Session implements AutoCloseable {
     } else {
       lostLease.leave();
     }
-    if (!closed.get()) {
-      lost.complete(null);
+    // The stages of the user may block, and the caller may be a step of a recipe.
+    boolean isLost = !closed.get();
+    client.callbackExecutor().execute(() -> endReport.complete(last));
+    if (isLost) {
+      client.callbackExecutor().execute(() -> lost.complete(null));
     }
   }
 
@@ -276,7 +282,7 @@ public final class Session implements AutoCloseable {
 
   /** Completes when the session is lost or closed. Uses memory as {@link #lost} does. */
   public CompletableFuture<LeaseState> ended() {
-    return ended.copy();
+    return (ended.isDone() ? ended : endReport).copy();
   }
 
   /**

@@ -66,7 +66,8 @@ public class OwnedKey implements Hold {
   private final long fencingToken;
   private final Guarantee guarantee;
   private final Listeners<LossCause> lossListeners;
-  private final CompletableFuture<LossCause> lost = new CompletableFuture<>();
+  private final CompletableFuture<LossCause> lost = new CompletableFuture<>(); // Has no stages.
+  private final CompletableFuture<LossCause> lossReport = new CompletableFuture<>();
   private final CompletableFuture<Void> over = new CompletableFuture<>();
 
   private final SerialExecutor steps;
@@ -87,7 +88,6 @@ public class OwnedKey implements Hold {
 
   private volatile State state = State.UNWATCHED; // Only steps write it.
   private CompletableFuture<ReleaseOutcome> release = new CompletableFuture<>(); // The last one.
-  private boolean wasLost;
 
   private CompletableFuture<?> lastWrite = CompletableFuture.completedFuture(null);
   private long modRevision; // Of the key, as far as it is known. Writes follow one another.
@@ -166,7 +166,7 @@ public class OwnedKey implements Hold {
   @Override
   public final CompletableFuture<LossCause> lost() {
     watchOnce();
-    return lost.copy();
+    return (lost.isDone() ? lost : lossReport).copy();
   }
 
   @Override
@@ -252,7 +252,7 @@ public class OwnedKey implements Hold {
         existed -> {
           state = State.RELEASED;
           ReleaseOutcome outcome =
-              existed && !wasLost ? ReleaseOutcome.RELEASED : ReleaseOutcome.ALREADY_LOST;
+              existed && !lost.isDone() ? ReleaseOutcome.RELEASED : ReleaseOutcome.ALREADY_LOST;
           steps.deliver(
               () -> {
                 next.complete(outcome);
@@ -378,14 +378,11 @@ public class OwnedKey implements Hold {
   private void lose(LossCause cause) {
     stopWatching();
     if (state == State.WATCHED && !releaseBegun.isDone()) {
+      lost.complete(cause);
       state = State.LOST;
-      wasLost = true;
-      notifyUser(
-          () -> {
-            lost.complete(cause);
-            lossListeners.tell(cause);
-            over.complete(null);
-          });
+      notifyUser(() -> lossListeners.tell(cause)); // Separate tasks, since each may block.
+      notifyUser(() -> lossReport.complete(cause));
+      notifyUser(() -> over.complete(null));
     }
   }
 
@@ -484,7 +481,7 @@ public class OwnedKey implements Hold {
   }
 
   private boolean isOver() {
-    return releaseBegun.isDone() || state == State.LOST;
+    return releaseBegun.isDone() || lost.isDone();
   }
 
   private boolean isSessionOver() {
