@@ -26,7 +26,8 @@ import java.util.concurrent.CompletableFuture;
  * delivery of the item.
  *
  * <p>The first call of {@code ack}, {@code nack}, {@code release} or {@code close} that succeeds
- * determines the result; later ones have no effect. Thread-safe.
+ * determines the result; later ones have no effect. All but {@code ack} first stop the work in
+ * {@link #call}, as the release of a lock does. Thread-safe.
  *
  * @param <T> the type of the payload
  */

@@ -22,13 +22,12 @@ import io.cornerstone.recipes.internal.Steps;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.HeldWork;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
+import io.cornerstone.recipes.internal.contention.WorkGroup;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -56,6 +55,7 @@ final class TakenItem<T> implements Delivery<T> {
   private final int deliveries;
   private final @Nullable Bytes body;
   private final Visibility visibility;
+  private final WorkGroup work;
 
   private final SerialExecutor steps;
   private State state = State.OPEN;
@@ -106,6 +106,7 @@ final class TakenItem<T> implements Delivery<T> {
     this.id = id;
     this.deliveries = (int) deliveries;
     this.body = body;
+    this.work = new WorkGroup(client());
     this.steps = Steps.withoutHandOff(session.client());
     this.visibility = new Visibility(client().callbackExecutor(), this::timeOut);
   }
@@ -116,6 +117,10 @@ final class TakenItem<T> implements Delivery<T> {
       visibility.limit(spec.options().visibilityTimeout());
     }
     return this;
+  }
+
+  Session session() {
+    return session;
   }
 
   private Client client() {
@@ -151,8 +156,13 @@ final class TakenItem<T> implements Delivery<T> {
   }
 
   @Override
-  public <R> CompletableFuture<R> callAsync(Supplier<? extends CompletableFuture<R>> work) {
-    return HeldWork.callAsync(client(), this, work);
+  public <R> R call(Callable<? extends R> task) throws Exception {
+    return HeldWork.call(this, List.of(work), task);
+  }
+
+  @Override
+  public <R> CompletableFuture<R> callAsync(Supplier<? extends CompletableFuture<R>> task) {
+    return HeldWork.callAsync(client(), this, List.of(work), task);
   }
 
   @Override
@@ -224,6 +234,7 @@ final class TakenItem<T> implements Delivery<T> {
   public CompletableFuture<Void> ack(List<Op> results) {
     List<Op> all = Stream.concat(List.copyOf(results).stream(), ackOps().stream()).toList();
     Settlement next = new Settlement(Kind.ACK);
+    work.detachCaller();
     begin(next, () -> settle(all, next), before -> joinAck(before, next));
     return next.done().thenAccept(done -> {});
   }
@@ -275,13 +286,12 @@ final class TakenItem<T> implements Delivery<T> {
 
   @Override
   public CompletableFuture<Void> nack(Duration delay) {
-    return giveBack(spec.dueMillis(ItemOptions.requireDelay(delay)), Kind.GIVE_BACK)
-        .thenAccept(done -> {});
+    return giveBack(spec.dueMillis(ItemOptions.requireDelay(delay))).thenAccept(done -> {});
   }
 
   @Override
   public CompletableFuture<ReleaseOutcome> release() {
-    return giveBack(0, Kind.GIVE_BACK);
+    return giveBack(0);
   }
 
   @Override
@@ -291,26 +301,31 @@ final class TakenItem<T> implements Delivery<T> {
         .join();
   }
 
+  /** Does not wait for the work: the timeout is meant for work that hangs. */
   private void timeOut() {
-    var unused = giveBack(0, Kind.TIMEOUT);
+    giveBack(0, new Settlement(Kind.TIMEOUT), CompletableFuture.completedFuture(null));
   }
 
-  /** Waits for an acknowledgement that is under way, and gives the item back if that fails. */
-  private CompletableFuture<ReleaseOutcome> giveBack(long dueMillis, Kind kind) {
-    Settlement next = new Settlement(kind);
-    giveBack(dueMillis, next);
+  private CompletableFuture<ReleaseOutcome> giveBack(long dueMillis) {
+    Settlement next = new Settlement(Kind.GIVE_BACK);
+    work.detachCaller();
+    isEnding = true; // First, so that no work starts which the stop would miss.
+    giveBack(dueMillis, next, work.stopOthers());
     return next.done().copy();
   }
 
-  private void giveBack(long dueMillis, Settlement next) {
+  /** Waits for an acknowledgement that is under way, and gives the item back if that fails. */
+  private void giveBack(long dueMillis, Settlement next, CompletableFuture<Void> workStopped) {
     begin(
         next,
-        () -> sendBack(dueMillis, next),
+        () ->
+            steps.whenDone(
+                workStopped, done -> sendBack(dueMillis, next), failure -> reopen(next, failure)),
         before ->
             steps.whenDone(
                 before.done(),
                 outcome -> report(next, outcome),
-                failure -> giveBack(dueMillis, next)));
+                failure -> giveBack(dueMillis, next, workStopped)));
   }
 
   private void sendBack(long dueMillis, Settlement next) {
@@ -333,28 +348,11 @@ final class TakenItem<T> implements Delivery<T> {
     begin(next, () -> settle(List.of(Op.delete(key()), uncount), next), before -> {});
   }
 
-  /** Acknowledges the deliveries of each session in batches. */
-  static CompletableFuture<Void> ackAll(List<? extends Delivery<?>> deliveries) {
-    List<CompletableFuture<?>> outcomes = new ArrayList<>();
-    List<CompletableFuture<Optional<Ending>>> begun = new ArrayList<>();
-    for (Delivery<?> delivery : deliveries) {
-      if (delivery instanceof TakenItem<?> item) {
-        Settlement next = new Settlement(Kind.ACK);
-        begun.add(item.beginAck(next));
-        outcomes.add(next.done());
-      } else {
-        outcomes.add(delivery.ack());
-      }
-    }
-    var unused =
-        CompletableFuture.allOf(begun.toArray(CompletableFuture<?>[]::new))
-            .thenRun(() -> sendAll(begun.stream().flatMap(one -> one.join().stream()).toList()));
-    return CompletableFuture.allOf(outcomes.toArray(CompletableFuture<?>[]::new));
-  }
-
   /** Completes with what the caller has to send; empty if another settlement came first. */
-  private CompletableFuture<Optional<Ending>> beginAck(Settlement next) {
+  CompletableFuture<Optional<Ending>> beginAck(CompletableFuture<ReleaseOutcome> done) {
+    Settlement next = new Settlement(Kind.ACK, done);
     CompletableFuture<Optional<Ending>> begun = new CompletableFuture<>();
+    work.detachCaller();
     begin(
         next,
         () -> begun.complete(Optional.of(new Ending(this, ackOps(), next))),
@@ -365,21 +363,8 @@ final class TakenItem<T> implements Delivery<T> {
     return begun;
   }
 
-  private static void sendAll(List<Ending> endings) {
-    Map<Session, List<Ending>> bySession = new LinkedHashMap<>();
-    endings.forEach(
-        one -> bySession.computeIfAbsent(one.item().session, key -> new ArrayList<>()).add(one));
-    for (List<Ending> all : bySession.values()) {
-      for (int i = 0; i < all.size(); i += Claims.BATCH_MAX) {
-        List<Ending> batch = all.subList(i, Math.min(all.size(), i + Claims.BATCH_MAX));
-        Txn txn = batch.get(0).item().client().txn().then(batch.stream().map(Ending::op).toList());
-        send(txn, batch, TxnResult::nested);
-      }
-    }
-  }
-
   /** A settlement that has begun, with its operations. */
-  private record Ending(TakenItem<?> item, List<Op> ops, Settlement settlement) {
+  record Ending(TakenItem<?> item, List<Op> ops, Settlement settlement) {
     Op op() {
       return new Op.Nested(item.compares(), ops, List.of(item.readBody()));
     }
@@ -395,8 +380,7 @@ final class TakenItem<T> implements Delivery<T> {
   }
 
   /** Sends the transaction of deliveries of one session; {@code part} finds the result of each. */
-  private static void send(
-      Txn txn, List<Ending> endings, BiFunction<TxnResult, Integer, TxnResult> part) {
+  static void send(Txn txn, List<Ending> endings, BiFunction<TxnResult, Integer, TxnResult> part) {
     Session session = endings.get(0).item().session;
     AtomicReference<@Nullable IndeterminateException> doubt = new AtomicReference<>();
     var unused =

@@ -247,7 +247,7 @@ public final class WorkQueue<T> implements AutoCloseable {
    * {@code ack()} of a delivery then tells its outcome.
    */
   public CompletableFuture<Void> ackAll(Collection<? extends Delivery<T>> deliveries) {
-    return TakenItem.ackAll(List.copyOf(deliveries));
+    return AckBatches.ackAll(List.copyOf(deliveries));
   }
 
   private <F> CompletableFuture<F> limited(CompletableFuture<F> future, Duration timeout) {
@@ -277,6 +277,10 @@ public final class WorkQueue<T> implements AutoCloseable {
 
   boolean isClosed() {
     return isClosed;
+  }
+
+  SessionKeeper sessions() {
+    return sessions;
   }
 
   Client client() {

@@ -25,7 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes items from a {@link WorkQueue} and runs a handler for each item, until it is closed.
+ * Takes items from a {@link WorkQueue} and runs a handler for each item, until it is closed. It
+ * also ends with the queue, its session keeper or its client.
  *
  * <pre>{@code
  * try (Worker<String> worker =
@@ -139,8 +140,14 @@ public final class Worker<T> implements AutoCloseable {
       throw new IllegalArgumentException("concurrency must be positive: " + concurrency);
     }
     Worker<T> worker = new Worker<>(queue, concurrency, executor, handler);
-    worker.steps.execute(() -> worker.lanes.forEach(lane -> lane.next()));
+    worker.steps.execute(worker::begin);
     return worker;
+  }
+
+  private void begin() {
+    lanes.forEach(Lane::next);
+    Registration keeperEnd = queue.sessions().onEnded(this::closeAsync);
+    steps.whenDone(allEnded(), done -> keeperEnd.close(), failure -> keeperEnd.close());
   }
 
   /**
@@ -154,6 +161,10 @@ public final class Worker<T> implements AutoCloseable {
           isClosed = true;
           lanes.forEach(Lane::stopWaiting);
         });
+    return allEnded();
+  }
+
+  private CompletableFuture<Void> allEnded() {
     return CompletableFuture.allOf(
         lanes.stream().map(lane -> lane.ended).toArray(CompletableFuture<?>[]::new));
   }

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.election.Candidate;
 import io.cornerstone.recipes.election.Election;
@@ -15,6 +17,8 @@ import io.cornerstone.recipes.election.Leadership;
 import io.cornerstone.recipes.lock.Mutex;
 import io.cornerstone.recipes.lock.ReadWriteLock;
 import io.cornerstone.recipes.lock.WriteHold;
+import io.cornerstone.recipes.queue.Delivery;
+import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionKeeper;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
@@ -166,6 +170,37 @@ class HeldWorkSimulationTest {
           scene.world.advance(ofSeconds(2));
           assertThat(released).isCompletedWithValue(ReleaseOutcome.RELEASED);
           assertThat(stubborn).isNotDone();
+        });
+  }
+
+  @Test
+  void anItemIsGivenBackOnceItsWorkHasEnded() {
+    run(
+        scene -> {
+          SessionKeeper sessions = SessionKeeper.start(scene.own().client(), ofSeconds(60));
+          WorkQueue<String> queue = new WorkQueue<>(sessions, "q", Codec.UTF8);
+          scene.world().await(queue.put("job"));
+          Delivery<String> item = scene.world().await(queue.take());
+          SlowToStop work = scene.work(TIME_TO_STOP);
+          var unused = item.callAsync(() -> work);
+          var next = queue.take();
+
+          item.release();
+
+          scene.assertWaitsFor(work, next);
+        });
+  }
+
+  @Test
+  void aHoldThatHasNoticedItsLossHasACause() {
+    run(
+        scene -> {
+          Hold hold = scene.world().await(new Mutex(scene.own(), "m").acquire());
+          var unused = scene.other().client().kv().delete(hold.key());
+
+          scene.world().await("the loss", () -> !hold.isHeld());
+
+          assertThat(hold.lost()).isCompletedWithValue(LossCause.KEY_DELETED);
         });
   }
 }

@@ -85,7 +85,7 @@ public final class HeldWork {
   }
 
   /** As {@link #call(Hold, Callable)}; the release of each group waits for the work. */
-  static <T> T call(Hold hold, List<WorkGroup> groups, Callable<? extends T> work)
+  public static <T> T call(Hold hold, List<WorkGroup> groups, Callable<? extends T> work)
       throws Exception {
     Thread caller = Thread.currentThread();
     HeldWork watchdog = new HeldWork(hold, groups, caller::interrupt, Runnable::run);
@@ -150,7 +150,8 @@ public final class HeldWork {
     return callAsync(client, hold, List.of(), work);
   }
 
-  static <T> CompletableFuture<T> callAsync(
+  /** As {@link #callAsync(Client, Hold, Supplier)}; the release of each group waits for it. */
+  public static <T> CompletableFuture<T> callAsync(
       Client client,
       Hold hold,
       List<WorkGroup> groups,

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * <p>Work starts and ends on the threads of the user, which cannot wait for a step of an executor.
  * So a lock guards the state.
  */
-final class WorkGroup {
+public final class WorkGroup {
   private static final Logger LOG = LoggerFactory.getLogger(WorkGroup.class);
 
   private final Client client;
@@ -26,7 +26,7 @@ final class WorkGroup {
   @GuardedBy("this")
   private final Set<HeldWork> running = new LinkedHashSet<>();
 
-  WorkGroup(Client client) {
+  public WorkGroup(Client client) {
     this.client = client;
   }
 
@@ -44,7 +44,7 @@ final class WorkGroup {
   }
 
   /** Lets the work of the calling thread, which releases the hold, run on without the hold. */
-  void detachCaller() {
+  public void detachCaller() {
     snapshot().stream().filter(HeldWork::isCaller).forEach(HeldWork::detach);
   }
 
@@ -52,7 +52,7 @@ final class WorkGroup {
    * Stops all work except that of the calling thread. Completes when it has ended, or after the
    * client's call timeout.
    */
-  CompletableFuture<Void> stopOthers() {
+  public CompletableFuture<Void> stopOthers() {
     List<HeldWork> others = snapshot().stream().filter(work -> !work.isCaller()).toList();
     if (others.isEmpty()) {
       return CompletableFuture.completedFuture(null);

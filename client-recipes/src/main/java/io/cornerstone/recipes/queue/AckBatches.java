@@ -1,0 +1,56 @@
+package io.cornerstone.recipes.queue;
+
+import io.cornerstone.client.txn.Txn;
+import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.recipes.ReleaseOutcome;
+import io.cornerstone.recipes.queue.TakenItem.Ending;
+import io.cornerstone.recipes.session.Session;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Acknowledges the deliveries of each session in batches. */
+final class AckBatches {
+  private AckBatches() {}
+
+  static CompletableFuture<Void> ackAll(List<? extends Delivery<?>> deliveries) {
+    List<CompletableFuture<?>> outcomes = new ArrayList<>();
+    List<CompletableFuture<Optional<Ending>>> begun = new ArrayList<>();
+    for (Delivery<?> delivery : deliveries) {
+      if (delivery instanceof TakenItem<?> item) {
+        CompletableFuture<ReleaseOutcome> done = new CompletableFuture<>();
+        begun.add(item.beginAck(done));
+        outcomes.add(done);
+      } else {
+        outcomes.add(delivery.ack());
+      }
+    }
+    var unused =
+        CompletableFuture.allOf(begun.toArray(CompletableFuture<?>[]::new))
+            .thenRun(() -> sendAll(begun.stream().flatMap(one -> one.join().stream()).toList()));
+    return CompletableFuture.allOf(outcomes.toArray(CompletableFuture<?>[]::new));
+  }
+
+  private static void sendAll(List<Ending> endings) {
+    Map<Session, List<Ending>> bySession = new LinkedHashMap<>();
+    endings.forEach(
+        one -> bySession.computeIfAbsent(one.item().session(), key -> new ArrayList<>()).add(one));
+    for (List<Ending> all : bySession.values()) {
+      for (int i = 0; i < all.size(); i += Claims.BATCH_MAX) {
+        List<Ending> batch = all.subList(i, Math.min(all.size(), i + Claims.BATCH_MAX));
+        Txn txn =
+            batch
+                .get(0)
+                .item()
+                .session()
+                .client()
+                .txn()
+                .then(batch.stream().map(Ending::op).toList());
+        TakenItem.send(txn, batch, TxnResult::nested);
+      }
+    }
+  }
+}
