@@ -30,6 +30,7 @@ import io.cornerstone.client.internal.rpc.GrpcLockService;
 import io.cornerstone.client.internal.rpc.GrpcMaintenance;
 import io.cornerstone.client.internal.rpc.GrpcTxn;
 import io.cornerstone.client.internal.transport.Transport;
+import io.cornerstone.client.internal.transport.Unstarted;
 import io.cornerstone.client.internal.watch.GrpcWatch;
 import io.cornerstone.client.internal.watch.WatchService;
 import io.cornerstone.client.kv.Kv;
@@ -128,11 +129,7 @@ public final class GrpcClient implements Client {
    * @param local null for the configured endpoints
    */
   public static GrpcClient start(ClientConfig config, @Nullable LocalMember local) {
-    Optional<String> problem = LibraryCheck.problem();
-    if (problem.isPresent()) {
-      throw new IllegalStateException(problem.get());
-    }
-    LibraryCheck.requireServiceFiles();
+    requireLibraries();
     OwnThreads threads = new OwnThreads();
     Callbacks callbacks =
         new Callbacks(
@@ -166,6 +163,33 @@ public final class GrpcClient implements Client {
       throw e;
     }
     return new GrpcClient(config, env, callbacks, transport, threads);
+  }
+
+  /**
+   * Loads and initializes the classes of a client, which takes most of the time of the first one.
+   * Opens no connection, and leaves no thread.
+   *
+   * @return a closed client
+   */
+  public static Client preload() {
+    requireLibraries();
+    OwnThreads threads = new OwnThreads();
+    Callbacks callbacks = new Callbacks(null, () -> SystemEnv.callbackPool(threads));
+    Env env = SystemEnv.create(threads);
+    Transport transport = new Transport(ClientConfig.DEFAULT, env, callbacks);
+    try (GrpcClient client =
+        new GrpcClient(ClientConfig.DEFAULT, env, callbacks, transport, threads)) {
+      Unstarted.openChannels(transport);
+      return client;
+    }
+  }
+
+  private static void requireLibraries() {
+    Optional<String> problem = LibraryCheck.problem();
+    if (problem.isPresent()) {
+      throw new IllegalStateException(problem.get());
+    }
+    LibraryCheck.requireServiceFiles();
   }
 
   /**
