@@ -35,7 +35,9 @@ public final class CornerstoneAutoConfiguration {
 
   @Bean
   @ConditionalOnBooleanProperty("cornerstone.embedded.enabled")
-  EmbeddedMembers.Share cornerstoneEmbeddedMember(CornerstoneProperties properties) {
+  EmbeddedMembers.Share cornerstoneEmbeddedMember(
+      CornerstoneProperties properties, Environment environment) {
+    PropertyNames.check(environment); // Before the member writes a cluster to its directory.
     return EmbeddedMembers.share(properties.embedded());
   }
 

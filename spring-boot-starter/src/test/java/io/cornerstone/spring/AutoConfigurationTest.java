@@ -121,9 +121,13 @@ class AutoConfigurationTest {
           close-timeout=0            | cornerstone.close-timeout is invalid
           instance-name=             | cornerstone.instance-name is invalid
           await-cluster=0            | cornerstone.await-cluster is invalid
-          password=secret            | needs cornerstone.username
+          password=hush              | needs cornerstone.username
           ssl.bundle=missing         | no bundle named missing
           endpoint=a:1               | cornerstone.endpoint is unknown
+          embedded.jion=a:1          | cornerstone.embedded.jion is unknown
+          embedded.peers[0]=a:1      | cornerstone.embedded.peers is unknown
+          embeded.enabled=true       | cornerstone.embeded is unknown
+          ssl.bundel=a               | cornerstone.ssl.bundel is unknown
           endpoint[0]=a:1            | cornerstone.endpoint is unknown
           """)
   void explainsAWrongSetting(String setting, String explanation) {
@@ -133,7 +137,7 @@ class AutoConfigurationTest {
             context ->
                 assertThat(Contexts.analysisOf(context))
                     .contains(explanation)
-                    .doesNotContain("secret"));
+                    .doesNotContain("hush"));
   }
 
   @Test

@@ -13,6 +13,8 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.util.TestPropertyValues;
@@ -83,5 +85,21 @@ class EmbeddedTest {
                   assertThat(Contexts.analysisOf(context))
                       .contains("cannot start", ":" + taken.getLocalPort()));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "jion=127.0.0.1:1, embedded.jion is unknown",
+    "secret=0123456789abcdef, needs cornerstone.embedded.join",
+    "join-only=true, needs cornerstone.embedded.join",
+    "snapshot-dir=snapshots, needs cornerstone.embedded.join"
+  })
+  void formsNoPrivateClusterIfOneOfSeveralInstancesWasMeant(
+      String setting, String explanation, @TempDir Path data) {
+    runner
+        .withPropertyValues(
+            "cornerstone.embedded.data-dir=" + data, "cornerstone.embedded." + setting)
+        .run(context -> assertThat(Contexts.analysisOf(context)).contains(explanation));
+    assertThat(data).isEmptyDirectory();
   }
 }

@@ -4,6 +4,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.spring.internal.Clients;
 import io.cornerstone.spring.internal.ClusterProbe;
 import io.cornerstone.spring.internal.CornerstoneProperties;
+import io.cornerstone.spring.internal.PropertyNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,7 @@ final class ImportListener implements ApplicationListener<ApplicationPreparedEve
     // Otherwise a bean may name the cluster, and the auto-configuration loads the imports.
     if (flag(binder, "cornerstone.embedded.enabled", false)
         || binder.bind("cornerstone.endpoints", Bindable.listOf(String.class)).isBound()) {
+      PropertyNames.check(environment); // Before an embedded member writes to its directory.
       Imports imports = new Imports(environment);
       try (Client client = Clients.connect(binder)) {
         Duration patience = CornerstoneProperties.bind(binder).awaitCluster();

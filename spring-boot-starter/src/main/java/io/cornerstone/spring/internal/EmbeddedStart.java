@@ -16,6 +16,9 @@ final class EmbeddedStart {
   private EmbeddedStart() {}
 
   static EmbeddedMember start(CornerstoneProperties.Embedded settings) {
+    if (settings.join() == null) {
+      requireSingle(settings);
+    }
     try {
       return settings.join() == null
           ? SingleMember.start(server(settings))
@@ -25,6 +28,20 @@ final class EmbeddedStart {
           "The embedded member cannot start: " + e.getMessage(),
           "Check the properties cornerstone.embedded.*.",
           e);
+    }
+  }
+
+  /** The variable for {@code join} may be misspelled or missing, and no name check sees that. */
+  private static void requireSingle(CornerstoneProperties.Embedded settings) {
+    String reason = "it needs cornerstone.embedded.join; without that, the member is alone";
+    if (settings.secret() != null) {
+      throw SetupException.invalid("cornerstone.embedded.secret", reason);
+    }
+    if (settings.joinOnly()) {
+      throw SetupException.invalid("cornerstone.embedded.join-only", reason);
+    }
+    if (settings.snapshotDir() != null) {
+      throw SetupException.invalid("cornerstone.embedded.snapshot-dir", reason);
     }
   }
 

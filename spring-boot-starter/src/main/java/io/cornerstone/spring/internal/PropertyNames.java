@@ -1,8 +1,9 @@
 package io.cornerstone.spring.internal;
 
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
@@ -17,39 +18,54 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 public final class PropertyNames {
   private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("cornerstone");
 
+  /** Their names belong to other parts of the starter. */
+  private static final List<String> ADAPTERS =
+      List.of("config", "discovery", "integration", "shedlock");
+
   private PropertyNames() {}
 
   /**
-   * Checks the names that have one word after the prefix. Groups belong to other parts of the
-   * starter. System properties and environment variables are shared with the test kit and the
-   * program, so they may have other names.
+   * Checks the names of {@link CornerstoneProperties} and of the groups beside them. System
+   * properties and environment variables are shared with the test kit and the program, so they may
+   * have other names.
    */
   public static void check(Environment environment) {
-    List<String> known =
-        Stream.of(CornerstoneProperties.class.getRecordComponents())
-            .filter(component -> !component.getType().isRecord())
-            .map(
-                component ->
-                    component.getName().replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT))
-            .toList();
     for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
       if (source instanceof IterableConfigurationPropertySource names && !isOfTheSystem(source)) {
         for (ConfigurationPropertyName name : names) {
-          if (isSingleSetting(name)
-              && known.stream().map(ROOT::append).noneMatch(name.chop(2)::equals)
-              && hasValue(source, name)) {
-            throw new SetupException(
-                "The property " + name.chop(2) + " is unknown.",
-                "Remove it, or use one of these: " + String.join(", ", known) + ".");
+          if (ROOT.isAncestorOf(name) && hasValue(source, name) && !isOfAnAdapter(name)) {
+            requireKnown(name, ROOT, CornerstoneProperties.class);
           }
         }
       }
     }
   }
 
-  private static boolean isSingleSetting(ConfigurationPropertyName name) {
-    return ROOT.isParentOf(name)
-        || (ROOT.isAncestorOf(name) && name.getNumberOfElements() == 3 && name.isNumericIndex(2));
+  private static boolean isOfAnAdapter(ConfigurationPropertyName name) {
+    return ADAPTERS.stream().anyMatch(adapter -> ROOT.append(adapter).isAncestorOf(name));
+  }
+
+  private static void requireKnown(
+      ConfigurationPropertyName name, ConfigurationPropertyName group, Class<?> settings) {
+    ConfigurationPropertyName head = name.chop(group.getNumberOfElements() + 1);
+    List<String> known = new ArrayList<>();
+    for (RecordComponent component : settings.getRecordComponents()) {
+      String word = component.getName().replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT);
+      boolean isGroup = component.getType().isRecord();
+      if (group.append(word).equals(head) && !(isGroup && head.equals(name))) {
+        if (isGroup) {
+          requireKnown(name, head, component.getType());
+        }
+        return;
+      }
+      known.add(isGroup ? word + ".*" : word);
+    }
+    if (group.equals(ROOT)) {
+      ADAPTERS.forEach(adapter -> known.add(adapter + ".*"));
+    }
+    throw new SetupException(
+        "The property " + head + " is unknown.",
+        "Remove it, or use one of these: " + String.join(", ", known) + ".");
   }
 
   /** YAML gives an empty group an empty value. */

@@ -399,4 +399,17 @@ class ImportTest {
       }
     }
   }
+
+  @Test
+  void startsNoMemberWithAMisspelledName(@TempDir Path data) {
+    assertThatThrownBy(
+            () ->
+                start(
+                    "optional:cornerstone:a/",
+                    "cornerstone.embedded.enabled=true",
+                    "cornerstone.embedded.data-dir=" + data,
+                    "cornerstone.embedded.jion=a:1"))
+        .hasMessageContaining("cornerstone.embedded.jion is unknown");
+    assertThat(data).isEmptyDirectory();
+  }
 }
