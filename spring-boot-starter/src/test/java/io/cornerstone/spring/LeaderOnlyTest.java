@@ -129,4 +129,16 @@ class LeaderOnlyTest {
               Contexts.until(() -> leads(relay));
             });
   }
+
+  @Test
+  void campaignsForABeanThatTheStartHasNotSeen(TestNamespace keys) {
+    Contexts.on(keys)
+        .run(
+            context -> {
+              Relay relay = context.getAutowireCapableBeanFactory().createBean(Relay.class);
+              Contexts.until(() -> leads(relay));
+              context.stop();
+              assertThat(leads(relay)).isFalse();
+            });
+  }
 }

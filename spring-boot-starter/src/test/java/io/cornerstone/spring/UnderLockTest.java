@@ -11,13 +11,16 @@ import io.cornerstone.testkit.junit.WithCluster;
 import io.cornerstone.testkit.namespace.TestNamespace;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.Cacheable;
@@ -25,8 +28,16 @@ import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.Ordered;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.SimpleTransactionStatus;
 
 @WithCluster
 class UnderLockTest {
@@ -222,5 +233,99 @@ class UnderLockTest {
               assertThat(context.getBean(Reports.class).later().get()).isTrue();
               assertThat(context.getBean(Reports.class).cached()).isEqualTo("report");
             });
+  }
+
+  /** Each step of a transaction fails outside of the lock. */
+  static class Transactions implements PlatformTransactionManager {
+    final List<Boolean> wasHeld = new ArrayList<>();
+
+    @Override
+    public TransactionStatus getTransaction(@Nullable TransactionDefinition definition) {
+      wasHeld.add(CurrentHold.get().isHeld());
+      return new SimpleTransactionStatus();
+    }
+
+    @Override
+    public void commit(TransactionStatus status) {
+      wasHeld.add(CurrentHold.get().isHeld());
+    }
+
+    @Override
+    public void rollback(TransactionStatus status) {}
+  }
+
+  static class Transfers {
+    @Transactional
+    @UnderLock("transfers")
+    public void transfer() {}
+  }
+
+  @EnableTransactionManagement(order = 0)
+  static class EarlyTransactions {}
+
+  @EnableTransactionManagement(order = Ordered.HIGHEST_PRECEDENCE)
+  static class OutermostTransactions {}
+
+  @Test
+  void staysOutsideOfTransactionsWithAnOrderOfTheirOwn(TestNamespace keys) {
+    ApplicationContextRunner runner =
+        Contexts.on(keys).withBean(Transactions.class).withBean(Transfers.class);
+    runner
+        .withUserConfiguration(EarlyTransactions.class)
+        .run(
+            context -> {
+              context.getBean(Transfers.class).transfer();
+              assertThat(context.getBean(Transactions.class).wasHeld).containsExactly(true, true);
+            });
+    runner
+        .withUserConfiguration(OutermostTransactions.class)
+        .run(context -> assertThat(Contexts.analysisOf(context)).contains("HIGHEST_PRECEDENCE"));
+  }
+
+  @Test
+  void stillLocksForBeansThatAreBeingDestroyed(TestNamespace keys) {
+    List<Optional<String>> results = new ArrayList<>();
+    accounts(keys)
+        .withBean(Flusher.class)
+        .run(context -> context.getBean(Flusher.class).results = results);
+    assertThat(results).containsExactly(Optional.of("ran"));
+  }
+
+  static class Flusher implements DisposableBean {
+    private final Accounts accounts;
+    List<Optional<String>> results = new ArrayList<>();
+
+    Flusher(Accounts accounts) {
+      this.accounts = accounts;
+    }
+
+    @Override
+    public void destroy() {
+      results.add(accounts.tryReport());
+    }
+  }
+
+  @Test
+  void stillLocksForAnExecutorThatFinishesItsTasks(TestNamespace keys) {
+    CompletableFuture<Runnable> lastTask = new CompletableFuture<>();
+    List<Optional<String>> results = new ArrayList<>();
+    @SuppressWarnings("serial")
+    ThreadPoolTaskExecutor executor =
+        new ThreadPoolTaskExecutor() {
+          @Override
+          public void destroy() {
+            lastTask.getNow(() -> {}).run();
+            super.destroy();
+          }
+        };
+    Contexts.on(keys)
+        .withBean(ThreadPoolTaskExecutor.class, () -> executor)
+        .withBean(Accounts.class)
+        .run(
+            context -> {
+              Accounts accounts = context.getBean(Accounts.class);
+              lastTask.complete(() -> results.add(accounts.tryReport()));
+            });
+    assertThat(results).containsExactly(Optional.of("ran"));
   }
 }

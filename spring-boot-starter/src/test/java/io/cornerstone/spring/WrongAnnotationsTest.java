@@ -2,11 +2,16 @@ package io.cornerstone.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.http.ResponseEntity;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.web.context.request.async.DeferredResult;
 
 @SuppressWarnings({"UnusedMethod", "UnusedVariable"}) // The starter finds them by reflection.
 class WrongAnnotationsTest {
@@ -26,6 +31,28 @@ class WrongAnnotationsTest {
       return new CompletableFuture<>();
     }
   }
+
+  static class DeferredByTheWebServer {
+    @UnderLock("a")
+    public DeferredResult<String> run() {
+      return new DeferredResult<>();
+    }
+  }
+
+  static class DeferredBody {
+    @UnderLock("a")
+    public ResponseEntity<Callable<String>> run() {
+      return ResponseEntity.ok(() -> "later");
+    }
+  }
+
+  static class Listener {
+    @QueueListener("a")
+    public void run(String item) {}
+  }
+
+  @Async
+  static class AsyncHeir extends Listener {}
 
   static class NoBraces {
     @UnderLock("'orders/' + #id")
@@ -70,6 +97,8 @@ class WrongAnnotationsTest {
         Arguments.of(Private.class, "must not be private"),
         Arguments.of(Final.class, "static or final"),
         Arguments.of(Deferred.class, "before it returns"),
+        Arguments.of(DeferredByTheWebServer.class, "before it returns"),
+        Arguments.of(DeferredBody.class, "before it returns"),
         Arguments.of(NoBraces.class, "needs braces"),
         Arguments.of(BrokenExpression.class, "is invalid"),
         Arguments.of(BrokenTimeout.class, "soon"),
@@ -88,5 +117,12 @@ class WrongAnnotationsTest {
             context ->
                 assertThat(Contexts.analysisOf(context))
                     .contains(bean.getName() + ".run", explanation));
+  }
+
+  @Test
+  void refusesAnInheritedListenerOfAnAsyncBean() {
+    Contexts.withoutCluster()
+        .withBean(AsyncHeir.class)
+        .run(context -> assertThat(Contexts.analysisOf(context)).contains("without being handled"));
   }
 }

@@ -7,6 +7,8 @@ import io.cornerstone.spring.QueueListener;
 import io.cornerstone.spring.internal.Phases;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +22,7 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.Environment;
+import org.springframework.core.task.TaskExecutor;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -32,6 +35,7 @@ final class AnnotatedWork implements SmartInitializingSingleton, SmartLifecycle 
   private final Duration grace;
   private final List<Supplier<Registration>> listeners = new CopyOnWriteArrayList<>();
   private final List<Registration> started = new CopyOnWriteArrayList<>();
+  private final Set<String> annotated = new LinkedHashSet<>();
   private volatile boolean isRunning;
 
   AnnotatedWork(
@@ -60,6 +64,33 @@ final class AnnotatedWork implements SmartInitializingSingleton, SmartLifecycle 
         }
       }
     }
+    if (!annotated.isEmpty()) {
+      closeCoordinatorAfterItsUsers();
+    }
+  }
+
+  /**
+   * Spring sees no dependency in an annotation, and would close the coordinator first: before a
+   * destroy method calls a locked one, and before an executor has finished its tasks.
+   */
+  private void closeCoordinatorAfterItsUsers() {
+    Set<String> users = new LinkedHashSet<>(annotated);
+    users.addAll(List.of(beans.getBeanNamesForType(TaskExecutor.class, false, false)));
+    for (String name : beans.getBeanNamesForType(Coordinator.class, false, false)) {
+      Set<String> needed = new HashSet<>();
+      addWithDependencies(name, needed);
+      users.stream()
+          .filter(user -> !needed.contains(user))
+          .forEach(user -> beans.registerDependentBean(name, user));
+    }
+  }
+
+  private void addWithDependencies(String name, Set<String> names) {
+    if (names.add(name)) {
+      for (String dependency : beans.getDependenciesForBean(name)) {
+        addWithDependencies(dependency, names);
+      }
+    }
   }
 
   private void search(String name, Class<?> type) {
@@ -69,6 +100,7 @@ final class AnnotatedWork implements SmartInitializingSingleton, SmartLifecycle 
                 || AnnotatedElementUtils.hasAnnotation(method, QueueListener.class);
     for (Method method : select(type, isAnnotated)) {
       advisor.prepare(method, type);
+      annotated.add(name);
       QueueListener annotation =
           AnnotatedElementUtils.findMergedAnnotation(method, QueueListener.class);
       if (annotation != null) {
@@ -94,7 +126,7 @@ final class AnnotatedWork implements SmartInitializingSingleton, SmartLifecycle 
   @Override
   public void start() {
     isRunning = true;
-    advisor.gates().forEach((name, gate) -> started.add(gate.campaign(coordinator, name, grace)));
+    advisor.elections().start((name, gate) -> gate.campaign(coordinator, name, grace));
     listeners.forEach(listener -> started.add(listener.get()));
   }
 
@@ -111,6 +143,7 @@ final class AnnotatedWork implements SmartInitializingSingleton, SmartLifecycle 
   /** Side by side: no worker takes new items while another one finishes. */
   private CompletableFuture<Void> closeAll() {
     isRunning = false;
+    started.addAll(advisor.elections().stop());
     CompletableFuture<?>[] closing =
         started.stream()
             .map(

@@ -5,7 +5,9 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.spring.LeaderOnly;
 import io.cornerstone.spring.UnderLock;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -13,6 +15,7 @@ import org.aopalliance.aop.Advice;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.PointcutAdvisor;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
 import org.springframework.beans.factory.BeanFactory;
@@ -30,10 +33,16 @@ final class GuardAdvisor extends StaticMethodMatcherPointcutAdvisor {
   /** Outside of transactions and caches, which have the lowest precedence, and inside security. */
   private static final int ORDER = Ordered.LOWEST_PRECEDENCE - 100;
 
+  /** The names of Spring's advisors for these two, to which an application can give an order. */
+  private static final List<String> INNER_ADVISORS =
+      List.of(
+          "org.springframework.transaction.config.internalTransactionAdvisor",
+          "org.springframework.cache.config.internalCacheAdvisor");
+
   private final transient BeanFactory beans;
   private final transient Environment environment;
   private final transient Map<MethodClassKey, Guards> guards = new ConcurrentHashMap<>();
-  private final transient Map<String, LeaderGate> gates = new ConcurrentHashMap<>();
+  private final transient Elections elections = new Elections();
 
   /** Not injected: what an advisor depends on is created too early to get proxies itself. */
   private final transient Supplier<Coordinator> coordinator;
@@ -44,8 +53,38 @@ final class GuardAdvisor extends StaticMethodMatcherPointcutAdvisor {
     this.beans = beans;
     this.environment = environment;
     this.coordinator = SingletonSupplier.of(() -> beans.getBean(Coordinator.class));
-    setOrder(ORDER);
     setClassFilter(Methods::isSearched);
+  }
+
+  /** Spring asks when it has created all advisors. */
+  @Override
+  public int getOrder() {
+    int order = ORDER;
+    for (String name : INNER_ADVISORS) {
+      order = Math.min(order, Math.max(orderOf(name), HIGHEST_PRECEDENCE + 1) - 1);
+    }
+    return order;
+  }
+
+  private int orderOf(String advisor) {
+    return beans.containsBean(advisor) && beans.getBean(advisor) instanceof Ordered ordered
+        ? ordered.getOrder()
+        : LOWEST_PRECEDENCE;
+  }
+
+  /** Otherwise the next holder could read before the transaction has committed. */
+  private void requireOutermost(
+      Class<? extends Annotation> annotation, Method method, Class<?> targetClass) {
+    for (String name : INNER_ADVISORS) {
+      if (orderOf(name) == HIGHEST_PRECEDENCE
+          && beans.getBean(name) instanceof PointcutAdvisor inner
+          && inner.getPointcut().getMethodMatcher().matches(method, targetClass)) {
+        throw Methods.refused(
+            annotation,
+            method,
+            "the hold must enclose transactions and caches, so their order must not be HIGHEST_PRECEDENCE");
+      }
+    }
   }
 
   @Override
@@ -65,9 +104,9 @@ final class GuardAdvisor extends StaticMethodMatcherPointcutAdvisor {
     return annotations.isPresent(UnderLock.class) || annotations.isPresent(LeaderOnly.class);
   }
 
-  /** The gates of all methods that were prepared or called, by the names of their elections. */
-  Map<String, LeaderGate> gates() {
-    return Map.copyOf(gates);
+  /** The elections of all methods that were prepared or called. */
+  Elections elections() {
+    return elections;
   }
 
   /** Checks a method, and creates the gate of its election. */
@@ -78,20 +117,25 @@ final class GuardAdvisor extends StaticMethodMatcherPointcutAdvisor {
   private Guards guardsOf(Method method, Class<?> targetClass) {
     return guards.computeIfAbsent(
         new MethodClassKey(method, targetClass),
-        absent -> read(AopUtils.getMostSpecificMethod(method, targetClass)));
+        absent -> read(AopUtils.getMostSpecificMethod(method, targetClass), targetClass));
   }
 
-  private Guards read(Method method) {
+  private Guards read(Method method, Class<?> targetClass) {
     UnderLock lock = AnnotatedElementUtils.findMergedAnnotation(method, UnderLock.class);
     LeaderOnly leader = AnnotatedElementUtils.findMergedAnnotation(method, LeaderOnly.class);
+    if (lock != null) {
+      Methods.requireBlocking(UnderLock.class, method, targetClass);
+      requireOutermost(UnderLock.class, method, targetClass);
+    }
     LeaderGate gate = null;
     if (leader != null) {
       Methods.requireInterceptable(LeaderOnly.class, method);
       Methods.requireSkippable(LeaderOnly.class, method);
+      requireOutermost(LeaderOnly.class, method, targetClass);
       String election =
           Methods.attribute(
               LeaderOnly.class, method, environment, leader.value(), Methods::fixedName);
-      gate = gates.computeIfAbsent(election, absent -> new LeaderGate());
+      gate = elections.gate(election);
     }
     return new Guards(
         gate, lock == null ? null : new LockedMethod(method, lock, beans, environment));

@@ -36,7 +36,7 @@ final class ListenerMethod {
           QueueListener.class, method, "the method must take one parameter and return void");
     }
     UnderLock lock = AnnotatedElementUtils.findMergedAnnotation(method, UnderLock.class);
-    if (Methods.isAsync(method)
+    if (Methods.isAsync(method, beanType)
         || AnnotatedElementUtils.hasAnnotation(method, LeaderOnly.class)
         || (lock != null && lock.skipIfHeld())) {
       throw Methods.refused(

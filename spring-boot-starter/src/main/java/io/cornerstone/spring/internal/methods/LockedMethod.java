@@ -41,7 +41,6 @@ final class LockedMethod {
 
   LockedMethod(Method method, UnderLock annotation, BeanFactory beans, Environment environment) {
     Methods.requireInterceptable(UnderLock.class, method);
-    Methods.requireBlocking(UnderLock.class, method);
     if (annotation.skipIfHeld()) {
       Methods.requireSkippable(UnderLock.class, method);
     }

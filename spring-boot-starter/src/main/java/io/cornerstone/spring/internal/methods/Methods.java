@@ -5,12 +5,17 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.Environment;
 import org.springframework.expression.ExpressionException;
@@ -18,6 +23,13 @@ import org.springframework.scheduling.annotation.Async;
 
 /** Rules for annotated methods. A method that breaks one ends the start. */
 final class Methods {
+  private static final Set<String> DEFERRED_BY_THE_WEB =
+      Set.of(
+          "org.springframework.web.context.request.async.DeferredResult",
+          "org.springframework.web.context.request.async.WebAsyncTask",
+          "org.springframework.web.servlet.mvc.method.annotation.ResponseBodyEmitter",
+          "org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody");
+
   private Methods() {}
 
   /** False for the classes of Spring and the JDK, whose search would only slow the start down. */
@@ -48,21 +60,35 @@ final class Methods {
   }
 
   /** The work of a future or a publisher would go on after the hold has ended. */
-  static void requireBlocking(Class<? extends Annotation> annotation, Method method) {
-    Class<?> result = method.getReturnType();
-    boolean isDeferred =
-        Future.class.isAssignableFrom(result)
-            || CompletionStage.class.isAssignableFrom(result)
-            || ReactiveAdapterRegistry.getSharedInstance().getAdapter(result) != null;
-    if ((isDeferred && !isAsync(method)) || KotlinDetector.isSuspendingFunction(method)) {
+  static void requireBlocking(
+      Class<? extends Annotation> annotation, Method method, Class<?> beanType) {
+    ResolvableType result = ResolvableType.forMethodReturnType(method, beanType);
+    if ((isDeferred(result) && !isAsync(method, beanType))
+        || KotlinDetector.isSuspendingFunction(method)) {
       throw refused(
           annotation, method, "the method must finish its work before it returns, or have @Async");
     }
   }
 
-  static boolean isAsync(Method method) {
+  private static boolean isDeferred(ResolvableType type) {
+    Class<?> result = type.toClass();
+    if (result.getName().equals("org.springframework.http.ResponseEntity")) {
+      return isDeferred(type.getGeneric());
+    }
+    for (Class<?> each = result; each != null; each = each.getSuperclass()) {
+      if (DEFERRED_BY_THE_WEB.contains(each.getName())) {
+        return true;
+      }
+    }
+    return Stream.of(Future.class, CompletionStage.class, Callable.class, Flow.Publisher.class)
+            .anyMatch(deferred -> deferred.isAssignableFrom(result))
+        || ReactiveAdapterRegistry.getSharedInstance().getAdapter(result) != null;
+  }
+
+  /** On the class of a bean, the annotation applies to inherited methods too. */
+  static boolean isAsync(Method method, Class<?> beanType) {
     return AnnotatedElementUtils.hasAnnotation(method, Async.class)
-        || AnnotatedElementUtils.hasAnnotation(method.getDeclaringClass(), Async.class);
+        || AnnotatedElementUtils.hasAnnotation(beanType, Async.class);
   }
 
   static void requireSkippable(Class<? extends Annotation> annotation, Method method) {
