@@ -7,6 +7,7 @@ import io.cornerstone.protocol.AlarmRequest;
 import io.cornerstone.protocol.CompactionRequest;
 import io.cornerstone.protocol.DeleteRangeRequest;
 import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.protocol.HashKVRequest;
 import io.cornerstone.protocol.KVGrpc;
 import io.cornerstone.protocol.KeyValue;
 import io.cornerstone.protocol.MaintenanceGrpc;
@@ -34,6 +35,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -181,7 +183,7 @@ class MemorySoakIT {
         || status.getCause() instanceof IOException
         || String.valueOf(status.getDescription())
             .matches(
-                "(?s).*(mid-frame|channel closed|context deadline exceeded|context canceled).*");
+                "(?s).*(mid-frame|channel closed|http2 exception|context (deadline|canceled)).*");
   }
 
   private static void assertAlive(ProcessCluster cluster) {
@@ -262,11 +264,31 @@ class MemorySoakIT {
         assertThat(found.getValue().equals(SoakWorker.value(key))).as(key).isTrue();
       }
     }
-    Agreement.assertEqualHistories(cluster.members());
+    assertEqualHistories(cluster);
+  }
+
+  /** The history is too large for the deadline that {@link Agreement} gives a hash. */
+  private void assertEqualHistories(ProcessCluster cluster) {
+    RangeRequest any = RangeRequest.newBuilder().setKey(SoakWorker.bytes("none")).build();
+    long revision = retry(cluster, channel -> kv(channel).range(any)).getHeader().getRevision();
+    HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
+    Function<ManagedChannel, Integer> hash =
+        channel -> {
+          var unused = kv(channel).range(any); // Waits until the member has the revision.
+          return maintenance(channel).hashKV(request).getHash();
+        };
+    List<Integer> hashes =
+        cluster.endpoints().stream().map(url -> retry(cluster, () -> url, hash)).toList();
+    assertThat(hashes).as("hashes of the history").containsOnly(hashes.get(0));
   }
 
   /** Calls random members until one answers. */
   private <T> T retry(ProcessCluster cluster, Function<ManagedChannel, T> call) {
+    return retry(cluster, () -> cluster.endpoints().get(random.nextInt(3)), call);
+  }
+
+  private <T> T retry(
+      ProcessCluster cluster, Supplier<URI> member, Function<ManagedChannel, T> call) {
     List<T> result = new ArrayList<>();
     AtomicReference<Status> last = new AtomicReference<>(Status.OK);
     Until.holds(
@@ -274,8 +296,7 @@ class MemorySoakIT {
         PATIENCE,
         () -> {
           assertAlive(cluster);
-          ManagedChannel channel =
-              SoakRoute.connect(cluster.endpoints().get(random.nextInt(3))).build();
+          ManagedChannel channel = SoakRoute.connect(member.get()).build();
           try {
             return result.add(call.apply(channel));
           } catch (StatusRuntimeException e) {
