@@ -4,7 +4,10 @@ import static io.cornerstone.testkit.console.RunningConsole.each;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import io.cornerstone.cli.console.model.Viewer;
+import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.Credentials;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.auth.Permission;
 import io.cornerstone.recipes.lock.Mutex;
@@ -12,7 +15,11 @@ import io.cornerstone.recipes.session.Session;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestClusterConfig;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -140,6 +147,57 @@ class ConsoleLoginIT {
     cluster.await(
         "the end of the login", () -> console.get("key", "key", "e/open").statusCode() == 401);
     assertThat(status()).isEqualTo(401);
+  }
+
+  @Test
+  void eventsOfARevokedRangeAreNotCheckedAgainstNewerPermissions() {
+    addUser("carl", "f/", "g/");
+    AtomicLong now = new AtomicLong(1_000_000);
+    Client carl =
+        Client.connect(
+            RunningConsole.config(cluster).withCredentials(new Credentials("carl", "carl")));
+    try (Viewer viewer = new Viewer(carl, () -> Instant.ofEpochMilli(now.get()))) {
+      long position = positionAfter(viewer, "f/open");
+      root.auth().roleRevoke("carl", KeyRange.prefix("f/")).join();
+      root.kv().put("f/secret", "").join();
+      AtomicBoolean hasArrived = new AtomicBoolean();
+      Predicate<Bytes> anotherPageProbes =
+          key -> {
+            hasArrived.set(true);
+            now.addAndGet(2000);
+            return viewer.changes(0, other -> false, Duration.ZERO).log().hasGap();
+          };
+      cluster.await(
+          "the event",
+          () -> {
+            assertThat(viewer.changes(position, anotherPageProbes, Duration.ZERO).log().changes())
+                .isEmpty();
+            return hasArrived.get();
+          });
+    }
+  }
+
+  /** Writes a key, and returns the position after its event. */
+  private long positionAfter(Viewer viewer, String key) {
+    cluster.await("a probe", () -> viewer.changes(0, any -> true, Duration.ZERO).problem() == null);
+    long before = viewer.changes(0, any -> true, Duration.ZERO).log().position();
+    root.kv().put(key, "").join();
+    cluster.await(
+        key, () -> viewer.changes(0, any -> true, Duration.ZERO).log().position() > before);
+    return before + 1;
+  }
+
+  @Test
+  void aLoginEndsWhenItsClientGetsNoToken() {
+    logIn("anna", "anna");
+    root.auth().disable().join();
+    try {
+      console.get("key", "key", "b/x");
+    } finally {
+      root.auth().enable().join();
+    }
+    // Without a token, the cluster would take anna for the user of the console's certificate.
+    cluster.await("the end of the login", () -> status() == 401);
   }
 
   @Test

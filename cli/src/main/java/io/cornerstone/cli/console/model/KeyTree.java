@@ -1,6 +1,9 @@
 package io.cornerstone.cli.console.model;
 
+import static java.util.Objects.requireNonNull;
+
 import io.cornerstone.client.Bytes;
+import io.cornerstone.client.CompactedException;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
@@ -9,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,11 +42,15 @@ public final class KeyTree {
    */
   public record Page(List<Entry> entries, @Nullable Bytes next, long searched) {}
 
+  /** The first keys of a span, and the number of all, at a revision. */
+  private record Batch(Span span, GetResult result, long revision) {}
+
   private final Viewer viewer;
   private final Bytes prefix;
   private final List<Span> spans;
   private final long deadline;
   private final List<Entry> entries = new ArrayList<>();
+  private @Nullable Batch ahead; // Read to count the folder before it.
 
   /** Prepares one call of {@link #list} or {@link #search}. */
   public KeyTree(Viewer viewer, Bytes prefix) {
@@ -59,14 +67,14 @@ public final class KeyTree {
       if (!entries.isEmpty() && isOver()) {
         return new Page(entries, rest.from(), 0);
       }
-      next = addLevel(read(rest, LIST_BATCH), rest);
+      next = addLevel(ahead != null && ahead.span.equals(rest) ? ahead : read(rest, LIST_BATCH, 0));
     }
     return new Page(entries, null, 0);
   }
 
   /** Adds the entries of a batch, and returns the key to continue at; null at the end. */
-  private @Nullable Bytes addLevel(GetResult batch, Span span) {
-    List<KeyValue> kvs = batch.kvs();
+  private @Nullable Bytes addLevel(Batch batch) {
+    List<KeyValue> kvs = batch.result.kvs();
     int at = 0;
     while (at < kvs.size()) {
       KeyValue kv = kvs.get(at);
@@ -84,12 +92,38 @@ public final class KeyTree {
         at++;
       }
       if (at == kvs.size()) { // The folder may continue in later batches and spans.
-        entries.add(new Entry(folder, Math.max(1, count(folder)), 0, false));
-        return Span.prefix(folder).until();
+        return addLastFolder(folder, batch, first);
       }
       entries.add(new Entry(folder, at - first, 0, false));
     }
-    return after(batch, span);
+    return after(batch);
+  }
+
+  /** Adds the folder that a batch ends in, and returns the key to continue at; null at the end. */
+  private @Nullable Bytes addLastFolder(Bytes folder, Batch batch, int keysBefore) {
+    Span inside = Span.prefix(folder);
+    Bytes end = requireNonNull(inside.until());
+    Span behind = batch.span.startingAt(end).orElse(null);
+    long keys = batch.result.count() - keysBefore;
+    Bytes next = end;
+    if (behind == null) {
+      Bytes until = requireNonNull(batch.span.until());
+      keys += inside.startingAt(until).map(this::count).orElse(0L);
+    } else if (!batch.result.more()) {
+      next = batch.span.until();
+    } else {
+      try { // Each read counts all keys that follow, so a difference spares counting them again.
+        ahead = read(behind, LIST_BATCH, batch.revision);
+        keys -= ahead.result.count();
+      } catch (CompletionException e) {
+        if (!(e.getCause() instanceof CompactedException)) {
+          throw e;
+        }
+        keys = count(inside);
+      }
+    }
+    entries.add(new Entry(folder, Math.max(1, keys), 0, false));
+    return next;
   }
 
   private @Nullable Bytes folderOf(Bytes key) {
@@ -101,9 +135,9 @@ public final class KeyTree {
     return null;
   }
 
-  private long count(Bytes folder) {
+  private long count(Span within) {
     GetOptions counting = GetOptions.DEFAULT.withCountOnly();
-    return viewer.readable(Span.prefix(folder)).stream()
+    return viewer.readable(within).stream()
         .mapToLong(span -> viewer.client().kv().get(span.range(), counting).join().count())
         .sum();
   }
@@ -117,8 +151,8 @@ public final class KeyTree {
       if (searched > 0 && (isOver() || searched >= SEARCHED_MAX)) {
         return new Page(entries, rest.from(), searched);
       }
-      GetResult batch = read(rest, SEARCH_BATCH);
-      for (KeyValue kv : batch.kvs()) {
+      Batch batch = read(rest, SEARCH_BATCH, 0);
+      for (KeyValue kv : batch.result.kvs()) {
         if (entries.size() == ENTRIES_MAX) {
           return new Page(entries, kv.key(), searched);
         }
@@ -128,7 +162,7 @@ public final class KeyTree {
           entries.add(entry(kv));
         }
       }
-      next = after(batch, rest);
+      next = after(batch);
     }
     return new Page(entries, null, searched);
   }
@@ -149,15 +183,16 @@ public final class KeyTree {
         .orElse(null);
   }
 
-  private GetResult read(Span span, int limit) {
-    GetOptions options = GetOptions.DEFAULT.withKeysOnly().withLimit(limit);
-    return viewer.client().kv().get(span.range(), options).join();
+  /** Reads at a revision or, with 0, now. */
+  private Batch read(Span span, int limit, long revision) {
+    GetOptions options = GetOptions.DEFAULT.withKeysOnly().withLimit(limit).withRevision(revision);
+    GetResult result = viewer.client().kv().get(span.range(), options).join();
+    return new Batch(span, result, revision == 0 ? result.revision() : revision);
   }
 
-  private static @Nullable Bytes after(GetResult batch, Span span) {
-    return batch.more()
-        ? Span.successor(batch.kvs().get(batch.kvs().size() - 1).key())
-        : span.until();
+  private static @Nullable Bytes after(Batch batch) {
+    List<KeyValue> kvs = batch.result.kvs();
+    return batch.result.more() ? Span.successor(kvs.get(kvs.size() - 1).key()) : batch.span.until();
   }
 
   private static Entry entry(KeyValue kv) {

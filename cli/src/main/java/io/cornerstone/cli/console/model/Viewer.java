@@ -5,10 +5,15 @@ import io.cornerstone.cli.inspect.Timeline;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Credentials;
+import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.auth.Permission;
+import io.cornerstone.client.observe.CallObserver;
+import io.cornerstone.client.observe.CallOutcome;
+import io.cornerstone.client.observe.ClientObserver;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.protocol.StatusCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -17,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -57,6 +63,7 @@ public final class Viewer implements AutoCloseable {
   private final InstantSource clock;
   private final ChangeLog log;
   private final Timelines timelines = new Timelines();
+  private final AtomicBoolean isWithoutToken = new AtomicBoolean();
   private final Deque<Sample> samples = new ArrayDeque<>(); // Guarded by itself.
   private final ReentrantLock probing = new ReentrantLock(); // Guards all writes below.
   private volatile @Nullable List<Span> spans;
@@ -70,6 +77,28 @@ public final class Viewer implements AutoCloseable {
     this.client = client;
     this.clock = clock;
     this.log = new ChangeLog(clock.millis() * 1000);
+    var unused =
+        client.observe(
+            new ClientObserver() {
+              @Override
+              public CallObserver callStarted(String method) {
+                return method.endsWith("/Authenticate") ? Viewer.this::loggedIn : CallObserver.NONE;
+              }
+            });
+  }
+
+  private void loggedIn(CallOutcome outcome) {
+    if (outcome.failure().filter(e -> Failures.is(e, EtcdError.AUTH_NOT_ENABLED)).isPresent()) {
+      isWithoutToken.set(true);
+    }
+  }
+
+  /**
+   * Returns whether the client has logged in while access control was off. It then sends no token.
+   * Once access control is on again, the cluster takes it for the user of its certificate, if any.
+   */
+  public boolean isWithoutToken() {
+    return isWithoutToken.get();
   }
 
   /** Returns the client, which acts as the user. */
@@ -103,18 +132,22 @@ public final class Viewer implements AutoCloseable {
   public Update changes(long position, Predicate<Bytes> isWanted, Duration timeout) {
     probeIfDue();
     log.await(position, timeout);
+    List<Span> watched = spans; // Before the log, which is emptied before the spans change.
     ChangeLog.Changes found = log.read(position, isWanted);
-    if (!found.changes().isEmpty() && !user().isEmpty() && !mayStillRead()) {
+    if (!found.changes().isEmpty() && !mayStillRead(watched)) {
       found = new ChangeLog.Changes(found.position(), true, List.of());
     }
+    boolean isPartial = watched != null && watched.size() > Watches.WATCHES_MAX;
+    return new Update(found, outage(), isPartial, clock.millis());
+  }
+
+  /** Returns why events may not arrive; null if they do. */
+  private @Nullable String outage() {
     Watches running = watches;
     String known = problem;
-    if (known == null && running != null && !running.isConnected()) {
-      known = "the watch has lost its connection";
-    }
-    List<Span> watched = spans;
-    boolean isPartial = watched != null && watched.size() > Watches.WATCHES_MAX;
-    return new Update(found, known, isPartial, clock.millis());
+    return known == null && running != null && !running.isConnected()
+        ? "the watch has lost its connection"
+        : known;
   }
 
   /** Returns a recipe with its hand-overs, which are known only if one watch has all its keys. */
@@ -127,16 +160,20 @@ public final class Viewer implements AutoCloseable {
             && !running.isOver()
             && known.size() <= Watches.WATCHES_MAX
             && readable(Span.of(id.range())).size() == 1;
-    return isWatched && (user().isEmpty() || mayStillRead())
-        ? timelines.follow(id, read, clock::instant)
-        : Timelines.State.of(read.get());
+    if (!isWatched || !mayStillRead(spans)) {
+      return Timelines.State.of(read.get());
+    }
+    String outage = outage();
+    if (outage != null) { // The timeline stands still, and a new page would take it for current.
+      throw new EtcdException(StatusCode.UNAVAILABLE, null, outage);
+    }
+    return timelines.follow(id, read, clock::instant);
   }
 
   /** The cluster checks a watch only when it is created, so each delivery is checked here. */
-  private boolean mayStillRead() {
+  private boolean mayStillRead(@Nullable List<Span> watched) {
     try {
-      List<Span> known = spans;
-      return known != null && verify(known) > 0;
+      return user().isEmpty() || (watched != null && verify(watched) > 0);
     } catch (CompletionException e) {
       return false; // The next probe handles the cause.
     }

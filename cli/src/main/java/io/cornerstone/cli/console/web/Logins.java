@@ -89,7 +89,9 @@ final class Logins implements AutoCloseable {
 
   private boolean isExpired(Login login) {
     Instant now = clock.instant();
-    return now.isAfter(login.lastUse.plus(IDLE_MAX)) || now.isAfter(login.start.plus(AGE_MAX));
+    return login.viewer.isWithoutToken()
+        || now.isAfter(login.lastUse.plus(IDLE_MAX))
+        || now.isAfter(login.start.plus(AGE_MAX));
   }
 
   /** Returns whether access control is on; the last answer while the cluster gives none. */
