@@ -42,6 +42,18 @@ final class Browser implements AutoCloseable {
           "--disable-sync",
           "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1");
 
+  private static final String CLICK =
+      """
+      ((found) => {
+        if (!found?.checkVisibility() || found.disabled) {
+          return false;
+        }
+        found.focus();
+        found.click();
+        return true;
+      })(document.evaluate(%s, document, null, XPathResult.FIRST_ORDERED_NODE_TYPE).singleNodeValue)
+      """;
+
   /** An error of the driver, such as an element that is not there yet or was replaced. */
   private static final class Refused extends RuntimeException {
     private static final long serialVersionUID = 1;
@@ -165,13 +177,14 @@ final class Browser implements AutoCloseable {
     return true;
   }
 
-  /** Clicks the link or button with a text; in a dialog, if one is open. */
+  /**
+   * Clicks the link or button with a text; in a dialog, if one is open. One script finds and clicks
+   * it, because the driver's click goes to a point, which a live update can give to another row.
+   */
   void click(String text) {
     String scope = "(//dialog | //body[not(dialog)])";
-    act(
-        scope + "//*[self::a or self::button][normalize-space()='" + text + "']",
-        "/click",
-        Map.of());
+    String xpath = scope + "//*[self::a or self::button][normalize-space()='" + text + "']";
+    await(xpath, () -> evaluate(CLICK.formatted(new Gson().toJson(xpath))).getAsBoolean());
   }
 
   /** Replaces the text of the field with a name. */

@@ -137,7 +137,7 @@ class ConsoleBrowserIT {
   void aDeadLetterIsRetried() throws InterruptedException {
     AtomicBoolean isBroken = new AtomicBoolean(true);
     CompletableFuture<String> sent = new CompletableFuture<>();
-    try (Coordinator coordinator = Coordinator.of(client)) {
+    try (Coordinator coordinator = instance("mailer")) {
       CoordinatedQueue<String> queue =
           coordinator.queue("mails", Codec.UTF8, QueueOptions.DEFAULT.withDeliveriesMax(1));
       queue.onItem(
@@ -162,9 +162,22 @@ class ConsoleBrowserIT {
   }
 
   @Test
+  void theListOfServicesFollowsTheInstancesOfOtherTools() throws InterruptedException {
+    try (Coordinator coordinator = instance("shop")) {
+      coordinator.service("pay", Codec.UTF8).register("10.0.0.1:80");
+      browser.open(console.url(), "services?prefix=pay");
+      browser.awaitText("td.right", "1");
+      client.kv().put("pay/host-2", "{\"Addr\":\"10.0.0.2:80\"}").join();
+      browser.awaitText("td.right", "2");
+      client.kv().delete("pay/host-2").join();
+      browser.awaitText("td.right", "1");
+    }
+  }
+
+  @Test
   void anEditConflicts() {
     client.kv().put("config/limit", "size 1").join();
-    browser.open(console.url(), "keys?key=config/limit");
+    browser.open(console.url(), "keys?key=config/%5Cx6Cimit"); // The events spell it "limit".
     browser.click("Edit");
     browser.type("value", "size 2");
     client.kv().put("config/limit", "size 3").join();

@@ -2,6 +2,7 @@ package io.cornerstone.testkit.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.cli.console.ConsoleCommand;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.lock.Mutex;
@@ -26,6 +27,7 @@ class ConsoleScaleIT {
 
   @Test
   void pagesReadOnlyTheirPart() throws IOException {
+    ConsoleCommand.configureProcess(); // As in the program; else replies wait for delayed ACKs.
     try (TestCluster cluster = TestCluster.start(1);
         Client client = Client.connect(RunningConsole.config(cluster));
         Session session = Session.open(client, Duration.ofMinutes(30)).join();

@@ -38,9 +38,10 @@ public final class KeyVersions {
   /**
    * A page of the history since the key was created.
    *
+   * @param key for a page, which may have spelled it otherwise than changes do
    * @param versions the newest first; none if the key does not exist
    */
-  public record History(List<Version> versions, Before before) {}
+  public record History(Bytes key, List<Version> versions, Before before) {}
 
   private final Keyspace keys;
   private final Bytes key;
@@ -68,7 +69,7 @@ public final class KeyVersions {
         kv = keys.kv().get(key, GetOptions.DEFAULT.withRevision(next)).join().first().orElse(null);
       } catch (CompletionException e) {
         if (e.getCause() instanceof CompactedException) {
-          return new History(versions, Before.COMPACTED);
+          return new History(key, versions, Before.COMPACTED);
         }
         throw e;
       }
@@ -78,12 +79,12 @@ public final class KeyVersions {
             new Version(value, kv.version(), kv.modRevision(), kv.createRevision(), kv.lease()));
       }
       if (kv == null || kv.version() == 1) {
-        return new History(versions, Before.NOTHING);
+        return new History(key, versions, Before.NOTHING);
       }
       bytes += kv.value().size();
       next = kv.modRevision() - 1;
     }
-    return new History(versions, Before.MORE);
+    return new History(key, versions, Before.MORE);
   }
 
   /**

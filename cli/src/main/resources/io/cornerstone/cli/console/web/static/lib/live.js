@@ -7,7 +7,7 @@ import { get, LOGIN_NEEDED, messageOf, NO_ANSWER, statusOf, UNAVAILABLE } from '
  * @property {string} title
  * @property {string} [prefix] changes of keys under it make the page read again
  * @property {boolean} [isRecipes] whether only the keys of recipes count
- * @property {number} [intervalMillis] how often it reads without a change
+ * @property {number | undefined} [intervalMillis] how often it reads without a change
  * @property {(log: import('./api.js').Changes) => void} [onChanges]
  * @property {() => Promise<void>} load
  * @property {() => import('./dom.js').Child} render

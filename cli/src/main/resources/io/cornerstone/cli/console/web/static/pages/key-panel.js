@@ -8,7 +8,7 @@ import { diffView, formsOf, fromBase64, valueView } from '../lib/values.js';
 import { deleteKey, editKey } from './key-editor.js';
 
 /** @typedef {{value: string, version: number, modRevision: number, createRevision: number, lease?: string}} Version */
-/** @typedef {{versions: Version[], before: 'NOTHING' | 'COMPACTED' | 'MORE'}} History */
+/** @typedef {{key: string, versions: Version[], before: 'NOTHING' | 'COMPACTED' | 'MORE'}} History */
 
 const FORM_LABELS = { text: 'Text', json: 'JSON', hex: 'Hex' };
 
@@ -16,6 +16,8 @@ export class KeyPanel {
   #context;
   #place;
   #isDirty = true;
+  /** @type {string | undefined} the key as changes spell it; an address may escape other bytes */
+  #spelled;
   /** @type {Element[] | undefined} the cards of the last read, until they are shown */
   #cards;
 
@@ -30,7 +32,7 @@ export class KeyPanel {
 
   /** @param {import('../lib/api.js').Changes} log */
   onChanges({ hasGap, changes }) {
-    this.#isDirty ||= hasGap || changes.some(({ key }) => key === this.#place.key);
+    this.#isDirty ||= hasGap || changes.some(({ key }) => key === (this.#spelled ?? key));
   }
 
   async load() {
@@ -43,6 +45,7 @@ export class KeyPanel {
     try {
       /** @type {[History, History | '']} */
       const [latest, older] = await Promise.all([get('key', { key }), revision && get('key', { key, revision })]);
+      this.#spelled = latest.key;
       const [current] = latest.versions;
       this.#cards = current ? this.#build(current, older || latest) : [card(key, '', empty('This key does not exist.'))];
     } catch (error) {

@@ -129,6 +129,10 @@ export function listPage(context, section) {
     title,
     prefix: asKey(prefix),
     isRecipes: true,
+    // No key of a recipe changes when an item becomes due, or when another tool adds an instance.
+    get intervalMillis() {
+      return page?.items.some(({ kind, delayed }) => kind === 'service' || delayed) ? 2000 : undefined;
+    },
     async load() {
       page = await get('recipes', { ...place, kinds: families.flatMap(({ kinds }) => kinds).join() });
     },
