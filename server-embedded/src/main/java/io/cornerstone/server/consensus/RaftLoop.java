@@ -71,6 +71,7 @@ public final class RaftLoop {
   private final ApplyLoop apply;
   private final PeerNetwork peers;
   private final ProposalQueue proposals;
+  private final ProposalRelay relay;
   private final ReadIndexQueue reads;
   private final LeaderWatch leaders;
   private final SnapshotSender snapshotSender;
@@ -115,6 +116,7 @@ public final class RaftLoop {
     this.apply = apply;
     this.peers = peers;
     this.proposals = new ProposalQueue(requests.commands(), peers::isConnected);
+    this.relay = new ProposalRelay(clock, options);
     this.reads = new ReadIndexQueue(requests.ids(), options.requestTimeout(), meter);
     this.leaders = new LeaderWatch(clock, options.electionTicks());
     this.snapshotSender = new SnapshotSender(apply, peers, clock, this::snapshotSent);
@@ -288,7 +290,7 @@ public final class RaftLoop {
         () -> {
           inbox.runTasks();
           for (Inbox.Received received : inbox.takeMessages()) {
-            core.step(received.from(), received.message());
+            relay.step(core, received.from(), received.message());
           }
           proposals.add(inbox.takeProposals());
           reads.add(inbox.takeReads());
@@ -349,6 +351,7 @@ public final class RaftLoop {
     writer.hold(apply.replica().stateMachine().engine().isSyncOverdue());
     do {
       leaderHasChanged = false;
+      relay.offerTo(core);
       proposals.offerTo(core);
       beginReads();
       while (core.hasReady()) {

@@ -2,7 +2,10 @@ package io.cornerstone.server.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.server.apply.Outcome;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +34,25 @@ class HandOverTest {
     assertThat(story.world().events().now() - before).isLessThan(SimWorld.SECOND / 2);
     assertThat(story.leader()).isNotEqualTo(leader);
     story.healAndAgree();
+  }
+
+  @Test
+  void writesAtFollowersOutlastTheTransfer() {
+    final Scenario story = new Scenario(1, 3);
+    final SimMember leader = story.leader();
+    story.put(leader, "k");
+    final List<CompletableFuture<Outcome>> writes = new ArrayList<>();
+    final CompletableFuture<Void> done = story.running(leader).handOver();
+    for (int i = 0; i < 30; i++) {
+      for (SimMember member : story.world().members()) {
+        writes.add(story.beginPut(member, "k", 0));
+      }
+      story.world().run(5 * SimWorld.MILLI);
+    }
+    story.await(done);
+    story.world().run(SimWorld.SECOND);
+    assertThat(writes).allSatisfy(write -> assertThat(write).isCompleted());
+    assertThat(story.put(story.leader(), "k")).isEqualTo(writes.size() + 3);
   }
 
   @Test
