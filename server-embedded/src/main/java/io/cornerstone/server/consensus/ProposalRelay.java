@@ -29,8 +29,8 @@ final class ProposalRelay {
 
   /** Gives a message of another member to the core, or keeps it for the next leader. */
   void step(RaftCore core, long from, Message message) {
-    if (isOpen
-        && message instanceof Message.ForwardedProposals forwarded
+    if (message instanceof Message.ForwardedProposals forwarded
+        && (noticeTransfer(core) || isOpen)
         && heldBytes + MessageSize.of(message) <= BYTES_MAX) {
       held.add(forwarded);
       heldBytes += MessageSize.of(message);
@@ -41,10 +41,7 @@ final class ProposalRelay {
 
   /** Called in every turn. It relays from the start of a transfer until a while after its end. */
   void offerTo(RaftCore core) {
-    if (core.status().transferee() != 0) {
-      isOpen = true;
-      transferSeenNanos = clock.monotonicNanos();
-    } else if (isOpen) {
+    if (!noticeTransfer(core) && isOpen) {
       while (!held.isEmpty() && isTaken(core, held.element())) {
         heldBytes -= MessageSize.of(held.remove());
       }
@@ -54,6 +51,16 @@ final class ProposalRelay {
         heldBytes = 0;
       }
     }
+  }
+
+  /** Opens the relay if a transfer is running, and returns whether one is. */
+  private boolean noticeTransfer(RaftCore core) {
+    final boolean isRunning = core.status().transferee() != 0;
+    if (isRunning) {
+      isOpen = true;
+      transferSeenNanos = clock.monotonicNanos();
+    }
+    return isRunning;
   }
 
   private static boolean isTaken(RaftCore core, Message.ForwardedProposals forwarded) {

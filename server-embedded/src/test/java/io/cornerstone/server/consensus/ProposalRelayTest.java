@@ -1,0 +1,62 @@
+package io.cornerstone.server.consensus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.cornerstone.server.env.MemoryBudget;
+import io.cornerstone.server.env.SystemClock;
+import io.cornerstone.server.raft.ClusterConfig;
+import io.cornerstone.server.raft.Envelope;
+import io.cornerstone.server.raft.HardState;
+import io.cornerstone.server.raft.LogPosition;
+import io.cornerstone.server.raft.Message;
+import io.cornerstone.server.raft.RaftConfig;
+import io.cornerstone.server.raft.RaftCore;
+import io.cornerstone.server.raft.SnapshotMeta;
+import io.cornerstone.server.raft.Tracer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class ProposalRelayTest {
+  private final RaftCore core =
+      RaftCore.start(
+          RaftConfig.defaults(1),
+          new RaftCore.Restored(
+              new SnapshotMeta(LogPosition.ZERO, ClusterConfig.ofVoters(List.of(1L, 2L, 3L))),
+              HardState.EMPTY,
+              List.of()),
+          0,
+          new Random(1),
+          Tracer.NONE);
+  private final ProposalRelay relay =
+      new ProposalRelay(
+          new SystemClock(),
+          new RaftOptions(
+              "m1",
+              Duration.ofMinutes(1),
+              10,
+              Duration.ofHours(1),
+              true,
+              true,
+              new LogRetention(1, 1, 1),
+              MemoryBudget.ofHeap()));
+
+  @Test
+  void aProposalFromTheTurnInWhichTheTransferBeginsIsRelayedOnce() {
+    final Message write = new Message.ForwardedProposals(List.of(ByteString.copyFromUtf8("put")));
+    core.campaign();
+    core.step(2, new Message.PreVoteResponse(1, true));
+    core.step(2, new Message.VoteResponse(1, true));
+
+    assertThat(core.transferLeadership(2)).isTrue();
+    relay.step(core, 3, write);
+    relay.offerTo(core);
+    relay.step(core, 2, new Message.Heartbeat(2, 0, 0));
+    relay.offerTo(core);
+    relay.offerTo(core);
+
+    assertThat(core.ready().messages()).containsOnlyOnce(new Envelope(2, write));
+  }
+}
