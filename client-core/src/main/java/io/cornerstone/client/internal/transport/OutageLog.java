@@ -42,6 +42,9 @@ final class OutageLog {
    * @param isOutage whether this failure alone shows an outage
    */
   void failed(long now, Failure failure, boolean isOutage) {
+    if (address.equals(Address.LOCAL) && failure.error() == null) {
+      return; // An instance need not have a member, and a member that fails logs that itself.
+    }
     synchronized (lock) {
       if (state == State.WORKING) {
         state = State.FAILING;
