@@ -93,9 +93,10 @@ public final class InstanceRun {
       final VacantPorts vacant = new VacantPorts(config, plainLoops, tls.clients(), this::obstacle);
       vacant.open();
       opened.push(vacant::close);
-      final ReportCalls calls =
-          new ReportCalls(tls.dialing(plainLoops), scheduler.serial("names-" + config.name()));
+      final SerialExecutor names = scheduler.serial("names-" + config.name());
+      final ReportCalls calls = new ReportCalls(tls.dialing(plainLoops), names);
       opened.push(calls::close);
+      opened.push(names::close); // First, or a lookup could connect on event loops that have ended.
       final SecureRandom random = new SecureRandom();
       pilot =
           new Pilot(
