@@ -75,6 +75,37 @@ public record InstanceFiles(Disk disk, Path dataDir, @Nullable Path walDir, File
     }
   }
 
+  /** Whether there is a store, which may have lost its log. */
+  boolean hasStore() throws IOException {
+    return !disk.list(dataDir.resolve("member").resolve("store")).isEmpty();
+  }
+
+  /**
+   * Refuses a member that the instance with these papers has not created, such as a restored one or
+   * that of a server that ran in this directory. The instance would delete it sooner or later.
+   */
+  void checkOwner(Papers papers) throws IOException {
+    final Optional<Wal.Metadata> found;
+    try {
+      found = Wal.owner(disk, walDir == null ? dataDir.resolve("member").resolve("wal") : walDir);
+    } catch (Wal.DamagedException e) {
+      if (papers.isSeated()) {
+        return; // The member cannot start, and the leader replaces it.
+      }
+      throw e;
+    }
+    // Without a seat, a member of its own cluster is left from a crash while it was created or
+    // deleted.
+    if (found.isPresent()
+        && (found.get().clusterId() != papers.cluster().clusterId()
+            || (papers.isSeated() && found.get().memberId() != papers.id()))) {
+      throw new IOException(
+          ("data directory %s holds member %x of cluster %x, which this instance did not create:"
+                  + " delete the file \"instance\" to run that member, or the directory to drop it")
+              .formatted(dataDir, found.get().memberId(), found.get().clusterId()));
+    }
+  }
+
   /** Creates the data of a member, in place of any that an earlier one has left. */
   void createMember(long memberId, Charter charter) throws IOException {
     deleteMember();

@@ -31,6 +31,7 @@ final class MemberKeeper {
   private volatile Host.@Nullable Hosted hosted;
   private volatile @Nullable Readdressed network;
   private volatile boolean hasFailed;
+  private volatile @Nullable Consumer<Host.Hosted> lateEnd; // Set when the instance has ended.
   private boolean isWanted;
   private String lastFailure = "";
 
@@ -111,7 +112,7 @@ final class MemberKeeper {
           } catch (IOException | RuntimeException e) {
             report("cannot delete the data of a removed member", e);
           }
-          host.vacated();
+          vacate();
         });
   }
 
@@ -122,7 +123,8 @@ final class MemberKeeper {
 
   /** Ends the thread, and then the member. Blocks. */
   void end(Consumer<Host.Hosted> how) {
-    thread.close();
+    thread.close(); // Gives up on a slow start, which then ends its member itself.
+    lateEnd = how;
     final Host.Hosted ending = hosted;
     hosted = null;
     if (ending != null) {
@@ -144,6 +146,12 @@ final class MemberKeeper {
   private RunningMember start() throws IOException {
     final Host.Hosted started = host.start(this::readdressed);
     hosted = started;
+    final Consumer<Host.Hosted> how = lateEnd;
+    if (how != null) {
+      hosted = null;
+      how.accept(started);
+      throw new IOException("the instance has stopped");
+    }
     var unused =
         started
             .stopped()
@@ -167,7 +175,13 @@ final class MemberKeeper {
   private void retry(boolean isFailure) {
     hasFailed = isFailure;
     thread.schedule(pause, this::startIfWanted);
-    host.vacated();
+    vacate();
+  }
+
+  private void vacate() {
+    if (lateEnd == null) {
+      host.vacated();
+    }
   }
 
   private void report(String what, Exception cause) {

@@ -88,7 +88,11 @@ public final class Pilot {
   private Papers papers(RandomGenerator random) throws IOException {
     final Optional<Papers> stored = files.read();
     final boolean hasMember = files.hasMember();
+    if (!hasMember && files.hasStore()) {
+      return withoutLog(stored);
+    }
     if (stored.isPresent() && (hasMember || !stored.get().isSeated())) {
+      files.checkOwner(stored.get());
       return stored.get();
     }
     if (!hasMember) {
@@ -106,6 +110,22 @@ public final class Pilot {
       keeper.end(Host.Hosted::close);
       throw e;
     }
+  }
+
+  /**
+   * The log may only be misplaced, and on all instances at once. So a member keeps its store, and
+   * fails to start until a leader replaces it.
+   */
+  private Papers withoutLog(Optional<Papers> stored) throws IOException {
+    final String problem =
+        "data directory %s has a store but no write-ahead log: check the directory of the log"
+            .formatted(files.dataDir());
+    final Papers papers =
+        stored.filter(own -> own.cluster().exists()).orElseThrow(() -> new IOException(problem));
+    if (papers.isSeated()) {
+      log.error("{}: name={}", problem, self.name());
+    }
+    return papers;
   }
 
   /** Starts to look for the other instances. */

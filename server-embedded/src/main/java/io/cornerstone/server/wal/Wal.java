@@ -1,6 +1,7 @@
 package io.cornerstone.server.wal;
 
 import io.cornerstone.server.env.Disk;
+import io.cornerstone.server.env.DiskFile;
 import io.cornerstone.server.env.Invariant;
 import io.cornerstone.server.raft.Entry;
 import io.cornerstone.server.raft.HardState;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,6 +81,19 @@ public final class Wal implements AutoCloseable {
   /** Whether a directory contains a log. An interrupted creation does not count. */
   public static boolean exists(Disk disk, Path directory) throws IOException {
     return !LogOpener.segments(disk, directory).isEmpty();
+  }
+
+  /** Reads the owner of a log, and changes nothing. Returns empty if there is no log. */
+  public static Optional<Metadata> owner(Disk disk, Path directory) throws IOException {
+    List<WalFileName> names = LogOpener.segments(disk, directory);
+    if (names.isEmpty()) {
+      return Optional.empty();
+    }
+    WalFileName name = names.get(names.size() - 1);
+    Path path = directory.resolve(name.toString());
+    try (DiskFile file = disk.open(path, false)) {
+      return Optional.of(WalFileReader.open(file, path, name).header().metadata());
+    }
   }
 
   /**

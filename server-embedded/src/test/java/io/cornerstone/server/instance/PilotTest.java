@@ -1,0 +1,204 @@
+package io.cornerstone.server.instance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.cornerstone.server.autopilot.Ballot;
+import io.cornerstone.server.autopilot.Charter;
+import io.cornerstone.server.autopilot.Motion;
+import io.cornerstone.server.autopilot.Papers;
+import io.cornerstone.server.autopilot.Profile;
+import io.cornerstone.server.autopilot.Report;
+import io.cornerstone.server.autopilot.Seat;
+import io.cornerstone.server.autopilot.Seeds;
+import io.cornerstone.server.autopilot.Timing;
+import io.cornerstone.server.datadir.FileSizes;
+import io.cornerstone.server.env.FileDisk;
+import io.cornerstone.server.env.Scheduler;
+import io.cornerstone.server.env.SerialExecutor;
+import io.cornerstone.server.env.SystemClock;
+import io.cornerstone.server.member.RunningMember;
+import io.cornerstone.server.peer.PeerIdentity;
+import io.cornerstone.server.peer.PeerNetwork;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What an instance does with the data that it finds at its start: member 5 of cluster 7. */
+class PilotTest {
+  private static final Charter CLUSTER =
+      new Charter(7, List.of(new Seat(5, "a", List.of("http://a:1"), List.of(), false)));
+
+  @TempDir private Path directory;
+  private final Queue<Runnable> tasks = new ArrayDeque<>();
+  private @Nullable Runnable whileStarting;
+  private boolean isMemberClosed;
+
+  @BeforeEach
+  void createMember() throws IOException {
+    files(null).createMember(5, CLUSTER);
+  }
+
+  @Test
+  void aMemberThatTheInstanceDidNotCreateIsRefusedAndKept() throws IOException {
+    for (Papers other :
+        List.of(
+            Papers.blank(new Random(1)),
+            withoutMember(new Charter(8, List.of())),
+            Papers.ofMember(8, 5),
+            Papers.ofMember(7, 6))) {
+      files(null).save(other);
+
+      assertThatThrownBy(() -> start(files(null)), "with %s", other)
+          .hasMessageContaining("member 5 of cluster 7");
+      assertThat(files(null).hasMember()).isTrue();
+    }
+  }
+
+  @Test
+  void aStoreWithoutItsLogIsRefusedAndKept() throws IOException {
+    assertThatThrownBy(() -> start(files(directory.resolve("other"))))
+        .hasMessageContaining("no write-ahead log");
+    assertThat(files(null).hasMember()).isTrue();
+  }
+
+  @Test
+  void aWrongLogDirectoryCostsAMemberNeitherItsDataNorItsId() throws IOException {
+    files(null).save(Papers.ofMember(7, 5));
+
+    start(files(directory.resolve("other")));
+
+    assertThat(files(null).hasMember()).isTrue();
+    assertThat(files(null).read()).contains(Papers.ofMember(7, 5));
+  }
+
+  @Test
+  void anInterruptedDeletionIsCompleted() throws IOException {
+    files(null).save(withoutMember(CLUSTER));
+
+    start(files(null));
+
+    assertThat(files(null).hasMember()).isFalse();
+  }
+
+  @Test
+  void aMemberWhoseStartOutlastsTheInstanceIsClosed() throws IOException {
+    files(null).save(Papers.ofMember(7, 5));
+    final Pilot pilot = create(files(null));
+    whileStarting = pilot::close;
+
+    runTasks();
+
+    assertThat(isMemberClosed).isTrue();
+  }
+
+  private static Papers withoutMember(Charter cluster) {
+    return new Papers(9, false, cluster, Ballot.NONE, Motion.NONE);
+  }
+
+  private InstanceFiles files(@Nullable Path walDir) {
+    return new InstanceFiles(new FileDisk(), directory, walDir, FileSizes.DEFAULT);
+  }
+
+  private void start(InstanceFiles files) throws IOException {
+    create(files);
+    runTasks();
+  }
+
+  private Pilot create(InstanceFiles files) throws IOException {
+    return new Pilot(
+        new Profile(1, "a", "http://a:1", 3, true),
+        new Timing(1000),
+        files,
+        new FakeHost(),
+        new Pilot.Seams(new SystemClock(), new ManualThreads(), new Random(2)));
+  }
+
+  private void runTasks() {
+    while (!tasks.isEmpty()) {
+      tasks.remove().run();
+    }
+  }
+
+  /** Queues tasks, and drops timers. */
+  private final class ManualThreads implements Scheduler, SerialExecutor {
+    @Override
+    public SerialExecutor serial(String name) {
+      return this;
+    }
+
+    @Override
+    public void execute(Runnable task) {
+      tasks.add(task);
+    }
+
+    @Override
+    public Cancellable schedule(Duration delay, Runnable task) {
+      return () -> {};
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  private final class FakeHost implements Host, Host.Hosted {
+    @Override
+    public Hosted start(BiFunction<PeerIdentity, PeerNetwork, PeerNetwork> network)
+        throws IOException {
+      if (whileStarting == null) {
+        throw new IOException("this test runs no member");
+      }
+      whileStarting.run();
+      return this;
+    }
+
+    @Override
+    public Seeds resolve() {
+      return Seeds.NONE;
+    }
+
+    @Override
+    public CompletableFuture<Report> ask(String url, Report report, Duration timeout) {
+      return new CompletableFuture<>();
+    }
+
+    @Override
+    public void vacated() {}
+
+    @Override
+    public void changed(String obstacle, List<String> clientUrls) {}
+
+    @Override
+    public RunningMember member() {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public boolean isServing() {
+      return false;
+    }
+
+    @Override
+    public CompletableFuture<Void> stopped() {
+      return new CompletableFuture<>();
+    }
+
+    @Override
+    public void close() {
+      isMemberClosed = true;
+    }
+
+    @Override
+    public void kill() {}
+  }
+}
