@@ -26,6 +26,8 @@ final class ProposalQueue {
   private final ArrayDeque<Proposal> waiting = new ArrayDeque<>();
   private final ArrayDeque<Proposal> waitingConfigs = new ArrayDeque<>();
   private boolean hasWaited; // Callers may have given up meanwhile.
+  private boolean hasPassedOn;
+  private long lastPassedOnNanos;
 
   /**
    * @param isConnected whether a member is connected now
@@ -65,11 +67,23 @@ final class ProposalQueue {
       }
       for (int i = 0; i < batch; i++) {
         final Proposal proposal = waiting.remove();
+        hasPassedOn = true;
+        lastPassedOnNanos = proposal.startNanos();
         if (fate == ProposalStatus.TOO_MANY) {
           pending.refuse(proposal, EtcdError.REQUEST_TOO_MANY_REQUESTS);
         }
       }
     }
+  }
+
+  /** Whether the core has taken any command. */
+  boolean hasPassedOn() {
+    return hasPassedOn;
+  }
+
+  /** When the last command that the core has taken was started. */
+  long lastPassedOnNanos() {
+    return lastPassedOnNanos;
   }
 
   private boolean reachesLeader(RaftStatus status) {

@@ -77,6 +77,7 @@ public final class RaftLoop {
   private final SnapshotSender snapshotSender;
   private final LogCutter cutter;
   private final FirstElection firstElection;
+  private final FailOver failOver;
   private final Connections connections;
   private HardState hardState;
   private @Nullable ReceivedSnapshot offered;
@@ -129,6 +130,7 @@ public final class RaftLoop {
             opened.restored().snapshot().last().index(),
             synced -> inbox.task(() -> cut(synced)));
     this.firstElection = new FirstElection(core, peers::isConnected, options);
+    this.failOver = new FailOver(core, peers::isConnected, proposals, options);
     this.connections = new Connections(peers, core.status().memberId());
     this.tickNanos = clock.monotonicNanos();
     this.status = core.status();
@@ -192,6 +194,11 @@ public final class RaftLoop {
   /** Any thread. */
   public LeaderWatch leaders() {
     return leaders;
+  }
+
+  /** Any thread. */
+  public FailOver failOver() {
+    return failOver;
   }
 
   /** Any thread. */
@@ -290,6 +297,7 @@ public final class RaftLoop {
         () -> {
           inbox.runTasks();
           for (Inbox.Received received : inbox.takeMessages()) {
+            failOver.heard(received.from());
             relay.step(core, received.from(), received.message());
           }
           proposals.add(inbox.takeProposals());
@@ -324,6 +332,8 @@ public final class RaftLoop {
     noticeLateness(now);
     core.tick();
     firstElection.tick();
+    final long applied = apply.replica().appliedIndex();
+    failOver.tick(applied, before -> requests.commands().expire(before, this::lateness));
     leaders.tick(core.status());
     connections.tick(core.config().members(), now);
     reads.tick(core, now);
@@ -448,6 +458,7 @@ public final class RaftLoop {
         meter.leaderChanged();
       }
       leaderHasChanged = true;
+      failOver.leaderChanged(before.leader());
       reads.leaderIs(now);
       leaders.changed(now);
     }

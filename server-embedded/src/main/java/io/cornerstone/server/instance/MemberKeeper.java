@@ -152,6 +152,7 @@ final class MemberKeeper {
       how.accept(started);
       throw new IOException("the instance has stopped");
     }
+    started.member().failOverQuickly();
     var unused =
         started
             .stopped()

@@ -185,6 +185,11 @@ public final class RunningMember implements MemberApi {
             options.limits().memory()));
   }
 
+  /** Enables {@link io.cornerstone.server.consensus.FailOver}. */
+  public void failOverQuickly() {
+    parts.raft().failOver().enable();
+  }
+
   /** Returns the periodic work, to be started after {@link #start}. */
   public MemberMaintenance maintenance() {
     return new MemberMaintenance(local, hashCalls, parts.applyThread(), lifetimes);

@@ -216,6 +216,13 @@ public final class RaftCore {
     }
   }
 
+  /** Makes a follower forget its leader, as after a restart, so that it grants votes at once. */
+  public void forgetLeader() {
+    if (role.role() == Role.FOLLOWER && role.leader() != RoleState.NONE) {
+      becomeFollower(term, RoleState.NONE);
+    }
+  }
+
   /** Whether {@link #ready} would return any work. */
   public boolean hasReady() {
     role.flush();
