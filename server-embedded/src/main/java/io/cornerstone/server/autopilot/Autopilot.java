@@ -1,6 +1,6 @@
 package io.cornerstone.server.autopilot;
 
-import io.cornerstone.server.autopilot.Guidance.Standing;
+import io.cornerstone.server.autopilot.LeaderReply.Standing;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * The decisions of one instance. Not thread-safe.
  *
  * <pre>
- * empty   → standby  a charter is chosen, or another instance reports its cluster
- * standby → member   the charter or the leader lists its id; the leader makes it a voter later
+ * empty   → standby  the founders are chosen, or another instance reports its cluster
+ * standby → member   it is a founder, or the leader lists its id; the leader makes it a voter later
  * member  → standby  the leader reports that its id was removed; it continues under a new one
  * any     → left     it wants to leave, and its vote is passed on or nobody can take it
  * </pre>
@@ -37,17 +37,17 @@ public final class Autopilot {
   private final Map<String, Long> askedAt = new TreeMap<>(); // The calls in progress.
   private final Set<String> silent = new TreeSet<>(); // Those whose last call has failed.
 
-  private Papers papers;
+  private InstanceState state;
   private Seeds seeds = Seeds.NONE;
   private boolean isCreating;
   private Report.Condition condition = Report.Condition.IDLE;
-  private List<Seat> ownMembers = List.of();
-  private List<Seat> knownMembers = List.of();
-  private @Nullable Steward steward;
+  private List<MemberInfo> ownMembers = List.of();
+  private List<MemberInfo> knownMembers = List.of();
+  private @Nullable MembershipPlanner planner;
   private @Nullable String leaderUrl;
-  private @Nullable Guidance guidance;
-  private long guideId; // The leader that gave it.
-  private long guidedAt;
+  private @Nullable LeaderReply reply;
+  private long leaderId; // The leader that gave it.
+  private long repliedAt;
   private long quietUntil; // No complaint before, since the problem may still pass.
   private long ticks;
   private boolean isReturning; // It has started with the data of a member that is not removed.
@@ -57,26 +57,26 @@ public final class Autopilot {
   private boolean hasLeft;
 
   /**
-   * @param papers as they are on disk; if they are seated, the caller runs the member
+   * @param state as it is on disk; if it has a member, the caller runs that
    */
   public Autopilot(
       Profile self,
-      Papers papers,
+      InstanceState state,
       Timing timing,
       RandomGenerator random,
       Effects effects,
       long now) {
     this.self = self;
-    this.papers = papers;
+    this.state = state;
     this.timing = timing;
     this.random = random;
     this.effects = effects;
     this.contacts = new Contacts(timing);
     this.forming = new Forming(self, timing, random, now);
     this.notices = new Notices(timing, effects);
-    this.guidedAt = now;
+    this.repliedAt = now;
     this.quietUntil = now + timing.leaderless();
-    this.isReturning = papers.isSeated();
+    this.isReturning = state.isMember();
   }
 
   /** The configured addresses were resolved. */
@@ -89,11 +89,11 @@ public final class Autopilot {
    *
    * @param members empty if it does not run
    */
-  public void memberIs(Report.Condition state, boolean leads, List<Seat> members) {
-    condition = state;
+  public void memberIs(Report.Condition current, boolean leads, List<MemberInfo> members) {
+    condition = current;
     ownMembers = members;
     if (!leads) {
-      steward = null;
+      planner = null;
     }
     if (leaderUrl == null && !members.isEmpty()) {
       knownMembers = members;
@@ -104,22 +104,22 @@ public final class Autopilot {
   public void tick(long now) {
     ticks++;
     contacts.forgetOld(now);
-    final Report own = report(Motion.NONE, null);
+    final Report own = report(PaxosRequest.NONE, null);
     contacts.heard(own, now);
     contacts.answered(own.id(), now);
-    if (!papers.cluster().exists() && !isLeaving) {
-      forming.tick(papers, seeds, contacts.within(timing.fresh(), now), now);
-    } else if (Seat.contains(papers.cluster().founders(), papers.id())) {
-      create(papers.cluster());
+    if (!state.cluster().exists() && !isLeaving) {
+      forming.tick(state, seeds, contacts.within(timing.fresh(), now), now);
+    } else if (MemberInfo.contains(state.cluster().founders(), state.id())) {
+      create(state.cluster());
     }
-    final Guidance ownGuidance = guide(own, now);
-    if (ownGuidance != null) {
-      follow(self.url(), report(Motion.NONE, ownGuidance), ownGuidance, now);
+    final LeaderReply ownReply = replyTo(own, now);
+    if (ownReply != null) {
+      follow(self.url(), report(PaxosRequest.NONE, ownReply), ownReply, now);
     }
     askAround(now);
     if (isLeaving) {
       hasLeft |= isTiredOfWaiting(now);
-    } else if (now - guidedAt > timing.leaderless() && now - quietUntil > 0) {
+    } else if (now - repliedAt > timing.leaderless() && now - quietUntil > 0) {
       quietUntil = now + timing.dead();
       complain(now);
     }
@@ -128,8 +128,8 @@ public final class Autopilot {
   /** Answers the call of another instance. */
   public Report called(Report caller, long now) {
     hear(caller, now);
-    save(papers.after(caller.motion()));
-    return report(Motion.NONE, guide(caller, now));
+    save(state.after(caller.request()));
+    return report(PaxosRequest.NONE, replyTo(caller, now));
   }
 
   /**
@@ -146,8 +146,8 @@ public final class Autopilot {
       contacts.answered(answer.id(), sentAt);
       hear(answer, now);
     }
-    final Guidance told = answer == null ? null : answer.guidance();
-    if (answer != null && told != null && answer.clusterId() == papers.cluster().clusterId()) {
+    final LeaderReply told = answer == null ? null : answer.reply();
+    if (answer != null && told != null && answer.clusterId() == state.cluster().clusterId()) {
       if (isRival(answer, now)) {
         notices.rival(answer, now);
       } else {
@@ -156,10 +156,12 @@ public final class Autopilot {
     } else if (url.equals(leaderUrl)) {
       leaderUrl = null;
     }
-    if (!papers.cluster().exists()) {
-      final Motion before = forming.motion();
-      forming.answered(url, question.motion(), answer, now).ifPresent(chosen -> enter(chosen, now));
-      if (forming.motion().charter().exists() && !forming.motion().equals(before)) {
+    if (!state.cluster().exists()) {
+      final PaxosRequest before = forming.request();
+      forming
+          .answered(url, question.request(), answer, now)
+          .ifPresent(chosen -> enter(chosen, now));
+      if (forming.request().bootstrap().exists() && !forming.request().equals(before)) {
         askAround(now);
       }
     }
@@ -168,8 +170,8 @@ public final class Autopilot {
   /** The end of {@link Effects#create}. */
   public void created(long memberId, boolean hasSucceeded) {
     isCreating = false;
-    if (hasSucceeded && memberId == papers.id()) {
-      save(papers.seated());
+    if (hasSucceeded && memberId == state.id()) {
+      save(state.asMember());
       effects.run();
     }
   }
@@ -180,10 +182,10 @@ public final class Autopilot {
    * @return the change to make now
    */
   public Optional<Change> leads(LeaderView view, long now) {
-    Steward current = steward;
+    MembershipPlanner current = planner;
     if (current == null || current.term() != view.term()) {
-      current = new Steward(papers.id(), self.voters(), timing, contacts, view);
-      steward = current;
+      current = new MembershipPlanner(state.id(), self.voters(), timing, contacts, view);
+      planner = current;
     }
     current.observe(view, now);
     return current.decide();
@@ -194,7 +196,7 @@ public final class Autopilot {
     if (!isLeaving) {
       isLeaving = true;
       leavingSince = now;
-      hasLeft = !papers.cluster().exists();
+      hasLeft = !state.cluster().exists();
       tick(now);
     }
   }
@@ -209,10 +211,10 @@ public final class Autopilot {
     if (isLeaving) {
       return "the instance is leaving";
     }
-    if (!papers.cluster().exists()) {
+    if (!state.cluster().exists()) {
       return "there is no cluster yet";
     }
-    if (guidance == null || now - guidedAt > timing.leaderless()) {
+    if (reply == null || now - repliedAt > timing.leaderless()) {
       return "the cluster has no leader";
     }
     return wasReady ? "" : "the cluster does not have all its voters yet";
@@ -220,14 +222,14 @@ public final class Autopilot {
 
   /** Returns the URLs that clients should use; empty before the first contact with a leader. */
   public List<String> clientUrls() {
-    return guidance == null ? List.of() : guidance.clientUrls();
+    return reply == null ? List.of() : reply.clientUrls();
   }
 
   /** Returns where the members were heard lately, which the cluster may not have registered. */
   public Map<Long, String> addresses(long now) {
     final Map<Long, String> urls = new TreeMap<>();
     for (Report report : contacts.within(timing.dead(), now)) {
-      if (report.papers().isSeated() && report.clusterId() == papers.cluster().clusterId()) {
+      if (report.state().isMember() && report.clusterId() == state.cluster().clusterId()) {
         urls.put(report.id(), report.url());
       }
     }
@@ -238,58 +240,58 @@ public final class Autopilot {
     if (other.profile().run() != self.run()) {
       contacts.heard(other, now);
     }
-    if (!other.papers().cluster().exists()) {
-      forming.saw(other.papers().promised(), now);
-      forming.saw(other.motion().ballot(), now);
-    } else if (!papers.cluster().exists()) {
-      enter(other.papers().cluster(), now);
-    } else if (other.clusterId() != papers.cluster().clusterId()) {
-      notices.foreignCluster(papers.cluster().clusterId(), other);
-    } else if (guidance == null && ownMembers.isEmpty() && !other.members().isEmpty()) {
+    if (!other.state().cluster().exists()) {
+      forming.saw(other.state().promised(), now);
+      forming.saw(other.request().ballot(), now);
+    } else if (!state.cluster().exists()) {
+      enter(other.state().cluster(), now);
+    } else if (other.clusterId() != state.cluster().clusterId()) {
+      notices.foreignCluster(state.cluster().clusterId(), other);
+    } else if (reply == null && ownMembers.isEmpty() && !other.members().isEmpty()) {
       knownMembers = other.members();
     }
   }
 
-  private void enter(Charter charter, long now) {
-    save(papers.in(charter));
+  private void enter(BootstrapConfig bootstrap, long now) {
+    save(state.in(bootstrap));
     quietUntil = now + timing.dead();
-    effects.inform("the instance belongs to cluster %x".formatted(charter.clusterId()));
-    if (Seat.contains(charter.founders(), papers.id())) {
-      create(charter);
+    effects.inform("the instance belongs to cluster %x".formatted(bootstrap.clusterId()));
+    if (MemberInfo.contains(bootstrap.founders(), state.id())) {
+      create(bootstrap);
     }
   }
 
-  private @Nullable Guidance guide(Report asker, long now) {
-    final Steward current = steward;
+  private @Nullable LeaderReply replyTo(Report asker, long now) {
+    final MembershipPlanner current = planner;
     return current != null
             && current.isCurrent(now)
-            && asker.clusterId() == papers.cluster().clusterId()
-        ? current.guide(asker, now)
+            && asker.clusterId() == state.cluster().clusterId()
+        ? current.replyTo(asker, now)
         : null;
   }
 
   /**
-   * Whether a leader contradicts the one that still guides this instance. A new cluster that was
+   * Whether a leader contradicts the one that still answers this instance. A new cluster that was
    * forced while the old one runs has its id, and would have it delete its data.
    */
   private boolean isRival(Report leader, long now) {
-    if (leader.id() == papers.id()) {
+    if (leader.id() == state.id()) {
       return false;
     }
-    return (steward != null && steward.isCurrent(now))
-        || (guidance != null
-            && now - guidedAt <= timing.leaderless()
-            && !Seat.contains(leader.members(), guideId));
+    return (planner != null && planner.isCurrent(now))
+        || (reply != null
+            && now - repliedAt <= timing.leaderless()
+            && !MemberInfo.contains(leader.members(), leaderId));
   }
 
-  private void follow(String url, Report leader, Guidance told, long now) {
+  private void follow(String url, Report leader, LeaderReply told, long now) {
     leaderUrl = url;
     knownMembers = leader.members();
-    guidance = told;
-    guideId = leader.id();
-    guidedAt = now;
+    reply = told;
+    leaderId = leader.id();
+    repliedAt = now;
     notices.leaderFound();
-    if (told.about() != papers.id()) {
+    if (told.about() != state.id()) {
       return;
     }
     final Standing standing = told.standing();
@@ -297,41 +299,41 @@ public final class Autopilot {
     hasLeft |= isLeaving && (standing == Standing.DISMISSED || standing == Standing.REMOVED);
     if (standing == Standing.REMOVED) {
       // Only a leader's word counts: until there is one, this member's vote may be needed.
-      effects.inform("member %x was removed; its data is deleted".formatted(papers.id()));
-      save(papers.renewed(random));
+      effects.inform("member %x was removed; its data is deleted".formatted(state.id()));
+      save(state.renewed(random));
       isReturning = false;
       effects.discard();
-    } else if (Seat.contains(leader.members(), papers.id())) {
-      create(new Charter(papers.cluster().clusterId(), told.founders()));
+    } else if (MemberInfo.contains(leader.members(), state.id())) {
+      create(new BootstrapConfig(state.cluster().clusterId(), told.founders()));
     }
   }
 
-  private void create(Charter charter) {
-    if (!papers.isSeated() && !isCreating && !isLeaving) {
+  private void create(BootstrapConfig bootstrap) {
+    if (!state.isMember() && !isCreating && !isLeaving) {
       isCreating = true;
-      effects.create(papers.id(), charter);
+      effects.create(state.id(), bootstrap);
     }
   }
 
   private void askAround(long now) {
     final Set<String> urls = new TreeSet<>(seeds.urls());
-    knownMembers.forEach(seat -> urls.addAll(seat.peerUrls()));
+    knownMembers.forEach(member -> urls.addAll(member.peerUrls()));
     for (Report report : contacts.within(timing.dead(), now)) {
       urls.add(report.url());
-      if (leaderUrl == null && report.clusterId() == papers.cluster().clusterId()) {
-        report.members().forEach(seat -> urls.addAll(seat.peerUrls()));
+      if (leaderUrl == null && report.clusterId() == state.cluster().clusterId()) {
+        report.members().forEach(member -> urls.addAll(member.peerUrls()));
       }
     }
     silent.retainAll(urls);
     final String leader = leaderUrl;
-    if (leader == null || now - guidedAt > timing.election() / 2) {
+    if (leader == null || now - repliedAt > timing.election() / 2) {
       urls.forEach(url -> ask(url, now));
       return;
     }
-    if (!leader.equals(self.url()) || steward == null) {
+    if (!leader.equals(self.url()) || planner == null) {
       ask(leader, now);
     } else { // A newcomer is ready once all voters have answered.
-      Seat.voters(ownMembers).stream()
+      MemberInfo.voters(ownMembers).stream()
           .filter(voter -> !contacts.ranAfterAll(voter.id()))
           .forEach(voter -> voter.peerUrls().forEach(url -> ask(url, now)));
     }
@@ -342,27 +344,27 @@ public final class Autopilot {
 
   private void ask(String url, long now) {
     if (!askedAt.containsKey(url)) {
-      final Motion motion = papers.cluster().exists() ? Motion.NONE : forming.motion();
+      final PaxosRequest request = state.cluster().exists() ? PaxosRequest.NONE : forming.request();
       // First on its own disk, so that it never uses a ballot twice.
-      save(papers.after(motion));
+      save(state.after(request));
       askedAt.put(url, now);
-      effects.ask(url, report(motion, null));
+      effects.ask(url, report(request, null));
     }
   }
 
   private boolean isTiredOfWaiting(long now) {
     final long patience =
-        guidance != null && guidance.hasSuccessor() && papers.isSeated()
+        reply != null && reply.hasSuccessor() && state.isMember()
             ? timing.leaderless()
             : 3 * timing.tick();
     return now - leavingSince > timing.leave()
-        || (now - leavingSince > patience && now - guidedAt > patience);
+        || (now - leavingSince > patience && now - repliedAt > patience);
   }
 
   private void complain(long now) {
-    if (papers.cluster().exists()) {
+    if (state.cluster().exists()) {
       notices.noLeader(
-          Seat.voters(knownMembers),
+          MemberInfo.voters(knownMembers),
           voter -> contacts.fresh(voter.id(), now).filter(r -> !r.members().isEmpty()).isPresent());
     } else {
       final int candidates = forming.candidates(contacts.within(timing.fresh(), now)).size();
@@ -370,14 +372,14 @@ public final class Autopilot {
     }
   }
 
-  private Report report(Motion motion, @Nullable Guidance told) {
-    return new Report(self, papers, condition, isLeaving, ownMembers, motion, told);
+  private Report report(PaxosRequest request, @Nullable LeaderReply told) {
+    return new Report(self, state, condition, isLeaving, ownMembers, request, told);
   }
 
-  private void save(Papers next) {
-    if (!next.equals(papers)) {
+  private void save(InstanceState next) {
+    if (!next.equals(state)) {
       effects.save(next);
-      papers = next;
+      state = next;
     }
   }
 }

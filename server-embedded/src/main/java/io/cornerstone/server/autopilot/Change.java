@@ -23,7 +23,7 @@ public record Change(Kind kind, long memberId, List<String> peerUrls) {
     peerUrls = List.copyOf(peerUrls);
   }
 
-  static Change of(Kind kind, Seat seat) {
-    return new Change(kind, seat.id(), List.of());
+  static Change of(Kind kind, MemberInfo member) {
+    return new Change(kind, member.id(), List.of());
   }
 }

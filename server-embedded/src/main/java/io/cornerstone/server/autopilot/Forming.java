@@ -11,8 +11,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The proposer of single-decree Paxos, whose value is the {@link Charter}. The acceptors are the
- * instances at the seeds; {@link Papers#after} has their rule.
+ * The proposer of single-decree Paxos, whose value is the {@link BootstrapConfig}. The acceptors
+ * are the instances at the seeds; {@link InstanceState#after} has their rule.
  *
  * <pre>
  * idle      → preparing  enough empty instances are there, and no rival was seen lately
@@ -30,7 +30,7 @@ final class Forming {
   private final Set<String> awaited = new TreeSet<>();
   private final Map<String, Report> promises = new TreeMap<>();
   private final Map<String, Long> acceptances = new TreeMap<>();
-  private Motion motion = Motion.NONE;
+  private PaxosRequest request = PaxosRequest.NONE;
   private Seeds acceptors = Seeds.NONE;
   private long highestRound;
   private long until; // The end of the attempt, or of the pause before the next one.
@@ -43,8 +43,8 @@ final class Forming {
   }
 
   /** Returns what the others are asked to vote on. */
-  Motion motion() {
-    return motion;
+  PaxosRequest request() {
+    return request;
   }
 
   /** Returns the instances that could be founders. */
@@ -60,15 +60,15 @@ final class Forming {
   }
 
   /** Begins an attempt, or gives one up. */
-  void tick(Papers own, Seeds seeds, List<Report> present, long now) {
+  void tick(InstanceState own, Seeds seeds, List<Report> present, long now) {
     if (now - until < 0) {
       return;
     }
-    if (!motion.equals(Motion.NONE)) {
+    if (!request.equals(PaxosRequest.NONE)) {
       pause(now);
     } else if (self.mayForm() && candidates(present).size() >= self.voters()) {
       highestRound = Math.max(highestRound, own.promised().round()) + 1;
-      motion = new Motion(new Ballot(highestRound, own.id()), Charter.NONE);
+      request = new PaxosRequest(new Ballot(highestRound, own.id()), BootstrapConfig.NONE);
       acceptors = seeds;
       awaited.clear();
       awaited.addAll(seeds.urls());
@@ -82,9 +82,9 @@ final class Forming {
   /** Gives way to a proposer with a higher ballot. */
   void saw(Ballot ballot, long now) {
     final boolean isBeaten =
-        motion.equals(Motion.NONE)
+        request.equals(PaxosRequest.NONE)
             ? ballot.round() > highestRound
-            : ballot.isAbove(motion.ballot());
+            : ballot.isAbove(request.ballot());
     highestRound = Math.max(highestRound, ballot.round());
     if (isBeaten) {
       pause(now);
@@ -93,7 +93,7 @@ final class Forming {
   }
 
   private void pause(long now) {
-    motion = Motion.NONE;
+    request = PaxosRequest.NONE;
     until = now + timing.election() / 2 + random.nextLong(timing.election());
   }
 
@@ -101,15 +101,16 @@ final class Forming {
    * Counts a vote.
    *
    * @param answer null if the instance did not answer
-   * @return the charter if it is chosen now
+   * @return the configuration if it is chosen now
    */
-  Optional<Charter> answered(String url, Motion asked, @Nullable Report answer, long now) {
-    if (motion.equals(Motion.NONE) || !asked.equals(motion)) {
+  Optional<BootstrapConfig> answered(
+      String url, PaxosRequest asked, @Nullable Report answer, long now) {
+    if (request.equals(PaxosRequest.NONE) || !asked.equals(request)) {
       return Optional.empty();
     }
-    if (!motion.charter().exists()) {
+    if (!request.bootstrap().exists()) {
       awaited.remove(url);
-      if (answer != null && answer.papers().promised().equals(motion.ballot())) {
+      if (answer != null && answer.state().promised().equals(request.ballot())) {
         promises.put(url, answer);
       }
       if (awaited.isEmpty()) {
@@ -122,18 +123,18 @@ final class Forming {
     if (answer != null
         && promise != null
         && promise.id() == answer.id()
-        && answer.papers().accepted().equals(motion)) {
+        && answer.state().accepted().equals(request)) {
       acceptances.put(url, answer.id());
     }
-    return acceptors.isQuorum(acceptances) ? Optional.of(motion.charter()) : Optional.empty();
+    return acceptors.isQuorum(acceptances) ? Optional.of(request.bootstrap()) : Optional.empty();
   }
 
   private void propose(long now) {
     final Map<String, Long> votes = new TreeMap<>();
-    Motion latest = Motion.NONE;
+    PaxosRequest latest = PaxosRequest.NONE;
     for (Map.Entry<String, Report> promise : promises.entrySet()) {
       votes.put(promise.getKey(), promise.getValue().id());
-      final Motion accepted = promise.getValue().papers().accepted();
+      final PaxosRequest accepted = promise.getValue().state().accepted();
       if (accepted.ballot().isAbove(latest.ballot())) {
         latest = accepted;
       }
@@ -143,17 +144,19 @@ final class Forming {
       pause(now);
       return;
     }
-    // An accepted charter may have been chosen already.
-    final Charter charter = latest.charter().exists() ? latest.charter() : charter(candidates);
-    motion = new Motion(motion.ballot(), charter);
+    // An accepted configuration may have been chosen already.
+    final BootstrapConfig bootstrap =
+        latest.bootstrap().exists() ? latest.bootstrap() : bootstrap(candidates);
+    request = new PaxosRequest(request.ballot(), bootstrap);
   }
 
-  private Charter charter(List<Report> candidates) {
-    return new Charter(
-        Papers.newId(random),
+  private BootstrapConfig bootstrap(List<Report> candidates) {
+    return new BootstrapConfig(
+        InstanceState.newId(random),
         candidates.stream()
             .limit(self.voters())
-            .map(c -> new Seat(c.id(), c.profile().name(), List.of(c.url()), List.of(), false))
+            .map(
+                c -> new MemberInfo(c.id(), c.profile().name(), List.of(c.url()), List.of(), false))
             .toList());
   }
 }

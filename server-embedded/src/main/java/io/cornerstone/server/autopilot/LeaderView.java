@@ -13,7 +13,7 @@ import java.util.Set;
 public record LeaderView(
     long term,
     long commitIndex,
-    List<Seat> members,
-    List<Seat> founders,
+    List<MemberInfo> members,
+    List<MemberInfo> founders,
     Set<Long> removed,
     Map<Long, Long> matchIndexes) {}

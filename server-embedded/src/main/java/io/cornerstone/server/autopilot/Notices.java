@@ -62,11 +62,11 @@ final class Notices {
             : "no cluster to join yet; " + addresses);
   }
 
-  void noLeader(List<Seat> voters, Predicate<Seat> isPresent) {
+  void noLeader(List<MemberInfo> voters, Predicate<MemberInfo> isPresent) {
     final List<String> missing =
         voters.stream()
             .filter(isPresent.negate())
-            .map(seat -> "%s (%x)".formatted(seat.name(), seat.id()))
+            .map(member -> "%s (%x)".formatted(member.name(), member.id()))
             .toList();
     if (voters.size() - missing.size() > voters.size() / 2) {
       report("no leader, although a majority of the voters answers: writes are refused");

@@ -8,17 +8,17 @@ import org.jspecify.annotations.Nullable;
  * called instance.
  *
  * @param members as its member has applied them; empty without a member
- * @param motion what the caller asks a vote on
- * @param guidance the answer of a leader to an instance of its cluster; else null
+ * @param request what the caller asks a vote on
+ * @param reply the answer of a leader to an instance of its cluster; else null
  */
 public record Report(
     Profile profile,
-    Papers papers,
+    InstanceState state,
     Condition condition,
     boolean isLeaving,
-    List<Seat> members,
-    Motion motion,
-    @Nullable Guidance guidance) {
+    List<MemberInfo> members,
+    PaxosRequest request,
+    @Nullable LeaderReply reply) {
   public Report {
     members = List.copyOf(members);
   }
@@ -37,11 +37,11 @@ public record Report(
   }
 
   long id() {
-    return papers.id();
+    return state.id();
   }
 
   long clusterId() {
-    return papers.cluster().clusterId();
+    return state.cluster().clusterId();
   }
 
   String url() {

@@ -24,10 +24,10 @@ import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.env.SystemClock;
 import io.cornerstone.server.env.ThreadScheduler;
 import io.cornerstone.server.http.SharedPort;
+import io.cornerstone.server.instance.AutopilotLoop;
 import io.cornerstone.server.instance.Host;
 import io.cornerstone.server.instance.Housekeeping;
 import io.cornerstone.server.instance.InstanceFiles;
-import io.cornerstone.server.instance.Pilot;
 import io.cornerstone.server.instance.SeedLookup;
 import io.cornerstone.server.member.RunningMember;
 import io.cornerstone.server.peer.EventLoops;
@@ -66,7 +66,7 @@ public final class InstanceRun {
   private final Timing timing;
   private final ServerConfig config;
   private final Port peerPort;
-  private final Pilot pilot;
+  private final AutopilotLoop loop;
   private final ServerServiceDefinition reports;
   private volatile String obstacle = "the instance is starting";
   private volatile List<String> clientUrls = List.of();
@@ -98,14 +98,14 @@ public final class InstanceRun {
       opened.push(calls::close);
       opened.push(names::close); // First, or a lookup could connect on event loops that have ended.
       final SecureRandom random = new SecureRandom();
-      pilot =
-          new Pilot(
+      loop =
+          new AutopilotLoop(
               new Profile(
                   random.nextLong(), config.name(), peerUrl(), join.voters(), !join.isJoinOnly()),
               timing,
               files,
               new Sockets(plan.lookup(), calls, vacant),
-              new Pilot.Seams(new SystemClock(), scheduler, random));
+              new AutopilotLoop.Seams(new SystemClock(), scheduler, random));
       keepHouse(files.disk(), scheduler.serial("upkeep-" + config.name()));
     } catch (IOException | RuntimeException e) {
       opened.close();
@@ -137,7 +137,7 @@ public final class InstanceRun {
           join.addresses(),
           join.voters());
       run.peerPort.open();
-      run.pilot.start();
+      run.loop.start();
       return run;
     } catch (IOException e) {
       throw new ServerStartException(
@@ -190,7 +190,7 @@ public final class InstanceRun {
 
   private void keepHouse(Disk disk, SerialExecutor thread) {
     final Housekeeping housekeeping =
-        new Housekeeping(pilot::member, disk, new SystemClock(), thread);
+        new Housekeeping(loop::member, disk, new SystemClock(), thread);
     thread.execute(housekeeping::defragment);
     join.snapshotDir()
         .ifPresent(
@@ -198,7 +198,7 @@ public final class InstanceRun {
   }
 
   private CompletableFuture<Report> called(Report caller) {
-    return pilot.called(caller);
+    return loop.called(caller);
   }
 
   private String peerUrl() {
@@ -244,27 +244,27 @@ public final class InstanceRun {
       return;
     }
     try {
-      pilot.leave().get(timing.leave() + timing.answer(), TimeUnit.NANOSECONDS);
+      loop.leave().get(timing.leave() + timing.answer(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
       log.warn("the vote was not passed on: name={}", config.name());
     }
-    end(pilot::close);
+    end(loop::close);
   }
 
   /** Stops like a crash of the process. Idempotent. */
   public synchronized void kill() {
     if (!hasEnded) {
       peerPort.closeNow();
-      end(pilot::kill);
+      end(loop::kill);
     }
   }
 
-  private void end(Runnable stopPilot) {
+  private void end(Runnable stopLoop) {
     hasEnded = true;
     try (opened) {
-      stopPilot.run();
+      stopLoop.run();
     } finally {
       served = null;
       obstacle = "the instance has stopped";

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
-/** What a {@link Pilot} needs of its process: the network, and a way to run a member. */
+/** What a {@link AutopilotLoop} needs of its process: the network, and a way to run a member. */
 public interface Host {
   /** A started member. */
   interface Hosted {

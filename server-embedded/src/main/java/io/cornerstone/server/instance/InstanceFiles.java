@@ -1,7 +1,7 @@
 package io.cornerstone.server.instance;
 
-import io.cornerstone.server.autopilot.Charter;
-import io.cornerstone.server.autopilot.Papers;
+import io.cornerstone.server.autopilot.BootstrapConfig;
+import io.cornerstone.server.autopilot.InstanceState;
 import io.cornerstone.server.datadir.DataDirectory;
 import io.cornerstone.server.datadir.FileSizes;
 import io.cornerstone.server.datadir.InitialCluster;
@@ -16,7 +16,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data directory of an instance: its papers in the file {@code instance}, and the data of its
+ * The data directory of an instance: its state in the file {@code instance}, and the data of its
  * member, if it has one. The file is {@link ReportCodec}'s bytes and their CRC-32C.
  *
  * @param walDir the directory of the member's log; null if it is in {@code dataDir}
@@ -28,8 +28,8 @@ public record InstanceFiles(Disk disk, Path dataDir, @Nullable Path walDir, File
     return disk.lock(dataDir.resolve("instance.lock"));
   }
 
-  /** Returns empty if no papers were saved here. */
-  public Optional<Papers> read() throws IOException {
+  /** Returns empty if no state was saved here. */
+  public Optional<InstanceState> read() throws IOException {
     final Path path = dataDir.resolve("instance");
     if (!disk.exists(path)) {
       return Optional.empty();
@@ -42,15 +42,15 @@ public record InstanceFiles(Disk disk, Path dataDir, @Nullable Path walDir, File
       if (length < 0 || bytes.getInt(length) != checksum(bytes.array(), length)) {
         throw new IOException("it is damaged");
       }
-      return Optional.of(ReportCodec.papers(bytes.array()));
+      return Optional.of(ReportCodec.state(bytes.array()));
     } catch (IOException e) {
       throw new IOException("cannot read " + path + ": " + e.getMessage(), e);
     }
   }
 
-  /** Replaces the papers; atomic, and durable on return. */
-  void save(Papers papers) throws IOException {
-    final byte[] content = ReportCodec.encode(papers);
+  /** Replaces the state; atomic, and durable on return. */
+  void save(InstanceState state) throws IOException {
+    final byte[] content = ReportCodec.encode(state);
     final ByteBuffer bytes = ByteBuffer.allocate(content.length + Integer.BYTES);
     bytes.put(content).putInt(checksum(content, content.length)).flip();
     final Path unfinished = dataDir.resolve("instance.incoming");
@@ -81,24 +81,23 @@ public record InstanceFiles(Disk disk, Path dataDir, @Nullable Path walDir, File
   }
 
   /**
-   * Refuses a member that the instance with these papers has not created, such as a restored one or
+   * Refuses a member that the instance with this state has not created, such as a restored one or
    * that of a server that ran in this directory. The instance would delete it sooner or later.
    */
-  void checkOwner(Papers papers) throws IOException {
+  void checkOwner(InstanceState state) throws IOException {
     final Optional<Wal.Metadata> found;
     try {
       found = Wal.owner(disk, walDir == null ? dataDir.resolve("member").resolve("wal") : walDir);
     } catch (Wal.DamagedException e) {
-      if (papers.isSeated()) {
+      if (state.isMember()) {
         return; // The member cannot start, and the leader replaces it.
       }
       throw e;
     }
-    // Without a seat, a member of its own cluster is left from a crash while it was created or
-    // deleted.
+    // A crash while a member is created or deleted can leave one of its own cluster behind.
     if (found.isPresent()
-        && (found.get().clusterId() != papers.cluster().clusterId()
-            || (papers.isSeated() && found.get().memberId() != papers.id()))) {
+        && (found.get().clusterId() != state.cluster().clusterId()
+            || (state.isMember() && found.get().memberId() != state.id()))) {
       throw new IOException(
           ("data directory %s holds member %x of cluster %x, which this instance did not create:"
                   + " delete the file \"instance\" to run that member, or the directory to drop it")
@@ -107,13 +106,13 @@ public record InstanceFiles(Disk disk, Path dataDir, @Nullable Path walDir, File
   }
 
   /** Creates the data of a member, in place of any that an earlier one has left. */
-  void createMember(long memberId, Charter charter) throws IOException {
+  void createMember(long memberId, BootstrapConfig bootstrap) throws IOException {
     deleteMember();
     try (DataDirectory directory = lockMember()) {
       directory.create(
           new InitialCluster(
-              new Wal.Metadata(charter.clusterId(), memberId),
-              charter.founders().stream().map(Seats::member).toList()));
+              new Wal.Metadata(bootstrap.clusterId(), memberId),
+              bootstrap.founders().stream().map(MembershipAdapter::member).toList()));
     }
   }
 

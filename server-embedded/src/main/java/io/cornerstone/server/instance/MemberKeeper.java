@@ -1,6 +1,6 @@
 package io.cornerstone.server.instance;
 
-import io.cornerstone.server.autopilot.Charter;
+import io.cornerstone.server.autopilot.BootstrapConfig;
 import io.cornerstone.server.autopilot.Profile;
 import io.cornerstone.server.autopilot.Report;
 import io.cornerstone.server.env.SerialExecutor;
@@ -76,11 +76,11 @@ final class MemberKeeper {
     return start();
   }
 
-  void create(long memberId, Charter charter, Consumer<Boolean> then) {
+  void create(long memberId, BootstrapConfig bootstrap, Consumer<Boolean> then) {
     thread.execute(
         () -> {
           try {
-            files.createMember(memberId, charter);
+            files.createMember(memberId, bootstrap);
             then.accept(true);
           } catch (IOException | RuntimeException e) {
             report("cannot create the data of a member", e);

@@ -1,13 +1,13 @@
 package io.cornerstone.server.instance;
 
 import io.cornerstone.server.autopilot.Ballot;
-import io.cornerstone.server.autopilot.Charter;
-import io.cornerstone.server.autopilot.Guidance;
-import io.cornerstone.server.autopilot.Motion;
-import io.cornerstone.server.autopilot.Papers;
+import io.cornerstone.server.autopilot.BootstrapConfig;
+import io.cornerstone.server.autopilot.InstanceState;
+import io.cornerstone.server.autopilot.LeaderReply;
+import io.cornerstone.server.autopilot.MemberInfo;
+import io.cornerstone.server.autopilot.PaxosRequest;
 import io.cornerstone.server.autopilot.Profile;
 import io.cornerstone.server.autopilot.Report;
-import io.cornerstone.server.autopilot.Seat;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -19,7 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The bytes of reports and papers: the fields in the order of their records, as {@link
+ * The bytes of reports and instance states: the fields in the order of their records, as {@link
  * DataOutputStream} writes them, and lists after their length. Readers of a report ignore bytes
  * after its end, so that later programs can add fields.
  */
@@ -40,8 +40,8 @@ public final class ReportCodec {
     return bytes(report, ReportCodec::writeReport);
   }
 
-  static byte[] encode(Papers papers) {
-    return bytes(papers, ReportCodec::writePapers);
+  static byte[] encode(InstanceState state) {
+    return bytes(state, ReportCodec::writeState);
   }
 
   /**
@@ -51,16 +51,16 @@ public final class ReportCodec {
     final DataInputStream in = opened(bytes);
     return new Report(
         new Profile(in.readLong(), in.readUTF(), in.readUTF(), in.readInt(), in.readBoolean()),
-        readPapers(in),
+        readState(in),
         readEnum(in, Report.Condition.values()),
         in.readBoolean(),
-        readList(in, ReportCodec::readSeat),
-        readMotion(in),
-        in.readBoolean() ? readGuidance(in) : null);
+        readList(in, ReportCodec::readMember),
+        readRequest(in),
+        in.readBoolean() ? readReply(in) : null);
   }
 
-  static Papers papers(byte[] bytes) throws IOException {
-    return readPapers(opened(bytes));
+  static InstanceState state(byte[] bytes) throws IOException {
+    return readState(opened(bytes));
   }
 
   private static <T> byte[] bytes(T value, Writer<T> writer) {
@@ -92,51 +92,51 @@ public final class ReportCodec {
     out.writeUTF(profile.url());
     out.writeInt(profile.voters());
     out.writeBoolean(profile.mayForm());
-    writePapers(out, report.papers());
+    writeState(out, report.state());
     writeEnum(out, report.condition(), Report.Condition.values());
     out.writeBoolean(report.isLeaving());
-    writeList(out, report.members(), ReportCodec::writeSeat);
-    writeMotion(out, report.motion());
-    final Guidance guidance = report.guidance();
-    out.writeBoolean(guidance != null);
-    if (guidance != null) {
-      out.writeLong(guidance.about());
-      writeEnum(out, guidance.standing(), Guidance.Standing.values());
-      writeList(out, guidance.founders(), ReportCodec::writeSeat);
-      writeList(out, guidance.clientUrls(), DataOutputStream::writeUTF);
-      out.writeBoolean(guidance.hasSuccessor());
+    writeList(out, report.members(), ReportCodec::writeMember);
+    writeRequest(out, report.request());
+    final LeaderReply reply = report.reply();
+    out.writeBoolean(reply != null);
+    if (reply != null) {
+      out.writeLong(reply.about());
+      writeEnum(out, reply.standing(), LeaderReply.Standing.values());
+      writeList(out, reply.founders(), ReportCodec::writeMember);
+      writeList(out, reply.clientUrls(), DataOutputStream::writeUTF);
+      out.writeBoolean(reply.hasSuccessor());
     }
   }
 
-  private static Guidance readGuidance(DataInputStream in) throws IOException {
-    return new Guidance(
+  private static LeaderReply readReply(DataInputStream in) throws IOException {
+    return new LeaderReply(
         in.readLong(),
-        readEnum(in, Guidance.Standing.values()),
-        readList(in, ReportCodec::readSeat),
+        readEnum(in, LeaderReply.Standing.values()),
+        readList(in, ReportCodec::readMember),
         readTexts(in),
         in.readBoolean());
   }
 
-  private static void writePapers(DataOutputStream out, Papers papers) throws IOException {
-    out.writeLong(papers.id());
-    out.writeBoolean(papers.isSeated());
-    writeCharter(out, papers.cluster());
-    writeBallot(out, papers.promised());
-    writeMotion(out, papers.accepted());
+  private static void writeState(DataOutputStream out, InstanceState state) throws IOException {
+    out.writeLong(state.id());
+    out.writeBoolean(state.isMember());
+    writeBootstrap(out, state.cluster());
+    writeBallot(out, state.promised());
+    writeRequest(out, state.accepted());
   }
 
-  private static Papers readPapers(DataInputStream in) throws IOException {
-    return new Papers(
-        in.readLong(), in.readBoolean(), readCharter(in), readBallot(in), readMotion(in));
+  private static InstanceState readState(DataInputStream in) throws IOException {
+    return new InstanceState(
+        in.readLong(), in.readBoolean(), readBootstrap(in), readBallot(in), readRequest(in));
   }
 
-  private static void writeMotion(DataOutputStream out, Motion motion) throws IOException {
-    writeBallot(out, motion.ballot());
-    writeCharter(out, motion.charter());
+  private static void writeRequest(DataOutputStream out, PaxosRequest request) throws IOException {
+    writeBallot(out, request.ballot());
+    writeBootstrap(out, request.bootstrap());
   }
 
-  private static Motion readMotion(DataInputStream in) throws IOException {
-    return new Motion(readBallot(in), readCharter(in));
+  private static PaxosRequest readRequest(DataInputStream in) throws IOException {
+    return new PaxosRequest(readBallot(in), readBootstrap(in));
   }
 
   private static void writeBallot(DataOutputStream out, Ballot ballot) throws IOException {
@@ -148,25 +148,27 @@ public final class ReportCodec {
     return new Ballot(in.readLong(), in.readLong());
   }
 
-  private static void writeCharter(DataOutputStream out, Charter charter) throws IOException {
-    out.writeLong(charter.clusterId());
-    writeList(out, charter.founders(), ReportCodec::writeSeat);
+  private static void writeBootstrap(DataOutputStream out, BootstrapConfig bootstrap)
+      throws IOException {
+    out.writeLong(bootstrap.clusterId());
+    writeList(out, bootstrap.founders(), ReportCodec::writeMember);
   }
 
-  private static Charter readCharter(DataInputStream in) throws IOException {
-    return new Charter(in.readLong(), readList(in, ReportCodec::readSeat));
+  private static BootstrapConfig readBootstrap(DataInputStream in) throws IOException {
+    return new BootstrapConfig(in.readLong(), readList(in, ReportCodec::readMember));
   }
 
-  private static void writeSeat(DataOutputStream out, Seat seat) throws IOException {
-    out.writeLong(seat.id());
-    out.writeUTF(seat.name());
-    writeList(out, seat.peerUrls(), DataOutputStream::writeUTF);
-    writeList(out, seat.clientUrls(), DataOutputStream::writeUTF);
-    out.writeBoolean(seat.isLearner());
+  private static void writeMember(DataOutputStream out, MemberInfo member) throws IOException {
+    out.writeLong(member.id());
+    out.writeUTF(member.name());
+    writeList(out, member.peerUrls(), DataOutputStream::writeUTF);
+    writeList(out, member.clientUrls(), DataOutputStream::writeUTF);
+    out.writeBoolean(member.isLearner());
   }
 
-  private static Seat readSeat(DataInputStream in) throws IOException {
-    return new Seat(in.readLong(), in.readUTF(), readTexts(in), readTexts(in), in.readBoolean());
+  private static MemberInfo readMember(DataInputStream in) throws IOException {
+    return new MemberInfo(
+        in.readLong(), in.readUTF(), readTexts(in), readTexts(in), in.readBoolean());
   }
 
   private static List<String> readTexts(DataInputStream in) throws IOException {

@@ -28,20 +28,19 @@ class AutopilotTest {
   private final class Instance implements Effects {
     final Autopilot autopilot;
     final List<String> warnings = new ArrayList<>();
-    Papers papers;
+    InstanceState state;
 
-    Instance(String url, boolean mayForm, Papers papers) {
-      this.papers = papers;
+    Instance(String url, boolean mayForm, InstanceState state) {
+      this.state = state;
       final Profile profile = new Profile(url.hashCode(), url, url, 3, mayForm);
-      this.autopilot =
-          new Autopilot(profile, papers, TIMING, new Random(url.hashCode()), this, now);
+      this.autopilot = new Autopilot(profile, state, TIMING, new Random(url.hashCode()), this, now);
       autopilot.resolved(seeds);
       reachable.put(url, this);
     }
 
     @Override
-    public void save(Papers next) {
-      papers = next;
+    public void save(InstanceState next) {
+      state = next;
     }
 
     @Override
@@ -54,7 +53,7 @@ class AutopilotTest {
     }
 
     @Override
-    public void create(long memberId, Charter charter) {}
+    public void create(long memberId, BootstrapConfig bootstrap) {}
 
     @Override
     public void run() {}
@@ -72,7 +71,7 @@ class AutopilotTest {
   }
 
   private Instance empty(String url, boolean mayForm) {
-    return new Instance(url, mayForm, Papers.blank(new Random(url.hashCode())));
+    return new Instance(url, mayForm, InstanceState.blank(new Random(url.hashCode())));
   }
 
   private void pass(int elections) {
@@ -87,13 +86,13 @@ class AutopilotTest {
 
   private Set<Long> clusters() {
     return reachable.values().stream()
-        .map(instance -> instance.papers.cluster().clusterId())
+        .map(instance -> instance.state.cluster().clusterId())
         .collect(Collectors.toSet());
   }
 
-  private static List<Seat> seats() {
+  private static List<MemberInfo> members() {
     return IntStream.range(0, 3)
-        .mapToObj(i -> new Seat(i + 1, URLS.get(i), List.of(URLS.get(i)), List.of(), false))
+        .mapToObj(i -> new MemberInfo(i + 1, URLS.get(i), List.of(URLS.get(i)), List.of(), false))
         .toList();
   }
 
@@ -120,7 +119,7 @@ class AutopilotTest {
     final Instance last = empty("d", true);
     pass(10);
     assertThat(clusters()).hasSize(1);
-    assertThat(last.papers.cluster().founders()).hasSize(3);
+    assertThat(last.state.cluster().founders()).hasSize(3);
   }
 
   @Test
@@ -134,15 +133,17 @@ class AutopilotTest {
   void anInstanceWithDataPreventsForming() {
     seeds = new Seeds(List.of("a", "b", "c", "d"), true);
     URLS.forEach(url -> empty(url, true));
-    new Instance("d", true, Papers.ofMember(7, 1));
+    new Instance("d", true, InstanceState.ofMember(7, 1));
     pass(10);
     assertThat(clusters()).containsExactly(7L);
   }
 
   @Test
-  void anAcceptedCharterIsKept() {
-    final Motion accepted = new Motion(new Ballot(1, 1), new Charter(7, seats()));
-    new Instance("a", true, new Papers(1, false, Charter.NONE, accepted.ballot(), accepted));
+  void anAcceptedBootstrapConfigIsKept() {
+    final PaxosRequest accepted =
+        new PaxosRequest(new Ballot(1, 1), new BootstrapConfig(7, members()));
+    new Instance(
+        "a", true, new InstanceState(1, false, BootstrapConfig.NONE, accepted.ballot(), accepted));
     empty("b", true);
     empty("c", true);
     pass(10);
@@ -151,8 +152,8 @@ class AutopilotTest {
 
   @Test
   void twoClustersAreReportedAndStayApart() {
-    final Instance one = new Instance("a", true, Papers.ofMember(7, 1));
-    new Instance("b", true, Papers.ofMember(8, 2));
+    final Instance one = new Instance("a", true, InstanceState.ofMember(7, 1));
+    new Instance("b", true, InstanceState.ofMember(8, 2));
     pass(3);
     assertThat(clusters()).containsExactlyInAnyOrder(7L, 8L);
     assertThat(one.warnings).singleElement().asString().contains("belongs to 7, but b to 8");
@@ -162,25 +163,26 @@ class AutopilotTest {
   void twoVotersThatWereBothForcedKeepTheirData() {
     final List<Instance> both =
         List.of(
-            new Instance("a", true, Papers.ofMember(7, 1)),
-            new Instance("b", true, Papers.ofMember(7, 2)));
+            new Instance("a", true, InstanceState.ofMember(7, 1)),
+            new Instance("b", true, InstanceState.ofMember(7, 2)));
     for (int round = 0; round < 20; round++) {
       for (int i = 0; i < 2; i++) {
-        final List<Seat> alone = List.of(seats().get(i));
-        final LeaderView view = new LeaderView(2, 1, alone, seats(), Set.of(2L - i, 3L), Map.of());
+        final List<MemberInfo> alone = List.of(members().get(i));
+        final LeaderView view =
+            new LeaderView(2, 1, alone, members(), Set.of(2L - i, 3L), Map.of());
         both.get(i).autopilot.memberIs(Condition.SERVING, true, alone);
         assertThat(both.get(i).autopilot.leads(view, now)).isEmpty();
       }
       pass(1);
     }
-    assertThat(both).map(instance -> instance.papers.id()).containsExactly(1L, 2L);
+    assertThat(both).map(instance -> instance.state.id()).containsExactly(1L, 2L);
     assertThat(both.get(0).warnings).singleElement().asString().contains("b leads another one");
   }
 
   @Test
   void aLostMajorityIsOneLineWithTheMissingVotersAndTheRemedy() {
-    final Instance left = new Instance("a", true, Papers.ofMember(7, 1));
-    left.autopilot.memberIs(Condition.SERVING, false, seats());
+    final Instance left = new Instance("a", true, InstanceState.ofMember(7, 1));
+    left.autopilot.memberIs(Condition.SERVING, false, members());
     pass(60);
     assertThat(left.warnings)
         .singleElement()
@@ -193,13 +195,13 @@ class AutopilotTest {
   @Test
   void aSilentVoterWithoutASuccessorKeepsItsVoteUnlessItsMemberIsBroken() {
     final List<Instance> all = new ArrayList<>();
-    for (Seat seat : seats()) {
-      all.add(new Instance(seat.name(), true, Papers.ofMember(7, seat.id())));
+    for (MemberInfo member : members()) {
+      all.add(new Instance(member.name(), true, InstanceState.ofMember(7, member.id())));
     }
     final Autopilot leader = all.get(0).autopilot;
-    leader.memberIs(Condition.SERVING, true, seats());
-    all.get(1).autopilot.memberIs(Condition.SERVING, false, seats());
-    final LeaderView view = new LeaderView(1, 1, seats(), seats(), Set.of(), Map.of(2L, 1L));
+    leader.memberIs(Condition.SERVING, true, members());
+    all.get(1).autopilot.memberIs(Condition.SERVING, false, members());
+    final LeaderView view = new LeaderView(1, 1, members(), members(), Set.of(), Map.of(2L, 1L));
     for (int i = 0; i < 30; i++) {
       pass(1);
       assertThat(leader.leads(view, now)).isEmpty();

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.server.autopilot.Ballot;
-import io.cornerstone.server.autopilot.Charter;
-import io.cornerstone.server.autopilot.Motion;
-import io.cornerstone.server.autopilot.Papers;
-import io.cornerstone.server.autopilot.Seat;
+import io.cornerstone.server.autopilot.BootstrapConfig;
+import io.cornerstone.server.autopilot.InstanceState;
+import io.cornerstone.server.autopilot.MemberInfo;
+import io.cornerstone.server.autopilot.PaxosRequest;
 import io.cornerstone.server.datadir.FileSizes;
 import io.cornerstone.server.env.FileDisk;
 import java.io.IOException;
@@ -28,10 +28,12 @@ class InstanceFilesTest {
           + "020000000000000005000000000000000700000001000000000000000500016100000001000a6874"
           + "74703a2f2f613a3100000000001a90d736";
 
-  private static final Charter CHARTER =
-      new Charter(7, List.of(new Seat(5, "a", List.of("http://a:1"), List.of(), false)));
-  private static final Papers PAPERS =
-      new Papers(5, true, CHARTER, new Ballot(3, 9), new Motion(new Ballot(2, 5), CHARTER));
+  private static final BootstrapConfig BOOTSTRAP =
+      new BootstrapConfig(
+          7, List.of(new MemberInfo(5, "a", List.of("http://a:1"), List.of(), false)));
+  private static final InstanceState STATE =
+      new InstanceState(
+          5, true, BOOTSTRAP, new Ballot(3, 9), new PaxosRequest(new Ballot(2, 5), BOOTSTRAP));
 
   @TempDir private Path directory;
 
@@ -41,10 +43,10 @@ class InstanceFilesTest {
 
   @Test
   void theFormatStaysAsItIs() throws IOException {
-    files(null).save(PAPERS);
+    files(null).save(STATE);
 
     assertThat(directory.resolve("instance")).hasBinaryContent(HexFormat.of().parseHex(FIXTURE));
-    assertThat(files(null).read()).contains(PAPERS);
+    assertThat(files(null).read()).contains(STATE);
   }
 
   @Test
@@ -61,14 +63,14 @@ class InstanceFilesTest {
     final byte[] bytes = HexFormat.of().parseHex(FIXTURE);
     bytes[3] = 2;
 
-    assertThatThrownBy(() -> ReportCodec.papers(bytes)).hasMessageContaining("has version 2");
+    assertThatThrownBy(() -> ReportCodec.state(bytes)).hasMessageContaining("has version 2");
   }
 
   @Test
   void deletingAMemberLeavesOtherFilesBesideItsLog() throws IOException {
     final Path log = directory.resolve("log");
     final InstanceFiles files = files(log);
-    files.createMember(5, CHARTER);
+    files.createMember(5, BOOTSTRAP);
     final Path foreign = Files.createFile(log.resolve("foreign"));
     assertThat(files.hasMember()).isTrue();
 

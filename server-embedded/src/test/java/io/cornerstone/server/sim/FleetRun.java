@@ -1,7 +1,7 @@
 package io.cornerstone.server.sim;
 
 import io.cornerstone.protocol.Member;
-import io.cornerstone.server.autopilot.Papers;
+import io.cornerstone.server.autopilot.InstanceState;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.member.RunningMember;
 import io.cornerstone.testkit.simulation.internal.env.SimEvents;
@@ -130,14 +130,14 @@ final class FleetRun {
    * and the empty machines are too few to be a quorum of the addresses.
    */
   private boolean mayLose(SimInstance lost) {
-    final List<Papers> all = fleet.machines().stream().flatMap(m -> m.papers().stream()).toList();
-    if (all.stream().noneMatch(p -> p.cluster().exists() || p.accepted().charter().exists())) {
+    final List<InstanceState> all =
+        fleet.machines().stream().flatMap(m -> m.state().stream()).toList();
+    if (all.stream().noneMatch(p -> p.cluster().exists() || p.accepted().bootstrap().exists())) {
       return true;
     }
     final long informed =
         fleet.machines().stream()
-            .filter(
-                m -> !m.equals(lost) && m.papers().filter(p -> p.cluster().exists()).isPresent())
+            .filter(m -> !m.equals(lost) && m.state().filter(p -> p.cluster().exists()).isPresent())
             .count();
     final Optional<SimInstance> leader = fleet.leader();
     if (2 * informed < fleet.machines().size() || leader.isEmpty()) {

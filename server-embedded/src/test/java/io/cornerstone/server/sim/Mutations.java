@@ -188,12 +188,12 @@ final class Mutations {
       List.of(
           Mutation.ofAutopilot(
               "a wiped member keeps its id",
-              "instance/Pilot.java",
-              "Papers.blank(random)",
-              "Papers.blank(new java.util.Random(self.name().hashCode()))"),
+              "instance/AutopilotLoop.java",
+              "InstanceState.blank(random)",
+              "InstanceState.blank(new java.util.Random(self.name().hashCode()))"),
           Mutation.ofAutopilot(
               "a removal ignores the quorum",
-              "autopilot/Steward.java",
+              "autopilot/MembershipPlanner.java",
               "!isHealthy(voter) && hasQuorumWithout(voter)",
               "true"),
           Mutation.ofAutopilot(

@@ -1,15 +1,15 @@
 package io.cornerstone.server.sim;
 
-import io.cornerstone.server.autopilot.Papers;
+import io.cornerstone.server.autopilot.InstanceState;
 import io.cornerstone.server.autopilot.Profile;
 import io.cornerstone.server.autopilot.Report;
 import io.cornerstone.server.autopilot.Seeds;
 import io.cornerstone.server.autopilot.Timing;
 import io.cornerstone.server.datadir.FileSizes;
 import io.cornerstone.server.datadir.InitialCluster;
+import io.cornerstone.server.instance.AutopilotLoop;
 import io.cornerstone.server.instance.Host;
 import io.cornerstone.server.instance.InstanceFiles;
-import io.cornerstone.server.instance.Pilot;
 import io.cornerstone.server.member.MemberLimits;
 import io.cornerstone.server.member.MemberOptions;
 import io.cornerstone.server.member.MemberSeams;
@@ -38,7 +38,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** A machine that runs an instance of a self-forming cluster: a real pilot, and real members. */
+/**
+ * A machine that runs an instance of a self-forming cluster: a real autopilot, and real members.
+ */
 final class SimInstance {
   private static final Path DIRECTORY = Path.of("/data");
   private static final FileSizes SIZES =
@@ -50,7 +52,7 @@ final class SimInstance {
   private SimDisk disk = new SimDisk();
   private String url;
   private @Nullable Life life;
-  private @Nullable Papers papers;
+  private @Nullable InstanceState state;
 
   SimInstance(String name, String url, Fleet fleet) {
     this.name = name;
@@ -62,9 +64,9 @@ final class SimInstance {
     return url;
   }
 
-  /** Returns the papers of its last report; empty if it has sent none since its disk was new. */
-  Optional<Papers> papers() {
-    return Optional.ofNullable(papers);
+  /** Returns the state of its last report; empty if it has sent none since its disk was new. */
+  Optional<InstanceState> state() {
+    return Optional.ofNullable(state);
   }
 
   boolean isUp() {
@@ -80,7 +82,7 @@ final class SimInstance {
   }
 
   Optional<RunningMember> member() {
-    return life == null ? Optional.empty() : life.pilot.member();
+    return life == null ? Optional.empty() : life.loop.member();
   }
 
   /** Whether its member calls another member at this URL. An unknown one announces its URL. */
@@ -90,11 +92,11 @@ final class SimInstance {
   }
 
   CompletableFuture<Report> called(Report caller) {
-    return Objects.requireNonNull(life).pilot.called(caller).thenApply(this::sent);
+    return Objects.requireNonNull(life).loop.called(caller).thenApply(this::sent);
   }
 
   private Report sent(Report report) {
-    papers = report.papers();
+    state = report.state();
     return report;
   }
 
@@ -106,7 +108,7 @@ final class SimInstance {
       } catch (IOException e) {
         throw fleet.failure(name + " cannot start", e);
       }
-      life.pilot.start();
+      life.loop.start();
     }
   }
 
@@ -116,7 +118,7 @@ final class SimInstance {
       fleet.trace(name + " is killed");
       life = null;
       disk = losesPower ? disk.crash(fleet.random()) : disk.kill();
-      ending.pilot.kill();
+      ending.loop.kill();
       ending.scheduler.close();
     }
   }
@@ -132,19 +134,19 @@ final class SimInstance {
     final Runnable stop =
         () -> {
           if (ending.equals(life)) {
-            ending.pilot.close();
+            ending.loop.close();
             kill(false);
             then.run();
           }
         };
-    var unused = ending.pilot.leave().thenRun(() -> fleet.events().after(1, stop));
+    var unused = ending.loop.leave().thenRun(() -> fleet.events().after(1, stop));
   }
 
   void wipe() {
     kill(false);
     fleet.trace(name + " loses its disk");
     disk = new SimDisk();
-    papers = null;
+    state = null;
   }
 
   void moveTo(String other) {
@@ -161,19 +163,19 @@ final class SimInstance {
             1 + (fleet.random().nextDouble() * 2 - 1) * SimClock.DRIFT_MAX);
     private final SimScheduler scheduler = scheduler();
     private final SimDisk used = disk;
-    private final Pilot pilot;
+    private final AutopilotLoop loop;
     private Map<?, ?> peerUrls = Map.of();
     private boolean isReady;
     private boolean isLeaving;
 
     Life() throws IOException {
-      pilot =
-          new Pilot(
+      loop =
+          new AutopilotLoop(
               new Profile(fleet.random().nextLong(), name, url, fleet.voters(), true),
               new Timing(SimEvents.SECOND),
               new InstanceFiles(used, DIRECTORY, null, SIZES),
               this,
-              new Pilot.Seams(clock, scheduler, fleet.random()));
+              new AutopilotLoop.Seams(clock, scheduler, fleet.random()));
     }
 
     private SimScheduler scheduler() {

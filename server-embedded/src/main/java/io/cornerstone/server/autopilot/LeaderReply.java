@@ -10,13 +10,13 @@ import java.util.List;
  * @param clientUrls of the voters that clients should use
  * @param hasSuccessor whether another instance can take a vote
  */
-public record Guidance(
+public record LeaderReply(
     long about,
     Standing standing,
-    List<Seat> founders,
+    List<MemberInfo> founders,
     List<String> clientUrls,
     boolean hasSuccessor) {
-  public Guidance {
+  public LeaderReply {
     founders = List.copyOf(founders);
     clientUrls = List.copyOf(clientUrls);
   }

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.server.autopilot.Ballot;
-import io.cornerstone.server.autopilot.Charter;
-import io.cornerstone.server.autopilot.Motion;
-import io.cornerstone.server.autopilot.Papers;
+import io.cornerstone.server.autopilot.BootstrapConfig;
+import io.cornerstone.server.autopilot.InstanceState;
+import io.cornerstone.server.autopilot.MemberInfo;
+import io.cornerstone.server.autopilot.PaxosRequest;
 import io.cornerstone.server.autopilot.Profile;
 import io.cornerstone.server.autopilot.Report;
-import io.cornerstone.server.autopilot.Seat;
 import io.cornerstone.server.autopilot.Seeds;
 import io.cornerstone.server.autopilot.Timing;
 import io.cornerstone.server.datadir.FileSizes;
@@ -35,9 +35,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an instance does with the data that it finds at its start: member 5 of cluster 7. */
-class PilotTest {
-  private static final Charter CLUSTER =
-      new Charter(7, List.of(new Seat(5, "a", List.of("http://a:1"), List.of(), false)));
+class AutopilotLoopTest {
+  private static final BootstrapConfig CLUSTER =
+      new BootstrapConfig(
+          7, List.of(new MemberInfo(5, "a", List.of("http://a:1"), List.of(), false)));
 
   @TempDir private Path directory;
   private final Queue<Runnable> tasks = new ArrayDeque<>();
@@ -51,12 +52,12 @@ class PilotTest {
 
   @Test
   void aMemberThatTheInstanceDidNotCreateIsRefusedAndKept() throws IOException {
-    for (Papers other :
+    for (InstanceState other :
         List.of(
-            Papers.blank(new Random(1)),
-            withoutMember(new Charter(8, List.of())),
-            Papers.ofMember(8, 5),
-            Papers.ofMember(7, 6))) {
+            InstanceState.blank(new Random(1)),
+            withoutMember(new BootstrapConfig(8, List.of())),
+            InstanceState.ofMember(8, 5),
+            InstanceState.ofMember(7, 6))) {
       files(null).save(other);
 
       assertThatThrownBy(() -> start(files(null)), "with %s", other)
@@ -74,12 +75,12 @@ class PilotTest {
 
   @Test
   void aWrongLogDirectoryCostsAMemberNeitherItsDataNorItsId() throws IOException {
-    files(null).save(Papers.ofMember(7, 5));
+    files(null).save(InstanceState.ofMember(7, 5));
 
     start(files(directory.resolve("other")));
 
     assertThat(files(null).hasMember()).isTrue();
-    assertThat(files(null).read()).contains(Papers.ofMember(7, 5));
+    assertThat(files(null).read()).contains(InstanceState.ofMember(7, 5));
   }
 
   @Test
@@ -93,17 +94,17 @@ class PilotTest {
 
   @Test
   void aMemberWhoseStartOutlastsTheInstanceIsClosed() throws IOException {
-    files(null).save(Papers.ofMember(7, 5));
-    final Pilot pilot = create(files(null));
-    whileStarting = pilot::close;
+    files(null).save(InstanceState.ofMember(7, 5));
+    final AutopilotLoop loop = create(files(null));
+    whileStarting = loop::close;
 
     runTasks();
 
     assertThat(isMemberClosed).isTrue();
   }
 
-  private static Papers withoutMember(Charter cluster) {
-    return new Papers(9, false, cluster, Ballot.NONE, Motion.NONE);
+  private static InstanceState withoutMember(BootstrapConfig cluster) {
+    return new InstanceState(9, false, cluster, Ballot.NONE, PaxosRequest.NONE);
   }
 
   private InstanceFiles files(@Nullable Path walDir) {
@@ -115,13 +116,13 @@ class PilotTest {
     runTasks();
   }
 
-  private Pilot create(InstanceFiles files) throws IOException {
-    return new Pilot(
+  private AutopilotLoop create(InstanceFiles files) throws IOException {
+    return new AutopilotLoop(
         new Profile(1, "a", "http://a:1", 3, true),
         new Timing(1000),
         files,
         new FakeHost(),
-        new Pilot.Seams(new SystemClock(), new ManualThreads(), new Random(2)));
+        new AutopilotLoop.Seams(new SystemClock(), new ManualThreads(), new Random(2)));
   }
 
   private void runTasks() {

@@ -7,11 +7,11 @@ import java.util.List;
  *
  * @param founders the first voters; empty if the cluster was not formed by its instances
  */
-public record Charter(long clusterId, List<Seat> founders) {
+public record BootstrapConfig(long clusterId, List<MemberInfo> founders) {
   /** No cluster. */
-  public static final Charter NONE = new Charter(0, List.of());
+  public static final BootstrapConfig NONE = new BootstrapConfig(0, List.of());
 
-  public Charter {
+  public BootstrapConfig {
     founders = List.copyOf(founders);
   }
 

@@ -1,10 +1,10 @@
 package io.cornerstone.server.instance;
 
 import io.cornerstone.server.autopilot.Autopilot;
+import io.cornerstone.server.autopilot.BootstrapConfig;
 import io.cornerstone.server.autopilot.Change;
-import io.cornerstone.server.autopilot.Charter;
 import io.cornerstone.server.autopilot.Effects;
-import io.cornerstone.server.autopilot.Papers;
+import io.cornerstone.server.autopilot.InstanceState;
 import io.cornerstone.server.autopilot.Profile;
 import io.cornerstone.server.autopilot.Report;
 import io.cornerstone.server.autopilot.Seeds;
@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * Runs the {@link Autopilot} of an instance on one thread: gives it ticks, reports and the state of
  * the member, and carries out its decisions. The public methods may be called on any thread.
  */
-public final class Pilot {
-  private static final ServerLog log = ServerLog.of(Pilot.class);
+public final class AutopilotLoop {
+  private static final ServerLog log = ServerLog.of(AutopilotLoop.class);
 
   /** Access of an instance to time, threads and randomness. */
   public record Seams(Clock clock, Scheduler scheduler, RandomGenerator random) {}
@@ -55,19 +55,19 @@ public final class Pilot {
   private boolean canResolve = true; // Used by the thread for lookups.
 
   /**
-   * Reads the papers. Nothing runs until {@link #start}, except a member whose data has no papers
-   * yet: the instance takes over its ids.
+   * Reads the state. Nothing runs until {@link #start}, except a member whose data has no instance
+   * file yet: the instance takes over its ids.
    *
    * @throws IOException with a message of one line, if the directory cannot be used
    */
-  public Pilot(Profile self, Timing timing, InstanceFiles files, Host host, Seams seams)
+  public AutopilotLoop(Profile self, Timing timing, InstanceFiles files, Host host, Seams seams)
       throws IOException {
     this.self = self;
     this.timing = timing;
     this.files = files;
     this.host = host;
     this.clock = seams.clock();
-    this.thread = seams.scheduler().serial("pilot-" + self.name());
+    this.thread = seams.scheduler().serial("autopilot-" + self.name());
     this.lookups = seams.scheduler().serial("lookup-" + self.name());
     this.keeper =
         new MemberKeeper(
@@ -76,36 +76,37 @@ public final class Pilot {
             self,
             seams.scheduler().serial("keeper-" + self.name()),
             Duration.ofNanos(timing.answer()));
-    final Papers papers = papers(seams.random());
-    this.autopilot = new Autopilot(self, papers, timing, seams.random(), new Shell(), now());
-    if (papers.isSeated()) {
+    final InstanceState state = state(seams.random());
+    this.autopilot = new Autopilot(self, state, timing, seams.random(), new Shell(), now());
+    if (state.isMember()) {
       keeper.run();
     } else {
       keeper.discard();
     }
   }
 
-  private Papers papers(RandomGenerator random) throws IOException {
-    final Optional<Papers> stored = files.read();
+  private InstanceState state(RandomGenerator random) throws IOException {
+    final Optional<InstanceState> stored = files.read();
     final boolean hasMember = files.hasMember();
     if (!hasMember && files.hasStore()) {
       return withoutLog(stored);
     }
-    if (stored.isPresent() && (hasMember || !stored.get().isSeated())) {
+    if (stored.isPresent() && (hasMember || !stored.get().isMember())) {
       files.checkOwner(stored.get());
       return stored.get();
     }
     if (!hasMember) {
       // A member without its data has lost votes and acknowledgements, so it needs a new id.
-      final Papers papers = stored.map(old -> old.renewed(random)).orElse(Papers.blank(random));
-      files.save(papers);
-      return papers;
+      final InstanceState state =
+          stored.map(old -> old.renewed(random)).orElse(InstanceState.blank(random));
+      files.save(state);
+      return state;
     }
     final RunningMember member = keeper.runNow();
     try {
-      final Papers papers = Papers.ofMember(member.clusterId(), member.memberId());
-      files.save(papers);
-      return papers;
+      final InstanceState state = InstanceState.ofMember(member.clusterId(), member.memberId());
+      files.save(state);
+      return state;
     } catch (IOException e) {
       keeper.end(Host.Hosted::close);
       throw e;
@@ -116,16 +117,16 @@ public final class Pilot {
    * The log may only be misplaced, and on all instances at once. So a member keeps its store, and
    * fails to start until a leader replaces it.
    */
-  private Papers withoutLog(Optional<Papers> stored) throws IOException {
+  private InstanceState withoutLog(Optional<InstanceState> stored) throws IOException {
     final String problem =
         "data directory %s has a store but no write-ahead log: check the directory of the log"
             .formatted(files.dataDir());
-    final Papers papers =
+    final InstanceState state =
         stored.filter(own -> own.cluster().exists()).orElseThrow(() -> new IOException(problem));
-    if (papers.isSeated()) {
+    if (state.isMember()) {
       log.error("{}: name={}", problem, self.name());
     }
-    return papers;
+    return state;
   }
 
   /** Starts to look for the other instances. */
@@ -185,7 +186,7 @@ public final class Pilot {
     autopilot.memberIs(
         keeper.condition(),
         leader.isPresent(),
-        member.map(own -> Seats.of(own.members())).orElse(List.of()));
+        member.map(own -> MembershipAdapter.of(own.members())).orElse(List.of()));
     step(() -> autopilot.tick(now()));
     keeper.heard(autopilot.addresses(now()));
     final CompletableFuture<?> work = leaderWork;
@@ -203,7 +204,9 @@ public final class Pilot {
         leadership -> {
           if (leadership.status().role() == Role.LEADER
               && member.raftStatus().term() == leaderWorkTerm) {
-            autopilot.leads(Seats.view(leadership), now()).ifPresent(next -> make(next, member));
+            autopilot
+                .leads(MembershipAdapter.view(leadership), now())
+                .ifPresent(next -> make(next, member));
           }
         });
   }
@@ -215,7 +218,7 @@ public final class Pilot {
         change.kind(),
         Long.toHexString(change.memberId()),
         change.peerUrls());
-    await(Seats.make(change, member, self.voters()), done -> {});
+    await(MembershipAdapter.make(change, member, self.voters()), done -> {});
   }
 
   /** After a failure, the next tick begins again with a new view. */
@@ -233,7 +236,7 @@ public final class Pilot {
                     }));
   }
 
-  /** Runs a step of the autopilot, which ends early if the papers cannot be saved. */
+  /** Runs a step of the autopilot, which ends early if the state cannot be saved. */
   private void step(Runnable step) {
     try {
       step.run();
@@ -257,9 +260,9 @@ public final class Pilot {
 
   private final class Shell implements Effects {
     @Override
-    public void save(Papers papers) {
+    public void save(InstanceState state) {
       try {
-        files.save(papers);
+        files.save(state);
         canSave = true;
       } catch (IOException e) {
         if (canSave) {
@@ -282,10 +285,10 @@ public final class Pilot {
     }
 
     @Override
-    public void create(long memberId, Charter charter) {
+    public void create(long memberId, BootstrapConfig bootstrap) {
       keeper.create(
           memberId,
-          charter,
+          bootstrap,
           isDone -> thread.execute(() -> step(() -> autopilot.created(memberId, isDone))));
     }
 

@@ -9,7 +9,7 @@ import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.autopilot.Change;
 import io.cornerstone.server.autopilot.LeaderView;
-import io.cornerstone.server.autopilot.Seat;
+import io.cornerstone.server.autopilot.MemberInfo;
 import io.cornerstone.server.member.Leadership;
 import io.cornerstone.server.member.RunningMember;
 import io.cornerstone.server.raft.FollowerStatus;
@@ -19,15 +19,15 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /** Translates between the autopilot's view of the members and the member's own types. */
-final class Seats {
-  private Seats() {}
+final class MembershipAdapter {
+  private MembershipAdapter() {}
 
-  static List<Seat> of(List<Member> members) {
-    return members.stream().map(Seats::of).toList();
+  static List<MemberInfo> of(List<Member> members) {
+    return members.stream().map(MembershipAdapter::of).toList();
   }
 
-  private static Seat of(Member member) {
-    return new Seat(
+  private static MemberInfo of(Member member) {
+    return new MemberInfo(
         member.getID(),
         member.getName(),
         member.getPeerURLsList(),
@@ -35,13 +35,13 @@ final class Seats {
         member.getIsLearner());
   }
 
-  static Member member(Seat seat) {
+  static Member member(MemberInfo member) {
     return Member.newBuilder()
-        .setID(seat.id())
-        .setName(seat.name())
-        .addAllPeerURLs(seat.peerUrls())
-        .addAllClientURLs(seat.clientUrls())
-        .setIsLearner(seat.isLearner())
+        .setID(member.id())
+        .setName(member.name())
+        .addAllPeerURLs(member.peerUrls())
+        .addAllClientURLs(member.clientUrls())
+        .setIsLearner(member.isLearner())
         .build();
   }
 
@@ -73,7 +73,7 @@ final class Seats {
       case ADD_LEARNER ->
           member.propose(
               CommandKind.LEARNER_ADD,
-              new AddedLearner(learnersMax, member(new Seat(id, "", urls, List.of(), true)))
+              new AddedLearner(learnersMax, member(new MemberInfo(id, "", urls, List.of(), true)))
                   .encode(),
               Identity.SERVER);
       case PROMOTE ->

@@ -1,7 +1,7 @@
 package io.cornerstone.server.autopilot;
 
 import io.cornerstone.server.autopilot.Change.Kind;
-import io.cornerstone.server.autopilot.Guidance.Standing;
+import io.cornerstone.server.autopilot.LeaderReply.Standing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * learner is promoted, and one that still runs afterwards, so that the quorum never needs more of
  * the healthy voters than it must.
  */
-final class Steward {
+final class MembershipPlanner {
   /** A learner passes if it has the log up to {@code index} at the end, and was always healthy. */
   private record Trial(long start, long index, boolean isPassed) {}
 
@@ -32,7 +32,7 @@ final class Steward {
   private LeaderView view;
   private long viewAt;
 
-  Steward(long self, int expected, Timing timing, Contacts contacts, LeaderView view) {
+  MembershipPlanner(long self, int expected, Timing timing, Contacts contacts, LeaderView view) {
     this.self = self;
     this.expected = expected;
     this.timing = timing;
@@ -52,21 +52,21 @@ final class Steward {
   void observe(LeaderView next, long now) {
     view = next;
     viewAt = now;
-    activeAt.keySet().removeIf(id -> !Seat.contains(next.members(), id));
+    activeAt.keySet().removeIf(id -> !MemberInfo.contains(next.members(), id));
     trials.keySet().retainAll(activeAt.keySet());
-    for (Seat seat : next.members()) {
-      if (isActive(seat) || !activeAt.containsKey(seat.id())) {
-        activeAt.put(seat.id(), now);
+    for (MemberInfo member : next.members()) {
+      if (isActive(member) || !activeAt.containsKey(member.id())) {
+        activeAt.put(member.id(), now);
       }
-      if (seat.isLearner() && isHealthy(seat)) {
-        trials.put(seat.id(), continued(trials.get(seat.id()), seat));
+      if (member.isLearner() && isHealthy(member)) {
+        trials.put(member.id(), continued(trials.get(member.id()), member));
       } else {
-        trials.remove(seat.id());
+        trials.remove(member.id());
       }
     }
   }
 
-  private Trial continued(@Nullable Trial trial, Seat learner) {
+  private Trial continued(@Nullable Trial trial, MemberInfo learner) {
     if (trial != null && viewAt - trial.start() < timing.trial()) {
       return trial;
     }
@@ -93,9 +93,9 @@ final class Steward {
   }
 
   private Optional<Change> move() {
-    for (Seat seat : view.members()) {
-      final Optional<Report> report = contacts.fresh(seat.id(), viewAt);
-      if (report.isPresent() && !seat.peerUrls().contains(report.get().url())) {
+    for (MemberInfo member : view.members()) {
+      final Optional<Report> report = contacts.fresh(member.id(), viewAt);
+      if (report.isPresent() && !member.peerUrls().contains(report.get().url())) {
         return Optional.of(claim(Kind.MOVE, report.get()));
       }
     }
@@ -105,7 +105,7 @@ final class Steward {
   /** Two members cannot have one URL, so its former holder loses it first. */
   private Change claim(Kind kind, Report report) {
     return view.members().stream()
-        .filter(seat -> seat.peerUrls().contains(report.url()))
+        .filter(member -> member.peerUrls().contains(report.url()))
         .findFirst()
         .map(holder -> Change.of(Kind.MOVE, holder))
         .orElseGet(() -> new Change(kind, report.id(), List.of(report.url())));
@@ -121,7 +121,7 @@ final class Steward {
   }
 
   private Optional<Change> dropSurplus() {
-    final List<Seat> voters = Seat.voters(view.members());
+    final List<MemberInfo> voters = MemberInfo.voters(view.members());
     if (voters.size() <= expected) {
       return Optional.empty();
     }
@@ -134,24 +134,24 @@ final class Steward {
   }
 
   private Optional<Change> replace() {
-    final List<Seat> voters = Seat.voters(view.members());
-    final Optional<Seat> successor = learners().stream().filter(this::hasPassed).findFirst();
+    final List<MemberInfo> voters = MemberInfo.voters(view.members());
+    final Optional<MemberInfo> successor = learners().stream().filter(this::hasPassed).findFirst();
     if (successor.isEmpty() || staying().size() >= expected) {
       return Optional.empty();
     }
     // Otherwise the quorum would depend on the successor, whose loss would then be final.
     final boolean hasReserve =
         voters.stream().filter(this::isHealthy).count() > (voters.size() + 1) / 2;
-    for (Seat voter : voters) {
+    for (MemberInfo voter : voters) {
       if (voters.size() >= expected && (isOutgoing(voter) || !hasReserve) && voter.id() != self) {
         if (!isHealthy(voter) && hasQuorumWithout(voter)) {
           return Optional.of(Change.of(Kind.REMOVE, voter));
         }
       }
     }
-    final List<Seat> after = new ArrayList<>(voters);
+    final List<MemberInfo> after = new ArrayList<>(voters);
     after.add(successor.get());
-    return successor.filter(any -> hasQuorum(after)).map(seat -> Change.of(Kind.PROMOTE, seat));
+    return successor.filter(any -> hasQuorum(after)).map(member -> Change.of(Kind.PROMOTE, member));
   }
 
   private Optional<Change> recruit() {
@@ -162,27 +162,27 @@ final class Steward {
 
   /** An instance whose member cannot run is its own successor, once it has given up its data. */
   private Optional<Change> dropBroken() {
-    return Seat.voters(view.members()).stream()
+    return MemberInfo.voters(view.members()).stream()
         .filter(voter -> learners().isEmpty() && silence(voter) > timing.dead())
         .filter(voter -> isBroken(voter) && hasQuorumWithout(voter))
         .findFirst()
         .map(voter -> Change.of(Kind.REMOVE, voter));
   }
 
-  private boolean isBroken(Seat seat) {
+  private boolean isBroken(MemberInfo member) {
     return contacts
-        .fresh(seat.id(), viewAt)
+        .fresh(member.id(), viewAt)
         .filter(report -> report.condition() == Report.Condition.BROKEN)
         .isPresent();
   }
 
   /** Returns the answer to an instance of this cluster, whose report is among the contacts. */
-  Guidance guide(Report asker, long now) {
+  LeaderReply replyTo(Report asker, long now) {
     final boolean hasSuccessor =
         !standbys(now).isEmpty()
             || learners().stream().anyMatch(learner -> !isOutgoing(learner))
             || staying().size() >= expected + (isStaying(asker.id()) ? 1 : 0);
-    return new Guidance(
+    return new LeaderReply(
         asker.id(), standing(asker, hasSuccessor), view.founders(), clientUrls(), hasSuccessor);
   }
 
@@ -193,7 +193,8 @@ final class Steward {
     }
     if (asker.isLeaving()) {
       final boolean isAwaited =
-          Seat.contains(learners(), id) || (hasSuccessor && Seat.contains(view.members(), id));
+          MemberInfo.contains(learners(), id)
+              || (hasSuccessor && MemberInfo.contains(view.members(), id));
       return isAwaited ? Standing.WAITING : Standing.DISMISSED;
     }
     final Contacts.Contact contact = contacts.of(id);
@@ -205,8 +206,8 @@ final class Steward {
 
   /** A voter that was killed just before that moment still looks healthy, but does not answer. */
   private boolean isWholeSince(long moment) {
-    final List<Seat> voters = Seat.voters(view.members());
-    for (Seat voter : voters) {
+    final List<MemberInfo> voters = MemberInfo.voters(view.members());
+    for (MemberInfo voter : voters) {
       if (!contacts.ranAfter(voter.id(), moment) || !isHealthy(voter) || isOutgoing(voter)) {
         return false;
       }
@@ -221,7 +222,7 @@ final class Steward {
             .flatMap(voter -> voter.clientUrls().stream())
             .toList();
     return preferred.isEmpty()
-        ? Seat.voters(view.members()).stream().flatMap(v -> v.clientUrls().stream()).toList()
+        ? MemberInfo.voters(view.members()).stream().flatMap(v -> v.clientUrls().stream()).toList()
         : preferred;
   }
 
@@ -229,51 +230,52 @@ final class Steward {
     final Optional<Long> clusterId = contacts.fresh(self, now).map(Report::clusterId);
     return contacts.within(timing.fresh(), now).stream()
         .filter(report -> clusterId.equals(Optional.of(report.clusterId())))
-        .filter(report -> !report.isLeaving() && !report.papers().isSeated())
-        .filter(report -> !Seat.contains(view.members(), report.id()))
+        .filter(report -> !report.isLeaving() && !report.state().isMember())
+        .filter(report -> !MemberInfo.contains(view.members(), report.id()))
         .filter(report -> !view.removed().contains(report.id()))
         .toList();
   }
 
-  private boolean hasQuorumWithout(Seat voter) {
-    return hasQuorum(Seat.voters(view.members()).stream().filter(v -> !v.equals(voter)).toList());
+  private boolean hasQuorumWithout(MemberInfo voter) {
+    return hasQuorum(
+        MemberInfo.voters(view.members()).stream().filter(v -> !v.equals(voter)).toList());
   }
 
-  private boolean hasQuorum(List<Seat> voters) {
+  private boolean hasQuorum(List<MemberInfo> voters) {
     return voters.stream().filter(this::isHealthy).count() > voters.size() / 2;
   }
 
-  private List<Seat> learners() {
-    return view.members().stream().filter(Seat::isLearner).toList();
+  private List<MemberInfo> learners() {
+    return view.members().stream().filter(MemberInfo::isLearner).toList();
   }
 
-  private List<Seat> staying() {
-    return Seat.voters(view.members()).stream().filter(voter -> !isOutgoing(voter)).toList();
+  private List<MemberInfo> staying() {
+    return MemberInfo.voters(view.members()).stream().filter(voter -> !isOutgoing(voter)).toList();
   }
 
   private boolean isStaying(long id) {
-    return Seat.contains(staying(), id);
+    return MemberInfo.contains(staying(), id);
   }
 
-  private boolean hasPassed(Seat learner) {
+  private boolean hasPassed(MemberInfo learner) {
     final Trial trial = trials.get(learner.id());
     return trial != null && trial.isPassed();
   }
 
-  private boolean isOutgoing(Seat seat) {
-    return contacts.isLeaving(seat.id()) || silence(seat) > timing.dead();
+  private boolean isOutgoing(MemberInfo member) {
+    return contacts.isLeaving(member.id()) || silence(member) > timing.dead();
   }
 
-  private long silence(Seat seat) {
-    return viewAt - activeAt.getOrDefault(seat.id(), viewAt);
+  private long silence(MemberInfo member) {
+    return viewAt - activeAt.getOrDefault(member.id(), viewAt);
   }
 
-  private boolean isActive(Seat seat) {
-    return seat.id() == self || view.matchIndexes().containsKey(seat.id());
+  private boolean isActive(MemberInfo member) {
+    return member.id() == self || view.matchIndexes().containsKey(member.id());
   }
 
-  private boolean isHealthy(Seat seat) {
-    return isActive(seat)
-        && contacts.fresh(seat.id(), viewAt).filter(Report::isServing).isPresent();
+  private boolean isHealthy(MemberInfo member) {
+    return isActive(member)
+        && contacts.fresh(member.id(), viewAt).filter(Report::isServing).isPresent();
   }
 }

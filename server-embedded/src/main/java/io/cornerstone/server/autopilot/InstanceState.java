@@ -1,0 +1,54 @@
+package io.cornerstone.server.autopilot;
+
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/**
+ * What an instance keeps on disk beside the data of its member.
+ *
+ * @param id the id of its member, now or when it gets one; never used again after a loss of data
+ * @param isMember whether a member with this id may have run, so that its data must exist
+ * @param cluster the cluster that it belongs to for good, also while it has no member
+ * @param promised it accepts no lower ballot
+ * @param accepted the last request with a configuration that it has accepted
+ */
+public record InstanceState(
+    long id, boolean isMember, BootstrapConfig cluster, Ballot promised, PaxosRequest accepted) {
+  /** Returns the state of an instance with an empty disk. */
+  public static InstanceState blank(RandomGenerator random) {
+    return new InstanceState(
+        newId(random), false, BootstrapConfig.NONE, Ballot.NONE, PaxosRequest.NONE);
+  }
+
+  /** Returns the state for the data of a member that was created in another way. */
+  public static InstanceState ofMember(long clusterId, long memberId) {
+    return new InstanceState(
+        memberId, true, new BootstrapConfig(clusterId, List.of()), Ballot.NONE, PaxosRequest.NONE);
+  }
+
+  static long newId(RandomGenerator random) {
+    return random.nextLong(1, Long.MAX_VALUE);
+  }
+
+  /** Returns the state after the member was removed or has lost its data. */
+  public InstanceState renewed(RandomGenerator random) {
+    return new InstanceState(newId(random), false, cluster, promised, accepted);
+  }
+
+  InstanceState asMember() {
+    return new InstanceState(id, true, cluster, promised, accepted);
+  }
+
+  InstanceState in(BootstrapConfig chosen) {
+    return new InstanceState(id, isMember, chosen, promised, accepted);
+  }
+
+  /** Returns the state after a vote on the request; this one if it is too late for it. */
+  InstanceState after(PaxosRequest request) {
+    if (cluster.exists() || promised.isAbove(request.ballot())) {
+      return this;
+    }
+    return new InstanceState(
+        id, isMember, cluster, request.ballot(), request.bootstrap().exists() ? request : accepted);
+  }
+}
