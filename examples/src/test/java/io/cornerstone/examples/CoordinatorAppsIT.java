@@ -130,7 +130,7 @@ class CoordinatorAppsIT {
     }
     List.of("cleaned up", "leading", "threads: " + round, "shrunk photo " + round)
         .forEach(this::awaitLine);
-    cluster.await(WAIT, "the instance is registered", () -> count(client, "services/") == 1);
+    cluster.await(WAIT, "the instance is registered", () -> count(client, "services/orders/") == 1);
   }
 
   private static long count(Client client, String prefix) {
