@@ -12,6 +12,8 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.io.DefaultResourceLoader;
+import org.springframework.core.io.ResourceLoader;
 
 /** Uses the starter with whatever libraries its class loader has. */
 @Configuration(proxyBeanMethods = false)
@@ -36,7 +38,9 @@ public class BareApplication {
 
   /** Passes an item through a queue and a lock, and returns the types of all beans. */
   public static List<String> run(String[] arguments) throws Exception {
-    SpringApplication application = new SpringApplication(BareApplication.class);
+    // Otherwise Boot would look for some of its factories with the class loader of spring-core.
+    ResourceLoader resources = new DefaultResourceLoader(BareApplication.class.getClassLoader());
+    SpringApplication application = new SpringApplication(resources, BareApplication.class);
     application.setWebApplicationType(WebApplicationType.NONE);
     application.setRegisterShutdownHook(false);
     try (ConfigurableApplicationContext context = application.run(arguments)) {

@@ -50,16 +50,31 @@ class OptionalLibrariesIT {
     }
   }
 
+  /** These have classes that name the optional libraries, so each application loads them anew. */
   private static final String REQUIRED =
-      "test-classes|cornerstone-(client-core|client-recipes|spring-boot-starter)-"
-          + "|spring-(core|jcl|beans|context|aop|expression|boot|boot-autoconfigure)-\\d|commons-logging"
-          + "|micrometer-(commons|observation)|slf4j-api|resilience4j|jspecify";
+      "test-classes|cornerstone-(client-core|spring-boot-starter)-"
+          + "|spring-(boot|boot-autoconfigure)-\\d";
 
-  /** Loaded once, since it takes longer than all else and knows nothing of the libraries. */
-  private static final ClassLoader GRPC =
-      loader("grpc-|proto|guava|failureaccess|perfmark|gson", ClassLoader.getPlatformClassLoader());
+  /** Loaded once, without any optional library, since that takes most of the time. */
+  private static final ClassLoader SHARED =
+      new URLClassLoader(
+          urls(
+              "cornerstone-client-(core|recipes)-|grpc-|proto|guava|failureaccess|perfmark|gson"
+                  + "|spring-(core|jcl|beans|context|aop|expression)-\\d|commons-logging"
+                  + "|micrometer-(commons|observation)|slf4j-api|resilience4j|jspecify"),
+          ClassLoader.getPlatformClassLoader()) {
+        /** Leaves the client's adapters for Jackson and Micrometer to the applications. */
+        @Override
+        protected Class<?> findClass(String name) throws ClassNotFoundException {
+          if (name.startsWith("io.cornerstone.client.json.")
+              || name.startsWith("io.cornerstone.client.observe.micrometer.")) {
+            throw new ClassNotFoundException(name);
+          }
+          return super.findClass(name);
+        }
+      };
 
-  private static URLClassLoader loader(String jars, ClassLoader parent) {
+  private static URL[] urls(String jars) {
     List<URL> urls = new ArrayList<>();
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
       File file = new File(entry);
@@ -71,13 +86,13 @@ class OptionalLibrariesIT {
         }
       }
     }
-    return new URLClassLoader(urls.toArray(URL[]::new), parent);
+    return urls.toArray(URL[]::new);
   }
 
   private static String beansWith(String jars, String... arguments) throws Exception {
     ClassLoader before = Thread.currentThread().getContextClassLoader();
-    ClassLoader loader =
-        loader(REQUIRED + "|" + jars, GRPC); // Threads may still end, so it stays open.
+    // Threads may still end, so it stays open.
+    ClassLoader loader = new URLClassLoader(urls(REQUIRED + "|" + jars), SHARED);
     Thread.currentThread().setContextClassLoader(loader);
     try {
       return loader
@@ -98,6 +113,7 @@ class OptionalLibrariesIT {
         beansWith(
             library.jars + (library == Library.SERVER ? "|jose4j" : ""),
             "--spring.main.banner-mode=off",
+            "--spring.backgroundpreinitializer.ignore=" + (library != Library.NONE),
             "--cornerstone.endpoints=" + keys.endpoints().get(0),
             "--cornerstone.key-prefix=" + keys.prefix(),
             "--cornerstone.embedded.enabled=" + (library == Library.SERVER));
