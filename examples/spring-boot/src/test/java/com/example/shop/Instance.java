@@ -39,6 +39,7 @@ final class Instance {
                 "--server.address=127.0.0.1",
                 "--server.port=0",
                 "--cornerstone.endpoints=" + String.join(",", endpoints),
+                "--cornerstone.discovery.drain-delay=3s", // For callers on a busy machine.
                 "--logging.level.net.javacrumbs.shedlock.core=debug",
                 "--logging.pattern.console=%d{yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z',UTC} %m%n")
             .redirectErrorStream(true)

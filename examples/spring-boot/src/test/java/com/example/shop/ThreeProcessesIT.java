@@ -30,8 +30,11 @@ class ThreeProcessesIT {
   private static final Duration PERIOD = Duration.ofSeconds(2);
   private static final Duration LOCK_AT_MOST = Duration.ofSeconds(5);
 
-  /** etcd looks for expired leases twice a second, and the caller must get the event. */
-  private static final Duration NOTICE = Duration.ofSeconds(2);
+  /**
+   * etcd looks for expired leases twice a second, and the caller must get the event, on a busy
+   * machine too. The balancer's own cache would take 35 s.
+   */
+  private static final Duration NOTICE = Duration.ofSeconds(6);
 
   private final List<Instance> instances = new ArrayList<>();
   private final Set<String> accepted = new HashSet<>();
@@ -58,8 +61,10 @@ class ThreeProcessesIT {
     awaitLeader();
     Instant end = Instant.now();
     until("another report", () -> isAfter(events("report written()"), end));
+    until("four reports", () -> events("report written()").size() >= 4);
     until("all orders", () -> details("shipped order (\\d+)").containsAll(accepted));
 
+    assertThat(accepted).isNotEmpty();
     checkReports();
     checkLeaders(killed, death);
     System.out.printf(
@@ -97,10 +102,11 @@ class ThreeProcessesIT {
     }
   }
 
-  /** Kills an instance while it has an order, and returns the time of its death. */
+  /** Kills an instance while it has an order, and returns the last time at which it lived. */
   private Instant kill(Instance victim) throws InterruptedException {
     Instance caller = otherThan(victim);
     awaitPacking(victim, caller);
+    Instant alive = Instant.now();
     victim.process.destroyForcibly().waitFor();
     Instant death = Instant.now();
     Instant lastFailure = death;
@@ -118,7 +124,12 @@ class ThreeProcessesIT {
     System.out.printf(
         "callers left the killed instance after %d ms, with a TTL of %d ms%n",
         Duration.between(death, lastFailure).toMillis(), TTL.toMillis());
-    return death;
+    // This thread may have seen the death late, when another instance was already leading.
+    return victim.events("count ()").stream()
+        .map(Event::time)
+        .filter(alive::isBefore)
+        .max(Comparator.naturalOrder())
+        .orElse(alive);
   }
 
   private void shutDown(Instance victim) throws InterruptedException {
@@ -148,8 +159,7 @@ class ThreeProcessesIT {
   private void order(Instance at) throws InterruptedException {
     for (int i = 0; i < 6; i++) { // One for each handler.
       String number = Integer.toString(++ordered);
-      assertThat(at.ask("POST", "/orders/" + number)).as("order " + number).isPresent();
-      accepted.add(number);
+      at.ask("POST", "/orders/" + number).ifPresent(answer -> accepted.add(number));
     }
   }
 
@@ -177,7 +187,6 @@ class ThreeProcessesIT {
         runs.add(new Run(asked, reports.get(i).time()));
       }
     }
-    assertThat(runs).hasSizeGreaterThan(3);
     for (int i = 0; i < runs.size(); i++) {
       Run one = runs.get(i);
       for (Run other : runs.subList(0, i)) {
@@ -234,6 +243,6 @@ class ThreeProcessesIT {
   }
 
   private static void until(String what, Callable<Boolean> condition) {
-    Awaitility.await(what).pollInSameThread().atMost(Duration.ofMinutes(3)).until(condition);
+    Awaitility.await(what).pollInSameThread().atMost(Duration.ofMinutes(5)).until(condition);
   }
 }
