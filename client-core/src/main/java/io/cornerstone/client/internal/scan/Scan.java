@@ -12,6 +12,7 @@ import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.ScanOptions;
 import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.protocol.StatusCode;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -57,6 +58,7 @@ public final class Scan implements Flow.Subscription {
   private Iterator<KeyValue> page = Collections.emptyIterator();
   private Bytes next;
   private long revision;
+  private int pageSize;
   private boolean serializable;
   private boolean hasMore = true;
   private boolean fetching;
@@ -73,6 +75,7 @@ public final class Scan implements Flow.Subscription {
     this.subscriber = subscriber;
     this.next = range.key();
     this.revision = options.revision();
+    this.pageSize = options.pageSize();
     this.serializable = options.serializable();
   }
 
@@ -122,7 +125,7 @@ public final class Scan implements Flow.Subscription {
 
   private void fetch() {
     fetching = true;
-    GetOptions page = GetOptions.DEFAULT.withLimit(options.pageSize()).withRevision(revision);
+    GetOptions page = GetOptions.DEFAULT.withLimit(pageSize).withRevision(revision);
     page = options.keysOnly() ? page.withKeysOnly() : page;
     page = serializable ? page.withSerializable() : page;
     CompletableFuture<GetResult> answer = pages.page(new KeyRange(next, range.rangeEnd()), page);
@@ -133,6 +136,11 @@ public final class Scan implements Flow.Subscription {
   private void answered(@Nullable GetResult result, @Nullable Throwable failure) {
     if (failure != null && revision > 0 && serializable && isOfLaggingMember(failure)) {
       serializable = false; // A linearizable read waits until the member has reached the revision.
+      fetch();
+      return;
+    }
+    if (failure != null && pageSize > 1 && isTooLarge(failure)) {
+      pageSize = Math.max(1, pageSize / 4);
       fetch();
       return;
     }
@@ -148,6 +156,14 @@ public final class Scan implements Flow.Subscription {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     return cause instanceof EtcdException e
         && e.error().filter(EtcdError.FUTURE_REV::equals).isPresent();
+  }
+
+  /** A member's memory budget and a proxy's message limit have no error of etcd. */
+  private static boolean isTooLarge(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    return cause instanceof EtcdException e
+        && e.code() == StatusCode.RESOURCE_EXHAUSTED
+        && e.error().isEmpty();
   }
 
   private void step() {

@@ -2,12 +2,15 @@ package io.cornerstone.client.internal.scan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.fake.FakeKv;
+import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.ScanOptions;
+import io.cornerstone.protocol.StatusCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +24,8 @@ class ScanTest {
   private final FakeKv kv = new FakeKv(Runnable::run);
   private final List<String> signals = new ArrayList<>();
   private boolean isReleased;
+  private long pageMax = Long.MAX_VALUE;
+  private int pageSize = 1;
 
   @BeforeEach
   void fill() {
@@ -62,12 +67,35 @@ class ScanTest {
     assertThat(isReleased).isTrue();
   }
 
+  @Test
+  void asksForFewerKeysAfterAPageThatWasTooLarge() {
+    pageSize = 500;
+    pageMax = 1;
+    subscribe(subscription -> subscription.request(5));
+
+    assertThat(signals).containsExactly("subscribed", "a", "b", "complete");
+  }
+
+  @Test
+  void failsIfOneKeyIsTooLarge() {
+    pageSize = 500;
+    pageMax = 0;
+    subscribe(subscription -> subscription.request(5));
+
+    assertThat(signals).containsExactly("subscribed", "EtcdException");
+  }
+
   private void subscribe(Consumer<Flow.Subscription> onSubscribe) {
     Pages pages =
         new Pages() {
           @Override
           public CompletableFuture<GetResult> page(KeyRange rest, GetOptions options) {
-            return kv.get(rest, options);
+            if (options.limit() <= pageMax) {
+              return kv.get(rest, options);
+            }
+            ClientFuture<GetResult> refused = new ClientFuture<>(Runnable::run);
+            refused.fail(new EtcdException(StatusCode.RESOURCE_EXHAUSTED, null, "too large"));
+            return refused;
           }
 
           @Override
@@ -75,7 +103,7 @@ class ScanTest {
             isReleased = true;
           }
         };
-    Scan.publisher(() -> pages, KeyRange.all(), ScanOptions.DEFAULT.withPageSize(1))
+    Scan.publisher(() -> pages, KeyRange.all(), ScanOptions.DEFAULT.withPageSize(pageSize))
         .subscribe(
             new Flow.Subscriber<>() {
               @Override
