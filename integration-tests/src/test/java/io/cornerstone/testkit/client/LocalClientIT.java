@@ -140,7 +140,7 @@ class LocalClientIT {
         Function<Client, EtcdException> put = c -> failure(c.kv().put("k", "x".repeat(size)));
         EtcdException expected = put.apply(socket);
         EtcdException actual = put.apply(local);
-        assertThat(actual).hasSameClassAs(expected);
+        assertThat(actual).hasSameClassAs(expected).isNotInstanceOf(IndeterminateException.class);
         assertThat(actual.code()).isEqualTo(expected.code());
         assertThat(actual.error()).isEqualTo(expected.error());
       }

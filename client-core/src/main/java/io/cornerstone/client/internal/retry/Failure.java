@@ -120,6 +120,15 @@ public record Failure(FailureKind kind, StatusCode code, @Nullable EtcdError err
     return error == EtcdError.NO_SPACE ? FailureKind.UNKNOWN_OUTCOME_FINAL : FailureKind.REFUSED;
   }
 
+  /**
+   * Returns a refusal if this says that a request of this size was too large. A Java server uses
+   * the same words for a request as a Java proxy for a response, so only the size tells them apart.
+   */
+  public Failure ofRequestSize(int bytes) {
+    boolean isOfRequest = text.startsWith(CLIENT_RECEIVE_LIMIT) && text.endsWith(": " + bytes);
+    return isOfRequest ? new Failure(FailureKind.REFUSED, code, error, text) : this;
+  }
+
   /** This failure, with the text of a later one appended. */
   public Failure followedBy(Failure later) {
     return new Failure(kind, code, error, text + "; then: " + later.text);

@@ -1,5 +1,6 @@
 package io.cornerstone.client.internal.transport;
 
+import com.google.protobuf.MessageLite;
 import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.client.internal.history.History;
@@ -172,7 +173,9 @@ final class UnaryCall<Q, P, R> {
     if (abandoned) {
       return; // The user has cancelled the call.
     }
-    Failure failure = Statuses.failure(attempt.endpoint.address(), attempt.mark.isSent(), status);
+    Failure failure =
+        Statuses.failure(attempt.endpoint.address(), attempt.mark.isSent(), status)
+            .ofRequestSize(request instanceof MessageLite sent ? sent.getSerializedSize() : -1);
     if (!withoutToken && transport.tokens().isRejected(attempt.token, failure.error())) {
       transport.tokens().discard(attempt.token);
       transport.env().loop().execute(() -> retryWithNewToken(failure, attempt.endpoint));
