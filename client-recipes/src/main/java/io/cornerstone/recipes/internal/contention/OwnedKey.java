@@ -466,6 +466,7 @@ public class OwnedKey implements Hold {
 
   /** Gives way to a forced release. The key goes last, when the work has stopped. */
   private void acknowledge() {
+    LOG.warn("{} was released by force: another process or an operator has asked for it", key());
     lose(LossCause.KEY_DELETED);
     notifyUser(this::giveWay);
   }
