@@ -43,7 +43,7 @@ abstract class TestkitPage extends Surroundings {
     try (Fault cut = cluster.faults().isolate(cluster.awaitLeader())) {
       // The cluster elects another leader. The old one does not know it yet.
     }
-    cluster.faults().replies(member).drop(); // Until the end of the test.
+    cluster.faults().replies(member).drop(); // Until the end of the test; needs Capability.LINKS.
   }
 
   void example4() throws Exception {
