@@ -132,6 +132,24 @@ class TokenRenewalIT {
     }
   }
 
+  /** A server takes a call without a token for one of the certificate's user, and refuses none. */
+  @Test
+  void aClientWithACertificateNoticesThatAccessControlIsOn() {
+    TlsFiles tls =
+        TlsFiles.DEFAULT.withKeyManager(
+            () -> {
+              throw new AssertionError("the fake server has no TLS");
+            });
+    try (Client client = Client.connect(config().withTls(tls))) {
+      await(client.watch().listen(new Events()).created());
+      etcd.tokens = number -> "token." + number;
+
+      Eventually.holds(() -> store.opened() >= 2);
+      await(client.kv().get(KEY));
+      assertThat(lastToken()).isEqualTo("token.1");
+    }
+  }
+
   /** A token that ends at a whole second. For the client, the last one may expire at once. */
   private static String jwt(int number) {
     long exp = Clock.systemUTC().instant().getEpochSecond() + 3;

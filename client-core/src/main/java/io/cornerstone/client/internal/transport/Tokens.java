@@ -2,6 +2,7 @@ package io.cornerstone.client.internal.transport;
 
 import io.cornerstone.client.Credentials;
 import io.cornerstone.client.EtcdException;
+import io.cornerstone.client.TlsFiles;
 import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.env.Env;
 import io.cornerstone.client.internal.env.Loop;
@@ -36,6 +37,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A token with a known lifetime is renewed after 60 % of it. It stays in use until the new token
  * has arrived. A failed renewal is repeated.
+ *
+ * <p>While access control is off, a client with a certificate repeats its login. Nothing else tells
+ * it of a change: a server accepts a request without a token as one of the certificate's user.
  *
  * <p>The current token can be read on all threads. Logins run on the client loop.
  */
@@ -191,6 +195,7 @@ final class Tokens {
     if (refused != null && refused.error().equals(Optional.of(EtcdError.AUTH_NOT_ENABLED))) {
       current = NONE;
       refused = null;
+      askAgainLater();
     } else if (refused == null) {
       boolean replaced = current != null;
       current = token;
@@ -199,6 +204,11 @@ final class Tokens {
       if (replaced) {
         renewed.forEach(Runnable::run);
       }
+    } else if (NONE.equals(current) && isRefusal(refused) && !transport.isClosed()) {
+      current = null; // Calls must fail, and not go on as the user of the certificate.
+      renewed.forEach(Runnable::run);
+    } else if (NONE.equals(current)) {
+      askAgainLater();
     } else if (current != null) {
       renewLater(current);
     }
@@ -248,6 +258,19 @@ final class Tokens {
       long pause = transport.backoff().jittered((long) (left * RENEWED_AT));
       renewal =
           transport.env().loop().schedule(Math.max(RENEWAL_NANOS_MIN, pause), () -> renew(token));
+    }
+  }
+
+  private void askAgainLater() {
+    renewal.cancel();
+    TlsFiles tls = transport.config().tls();
+    boolean hasCertificate =
+        tls.certificate().isPresent()
+            || tls.keyManager().isPresent()
+            || tls.sharedSecretKey().isPresent();
+    if (hasCertificate && !transport.isClosed()) {
+      long pause = transport.backoff().jittered(RENEWAL_NANOS_MIN);
+      renewal = transport.env().loop().schedule(pause, () -> renew(NONE));
     }
   }
 
