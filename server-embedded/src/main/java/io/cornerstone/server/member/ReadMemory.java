@@ -2,9 +2,12 @@ package io.cornerstone.server.member;
 
 import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.mvcc.ReadAllowance;
+import io.cornerstone.server.request.PendingRead.Place;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -13,6 +16,10 @@ import java.util.function.Supplier;
  * responses, so large reads take turns. Thread-safe.
  */
 final class ReadMemory {
+  @SuppressWarnings("StaticAssignmentOfThrowable") // A signal without a stack trace.
+  private static final ReadAllowance.ExceededException NEEDS_READER =
+      new ReadAllowance.ExceededException("the read is too large for this thread");
+
   private final MemoryBudget memory;
   private final long keyValueBytesMax; // A single key never waits.
   private final Semaphore largeTurn = new Semaphore(1, true);
@@ -24,21 +31,58 @@ final class ReadMemory {
 
   /**
    * Starts a read, which waits for its turn once it has become large. It keeps the turn until its
-   * caller has taken the result, which gRPC copies out of the heap.
+   * caller has taken the result, which gRPC copies out of the heap. Only a reader thread may wait,
+   * so a read that becomes large on another thread starts again on one.
    *
    * @param dispatcher runs a computation, and returns its result
    */
   <T> CompletableFuture<T> start(
-      Function<Supplier<T>, CompletableFuture<T>> dispatcher, Function<ReadAllowance, T> read) {
-    final AtomicReference<CompletableFuture<T>> started = new AtomicReference<>();
-    final CompletableFuture<T> result = dispatcher.apply(() -> run(read, started));
-    started.set(result);
+      Place place,
+      BiFunction<Place, Supplier<T>, CompletableFuture<T>> dispatcher,
+      Function<ReadAllowance, T> read) {
+    if (place == Place.READER) {
+      final AtomicReference<CompletableFuture<T>> started = new AtomicReference<>();
+      final CompletableFuture<T> result = dispatcher.apply(place, () -> run(read, started));
+      started.set(result);
+      return result;
+    }
+    final CompletableFuture<T> first =
+        dispatcher.apply(place, () -> read.apply(new Allowance(false)));
+    if (first.isDone() && !first.isCompletedExceptionally()) {
+      return first;
+    }
+    final CompletableFuture<T> result = new CompletableFuture<>();
+    follow(
+        first,
+        result,
+        failure -> {
+          if (NEEDS_READER.equals(failure)) {
+            follow(start(Place.READER, dispatcher, read), result, result::completeExceptionally);
+          } else {
+            result.completeExceptionally(failure);
+          }
+        });
     return result;
+  }
+
+  /** Passes the value of an attempt on to the result, and a cancellation back. */
+  private static <T> void follow(
+      CompletableFuture<T> attempt, CompletableFuture<T> result, Consumer<Throwable> onFailure) {
+    var unused =
+        attempt.whenComplete(
+            (value, failure) -> {
+              if (failure == null) {
+                result.complete(value);
+              } else {
+                onFailure.accept(failure);
+              }
+            });
+    var unusedToo = result.whenComplete((value, failure) -> attempt.cancel(false));
   }
 
   private <T> T run(
       Function<ReadAllowance, T> read, AtomicReference<CompletableFuture<T>> started) {
-    final Allowance allowance = new Allowance();
+    final Allowance allowance = new Allowance(true);
     try {
       final T value = read.apply(allowance);
       final CompletableFuture<T> result = allowance.hasTurn ? started.get() : null;
@@ -72,8 +116,13 @@ final class ReadMemory {
   private final class Allowance implements ReadAllowance {
     private final long bytesMax = bytesMax();
     private final long smallBytesMax = Math.max(bytesMax / 8, keyValueBytesMax);
+    private final boolean mayWait;
     private long takenBytes;
     private boolean hasTurn;
+
+    Allowance(boolean mayWait) {
+      this.mayWait = mayWait;
+    }
 
     @Override
     public void take(long bytes) {
@@ -82,6 +131,9 @@ final class ReadMemory {
         throw new ExceededException(exceeded(bytesMax) + "; read fewer keys at a time");
       }
       if (takenBytes > smallBytesMax && !hasTurn) {
+        if (!mayWait) {
+          throw NEEDS_READER;
+        }
         largeTurn.acquireUninterruptibly();
         hasTurn = true;
       }

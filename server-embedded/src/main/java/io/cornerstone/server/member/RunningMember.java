@@ -268,7 +268,8 @@ public final class RunningMember implements MemberApi {
       RangeRequest request, boolean countsAll, Identity caller) {
     final PendingRead.Place place = ReadPlaces.of(request, replica.store());
     return readMemory.start(
-        read -> reads.read(!request.getSerializable(), place, read),
+        place,
+        (where, read) -> reads.read(!request.getSerializable(), where, read),
         limit -> timed(() -> replica.applier().range(request, countsAll, caller, limit)));
   }
 
@@ -287,7 +288,8 @@ public final class RunningMember implements MemberApi {
   public CompletableFuture<Outcome> readTxn(
       TxnRequest request, boolean linearizable, Identity identity) {
     return readMemory.start(
-        read -> reads.read(linearizable, ReadPlaces.of(request, replica.store()), read),
+        ReadPlaces.of(request, replica.store()),
+        (where, read) -> reads.read(linearizable, where, read),
         limit -> ran(successful(replica.applier().readTxn(request, identity, limit))));
   }
 
