@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
  */
 public final class Timeline {
   public static final int HAND_OVERS_MAX = 200;
+  private static final int ADDED_KEYS_MAX = 20_000;
 
   /**
    * A change of the holders.
@@ -31,17 +32,20 @@ public final class Timeline {
 
   private final RecipeId id;
   private final Map<Bytes, KeyValue> keys;
-  private final boolean isComplete;
+  private final int keysMax;
+  private final boolean startedComplete;
   private final Map<Long, Instant> heldSince = new HashMap<>(); // By token, of the holders.
   private final Deque<HandOver> handOvers = new ArrayDeque<>();
 
   private long revision;
+  private boolean hasOverflowed;
   private Optional<Recipe.Line> line;
 
   Timeline(RecipeId id, Reads.Keys start, Map<Long, Instant> heldSince) {
     this.id = id;
     this.keys = new HashMap<>(start.all());
-    this.isComplete = start.isComplete();
+    this.keysMax = keys.size() + ADDED_KEYS_MAX;
+    this.startedComplete = start.isComplete();
     this.revision = start.revision();
     this.heldSince.putAll(heldSince);
     this.line = Lines.describe(id, start, List.of());
@@ -61,8 +65,17 @@ public final class Timeline {
                 now.kinds(),
                 now.participants().stream().map(this::withTime).toList(),
                 now.permits(),
-                isComplete,
+                isComplete(),
                 revision));
+  }
+
+  /** Whether the recipe has grown too much. The timeline then ignores new keys for good. */
+  public boolean hasOverflowed() {
+    return hasOverflowed;
+  }
+
+  private boolean isComplete() {
+    return startedComplete && !hasOverflowed;
   }
 
   /** Oldest first. */
@@ -83,7 +96,7 @@ public final class Timeline {
     for (int i = 0; i < own.size(); i++) {
       WatchEvent event = own.get(i);
       if (event instanceof WatchEvent.Put put) {
-        keys.put(put.key(), put.kv());
+        keep(put.kv());
       } else {
         keys.remove(event.key());
       }
@@ -95,6 +108,24 @@ public final class Timeline {
     return added;
   }
 
+  private void keep(KeyValue kv) {
+    if (keys.containsKey(kv.key())) {
+      keys.put(kv.key(), kv);
+    } else if (canMatter(kv)) {
+      hasOverflowed |= keys.size() >= keysMax;
+      if (!hasOverflowed) {
+        keys.put(kv.key(), kv);
+      }
+    }
+  }
+
+  /** Numbered data has the name of a contender, but not the lease in that name. */
+  private boolean canMatter(KeyValue kv) {
+    return id.shape() == RecipeId.Shape.TIMED
+        || RecipeKeys.isBeside(kv.key())
+        || RecipeKeys.isContender(RecipeKeys.folder(kv.key()), kv);
+  }
+
   private boolean isOwn(WatchEvent event) {
     return keys.containsKey(event.key()) || RecipeKeys.of(event.key()).contains(id);
   }
@@ -104,7 +135,7 @@ public final class Timeline {
     line =
         Lines.describe(
             id,
-            new Reads.Keys(keys, isComplete, revision),
+            new Reads.Keys(keys, isComplete(), revision),
             line.map(Recipe::kinds).orElse(List.of()));
     List<Participant> ended = without(before, holders());
     ended.forEach(one -> heldSince.remove(one.token()));

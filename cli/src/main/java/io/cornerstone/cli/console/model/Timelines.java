@@ -76,6 +76,7 @@ final class Timelines {
 
   synchronized void apply(List<WatchEvent> events, Instant now) {
     followed.forEach((id, timeline) -> timeline.apply(within(id.range(), events), now));
+    followed.values().removeIf(Timeline::hasOverflowed); // The next request reads it again.
     starts.forEach(start -> start.events.addAll(within(start.range, events)));
     starts.removeIf(start -> start.events.size() > PENDING_EVENTS_MAX);
   }
