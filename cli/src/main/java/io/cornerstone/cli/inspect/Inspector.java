@@ -193,6 +193,16 @@ public final class Inspector {
   }
 
   /**
+   * Why no holder of a recipe may be asked to release; empty if one may. Keys are read in the order
+   * of their names, so the oldest of a part of them can be a waiter.
+   */
+  public static Optional<String> whyHoldersAreUnknown(Recipe recipe) {
+    return recipe instanceof Recipe.Line && !recipe.isComplete()
+        ? Optional.of(recipe.id().name() + " has too many keys to tell who holds it")
+        : Optional.empty();
+  }
+
+  /**
    * Asks a holder or leader to release, and forces it after the grace period. It has no effect on a
    * successor. This call only blocks while it opens a session.
    *

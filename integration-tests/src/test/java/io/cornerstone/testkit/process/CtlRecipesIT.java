@@ -1,12 +1,17 @@
 package io.cornerstone.testkit.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.cli.console.model.RecipeDetail;
+import io.cornerstone.cli.console.model.Viewer;
+import io.cornerstone.cli.inspect.RecipeId;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.lease.LeaseId;
+import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.Hold;
@@ -22,8 +27,10 @@ import io.cornerstone.recipes.session.SessionKeeper;
 import io.cornerstone.testkit.junit.WithCluster;
 import io.cornerstone.testkit.namespace.TestNamespace;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,6 +44,7 @@ class CtlRecipesIT {
   private static final String CONTROLS = "\u001b[2J\u009b\u202e";
 
   private CtlInProcess ctl;
+  private TestNamespace namespace;
   private String prefix;
   private Coordinator coordinator;
   private Session session;
@@ -44,6 +52,7 @@ class CtlRecipesIT {
   @BeforeEach
   void open(TestNamespace keys) {
     ctl = new CtlInProcess(keys.endpoints().get(0));
+    namespace = keys;
     prefix = keys.prefix();
     coordinator =
         Coordinator.of(keys.newClient(), CoordinatorOptions.DEFAULT.withApplicationName("shop"));
@@ -133,5 +142,36 @@ class CtlRecipesIT {
           .contains("oldest put")
           .containsPattern("consumer +shop");
     }
+  }
+
+  @Test
+  void noWaiterIsAskedToReleaseWhenTheHolderIsBeyondTheRead() {
+    Client client = namespace.newClient();
+    IntStream.range(0, 160)
+        .mapToObj(
+            batch -> IntStream.range(0, 128).mapToObj(i -> Op.put("job/2-" + batch + "-" + i, "")))
+        .map(puts -> client.txn().then(puts.toList()).commit())
+        .toList()
+        .forEach(CompletableFuture::join);
+    contend(client, new LeaseId(0x3000_0000_0000_0000L));
+    long waiter = contend(client, new LeaseId(0x1000_0000_0000_0000L));
+
+    try (Viewer viewer = new Viewer(client, InstantSource.system())) {
+      RecipeId id = new RecipeId(RecipeId.Shape.LINE, "job");
+      assertThatThrownBy(
+              () -> RecipeDetail.askToRelease(viewer, id, waiter, "", Duration.ofMinutes(1)))
+          .hasMessageContaining("too many keys");
+    }
+    assertThat(recipes("release", prefix + "job").err()).contains("too many keys");
+  }
+
+  /** Returns the token. */
+  private static long contend(Client client, LeaseId lease) {
+    client.leases().grant(lease, Duration.ofMinutes(10)).join();
+    return client
+        .kv()
+        .put("job/" + lease.hex(), "", PutOptions.DEFAULT.withLease(lease))
+        .join()
+        .revision();
   }
 }

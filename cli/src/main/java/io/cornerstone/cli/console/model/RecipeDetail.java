@@ -52,8 +52,15 @@ public record RecipeDetail(
       throw new IllegalArgumentException("The grace period must be from 1 second to 1 hour.");
     }
     Inspector inspector = new Inspector(viewer.client());
+    Optional<Recipe> found = inspector.show(id);
+    found
+        .flatMap(Inspector::whyHoldersAreUnknown)
+        .ifPresent(
+            why -> {
+              throw new IllegalArgumentException(why + ".");
+            });
     Optional<Participant> holder =
-        inspector.show(id).stream()
+        found.stream()
             .flatMap(recipe -> recipe.holders().stream())
             .filter(one -> one.token() == token && one.releaseRequest().isEmpty())
             .findFirst();

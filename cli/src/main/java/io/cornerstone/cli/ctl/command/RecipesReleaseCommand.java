@@ -58,6 +58,13 @@ final class RecipesReleaseCommand extends RecipesCommand {
   }
 
   private Participant holder(String name, List<Recipe> recipes) {
+    for (Recipe recipe : recipes) {
+      Inspector.whyHoldersAreUnknown(recipe)
+          .ifPresent(
+              why -> {
+                throw new Failure(Failure.ERROR, why);
+              });
+    }
     List<Participant> holders =
         recipes.stream()
             .flatMap(this::askable)
