@@ -19,6 +19,8 @@ import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -226,5 +228,18 @@ class ConsoleApiIT {
           "the leader",
           () -> each(shop.read("cluster"), "members", "role").equals(List.of("LEADER")));
     }
+  }
+
+  @Test
+  void takesALargeValueWhoseEncodingIsLongest() {
+    byte[] value = new byte[1_100_000];
+    Arrays.fill(value, (byte) 0xff);
+    String encoded = Base64.getEncoder().encodeToString(value);
+    assertThat(
+            console.post("key/put", "key", "ones", "value", encoded, "modRevision", 0).statusCode())
+        .isEqualTo(200);
+    assertThat(client.kv().get("ones").join().first().orElseThrow().value().size())
+        .isEqualTo(value.length);
+    client.kv().delete("ones").join();
   }
 }

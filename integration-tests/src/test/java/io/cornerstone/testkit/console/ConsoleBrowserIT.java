@@ -283,4 +283,22 @@ class ConsoleBrowserIT {
       browser.leave();
     }
   }
+
+  @Test
+  void theKeyPanelReturnsAfterAFailureOfTheList() {
+    client.kv().put("passing/a", "still here").join();
+    browser.open(console.url(), "keys?prefix=passing/&key=passing/a");
+    browser.awaitText("main", "still here");
+    for (String name : List.of("first", "second")) { // The page's first changes read the key again.
+      client.kv().put("passing/" + name, "").join();
+      browser.awaitText("[aria-label=Keys]", name);
+    }
+    browser.evaluate(
+        "void (window.real = fetch, window.fetch = (url, options) =>"
+            + " real(String(url).replace('api/keys?', 'api/none?'), options))");
+    client.kv().put("passing/b", "").join();
+    browser.awaitText("main", "There is no such call.");
+    browser.evaluate("void (window.fetch = real)");
+    browser.awaitText("main", "still here");
+  }
 }

@@ -240,4 +240,23 @@ class ConsoleLoginIT {
       assertThat(fixed.read("keys").has("entries")).isTrue();
     }
   }
+
+  @Test
+  void listsRecipesUnderEachOfManyPrefixes() {
+    addUser("many");
+    for (String start : List.of("m/", "n/")) { // Each range consists of 90 prefixes.
+      root.auth()
+          .roleGrant("many", Permission.read(KeyRange.between(start + "!", start + "{")))
+          .join();
+    }
+    try (Session session = Session.open(root).join()) {
+      new Mutex(session, "n/z").acquire().join();
+      assertThat(logIn("many", "many")).isEqualTo(200);
+      JsonObject page = console.read("recipes", "kinds", "lock", "from", "170~");
+      while (page.getAsJsonArray("items").isEmpty() && page.has("next")) {
+        page = console.read("recipes", "kinds", "lock", "from", page.get("next").getAsString());
+      }
+      assertThat(each(page, "items", "name")).containsExactly("n/z");
+    }
+  }
 }

@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 /** Pages of the recipes and sessions under a prefix, across the ranges that a user may read. */
 public final class RecipeLists {
   private static final int PAGE_SIZE = 50;
-  private static final int ROOTS_MAX = 128;
   private static final long BUDGET_MILLIS = 400;
   private static final Comparator<LeaseId> BY_ID =
       (one, other) -> Long.compareUnsigned(one.value(), other.value());
@@ -34,7 +33,6 @@ public final class RecipeLists {
     this.roots =
         viewer.readable(Span.prefix(Bytes.of(prefix))).stream()
             .flatMap(span -> span.prefixes().stream())
-            .limit(ROOTS_MAX)
             .toList();
   }
 
@@ -45,7 +43,7 @@ public final class RecipeLists {
    * @param isThorough whether to look at each key, even in long runs of other data
    */
   public Page<Recipe> recipes(Predicate<Recipe> isWanted, String cursor, boolean isThorough) {
-    if (!cursor.matches("|[0-9]{1,4}~.*")) {
+    if (!cursor.matches("|[0-9]{1,9}~.*")) {
       throw new IllegalArgumentException("This is not a position in the list of recipes.");
     }
     String[] parts = (cursor.isEmpty() ? "0~" : cursor).split("~", 2);

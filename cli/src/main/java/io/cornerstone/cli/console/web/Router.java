@@ -17,7 +17,9 @@ final class Router implements HttpHandler {
   private static final Logger LOG = LoggerFactory.getLogger(Router.class);
   private static final String API = "/api/";
   private static final int LOGIN_BYTES_MAX = 16 << 10;
-  private static final int BODY_BYTES_MAX = 4 << 20; // A value of 1.5 MiB, encoded twice.
+
+  /** For a request of 1.5 MiB. Encoded, a byte of a value takes up to 4, and one of a key 6. */
+  private static final int BODY_BYTES_MAX = 10 << 20;
 
   private record Login(String user, boolean isLogin, boolean allowsWrites, String keyPrefix) {}
 

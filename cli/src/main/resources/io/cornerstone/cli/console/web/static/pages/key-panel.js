@@ -35,6 +35,11 @@ export class KeyPanel {
     this.#isDirty ||= hasGap || changes.some(({ key }) => key === (this.#spelled ?? key));
   }
 
+  /** Makes the next `load` read the key and build the cards again. */
+  invalidate() {
+    this.#isDirty = true;
+  }
+
   async load() {
     if (!this.#isDirty) {
       return;

@@ -48,7 +48,12 @@ export function keysPage(context) {
     prefix,
     onChanges: (log) => panel?.onChanges(log),
     async load() {
-      [page] = await Promise.all([get('keys', place), panel?.load()]);
+      try {
+        [page] = await Promise.all([get('keys', place), panel?.load()]);
+      } catch (error) {
+        panel?.invalidate(); // The notice of a failure replaces the page, and with it the cards.
+        throw error;
+      }
     },
     render: () => [
       head('Keys', 'The store as a tree, split at each slash.',
