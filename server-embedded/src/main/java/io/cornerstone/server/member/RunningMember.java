@@ -266,9 +266,8 @@ public final class RunningMember implements MemberApi {
 
   private CompletableFuture<RangeResult> range(
       RangeRequest request, boolean countsAll, Identity caller) {
-    final PendingRead.Place place = ReadPlaces.of(request, replica.store());
     return readMemory.start(
-        place,
+        ReadPlaces.of(request, replica.store()),
         (where, read) -> reads.read(!request.getSerializable(), where, read),
         limit -> timed(() -> replica.applier().range(request, countsAll, caller, limit)));
   }
