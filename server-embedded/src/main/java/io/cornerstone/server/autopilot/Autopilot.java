@@ -362,7 +362,11 @@ public final class Autopilot {
   }
 
   private void complain(long now) {
-    if (state.cluster().exists()) {
+    if (reply == null
+        && !isReturning
+        && MemberInfo.contains(state.cluster().founders(), state.id())) {
+      notices.noFirstLeader(state.cluster().founders());
+    } else if (state.cluster().exists()) {
       notices.noLeader(
           MemberInfo.voters(knownMembers),
           voter -> contacts.fresh(voter.id(), now).filter(r -> !r.members().isEmpty()).isPresent());

@@ -50,7 +50,9 @@ final class Notices {
   void notFormed(Profile self, int candidates, Seeds seeds, Set<String> silent) {
     final List<String> missing = seeds.urls().stream().filter(silent::contains).toList();
     final String addresses =
-        seeds.urls().isEmpty() ? "the name has no address" : "no answer from " + missing;
+        seeds.urls().isEmpty()
+            ? "the name has no address"
+            : missing.isEmpty() ? "no call has failed" : "no answer from " + missing;
     report(
         self.mayForm()
             ? "no cluster yet: %d of %d empty instances are there, and %s must agree; %s"
@@ -60,6 +62,13 @@ final class Notices {
                     seeds.isFixed() ? "a majority of the addresses" : "all addresses",
                     addresses)
             : "no cluster to join yet; " + addresses);
+  }
+
+  /** A cluster that has never had a leader has no data to recover. */
+  void noFirstLeader(List<MemberInfo> founders) {
+    report(
+        "the new cluster has no first leader yet: a majority of %s must run"
+            .formatted(founders.stream().map(MemberInfo::name).toList()));
   }
 
   void noLeader(List<MemberInfo> voters, Predicate<MemberInfo> isPresent) {

@@ -110,6 +110,15 @@ class AutopilotTest {
   }
 
   @Test
+  void foundersWhoseMembersStartSlowlyDoNotAdviseAForcedStart() {
+    final Instance first = empty("a", true);
+    empty("b", true);
+    empty("c", true);
+    pass(30);
+    assertThat(first.warnings).singleElement().asString().contains("no first leader yet");
+  }
+
+  @Test
   void everyAddressOfANameMustAgree() {
     seeds = new Seeds(List.of("a", "b", "c", "d"), false);
     URLS.forEach(url -> empty(url, true));
