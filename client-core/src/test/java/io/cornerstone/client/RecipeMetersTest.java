@@ -7,12 +7,16 @@ import io.cornerstone.client.observe.QueueDepth;
 import io.cornerstone.client.observe.RecipeObserver;
 import io.cornerstone.client.observe.micrometer.MicrometerObserver;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MockClock;
+import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.core.instrument.simple.SimpleConfig;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
@@ -74,6 +78,30 @@ class RecipeMetersTest {
     assertThat(registry.get("etcd.recipes.queue.oldest.age").gauge().value()).isEqualTo(1);
     clock.add(Duration.ofMinutes(2));
     assertThat(waiting.value()).isNaN();
+  }
+
+  /** Micrometer warns of a gauge that is registered twice. */
+  @Test
+  void aGaugeIsRegisteredAgainOnlyAfterItsRemoval() {
+    MicrometerObserver observer = new MicrometerObserver(registry);
+    QueueDepth depth = new QueueDepth(7, 0, 0, 0, Optional.of(SECOND));
+    observer.queueMeasured("jobs", depth);
+    List<String> registered = new ArrayList<>();
+    registry
+        .config()
+        .meterFilter(
+            new MeterFilter() {
+              @Override
+              public Meter.Id map(Meter.Id id) {
+                registered.add(id.getName());
+                return id;
+              }
+            });
+    registry.remove(registry.get("etcd.recipes.queue.oldest.age").gauge());
+
+    observer.queueMeasured("jobs", depth);
+
+    assertThat(registered).containsOnly("etcd.recipes.queue.oldest.age");
   }
 
   @Test

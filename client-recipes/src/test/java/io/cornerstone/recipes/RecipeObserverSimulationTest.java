@@ -125,6 +125,34 @@ class RecipeObserverSimulationTest {
   }
 
   @Test
+  void reportsLossesThatOnlyTheReleaseFinds() {
+    Simulation.run(
+        1,
+        world -> {
+          SimulatedCluster cluster = world.cluster(1);
+          Client client = cluster.newClient();
+          Log log = new Log();
+          client.observe(log);
+          Session session = done(world, Session.open(client));
+          Hold brief = world.await(new Mutex(session, "brief").acquire());
+          world.await(client.kv().delete(brief.key()));
+          done(world, brief.release());
+          Hold lock = done(world, new Mutex(session, "a").acquire());
+          Hold leadership = done(world, new Election(client, "e").campaign(session, "me"));
+
+          cluster.members().get(0).kill();
+          var unused = lock.release();
+          var unusedToo = leadership.release();
+          world.advance(MINUTE.multipliedBy(2));
+
+          assertThat(log.lines)
+              .map(line -> line.replaceAll(" after .*", ""))
+              .contains(
+                  "lock brief KEY_DELETED", "lock a SESSION_ENDED", "election e SESSION_ENDED");
+        });
+  }
+
+  @Test
   void measuresAQueueOnlyWhileItIsObserved() {
     Simulation.run(
         world -> {

@@ -1,8 +1,10 @@
 package io.cornerstone.recipes.internal;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.client.observe.RecipeObserver;
 import io.cornerstone.recipes.LossCause;
+import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -73,14 +75,16 @@ public final class Meters {
   /**
    * Measures a hold from now on.
    *
-   * @param lost completes before {@code over}, if the hold is lost
+   * @param lost completes before {@code over}, if the hold is lost before its release begins
+   * @param deleted true before {@code over} completes, if the release has found and deleted the key
    */
   public static void hold(
-      Client client,
+      Session session,
       Subject subject,
       CompletableFuture<?> over,
-      CompletableFuture<LossCause> lost) {
-    Meters meters = start(client).orElse(null);
+      CompletableFuture<LossCause> lost,
+      CompletableFuture<Boolean> deleted) {
+    Meters meters = start(session.client()).orElse(null);
     if (meters != null) {
       meters.observer.holdBegan(subject.kind().label(), subject.name());
       var unused =
@@ -90,8 +94,21 @@ public final class Meters {
                       subject.kind().label(),
                       subject.name(),
                       meters.elapsed(),
-                      lost.isDone() ? Optional.of(lost.join().name()) : Optional.empty()));
+                      loss(session, lost, deleted.getNow(false)).map(LossCause::name)));
     }
+  }
+
+  /** In an outage the release begins first, and the session is lost while it is on its way. */
+  private static Optional<LossCause> loss(
+      Session session, CompletableFuture<LossCause> lost, boolean wasDeleted) {
+    if (lost.isDone()) {
+      return Optional.of(lost.join());
+    }
+    LeaseState state = session.state();
+    if (!wasDeleted && state instanceof LeaseState.Lost) {
+      return Optional.of(LossCause.SESSION_ENDED);
+    }
+    return wasDeleted || state.isFinal() ? Optional.empty() : Optional.of(LossCause.KEY_DELETED);
   }
 
   /** The end of a handler's run. */

@@ -1,8 +1,11 @@
 package io.cornerstone.client.observe.micrometer;
 
+import static java.util.stream.Collectors.toSet;
+
 import io.cornerstone.client.observe.QueueDepth;
 import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
@@ -18,10 +21,17 @@ import java.util.function.ToDoubleFunction;
 final class QueueGauges {
   private static final Duration AGE_MAX = Duration.ofMinutes(1);
   private static final Map<MeterRegistry, Map<Tags, QueueGauges>> REGISTERED = new WeakHashMap<>();
+  private static final Map<String, ToDoubleFunction<QueueDepth>> COUNTS =
+      Map.of(
+          "waiting", QueueDepth::waiting,
+          "taken", QueueDepth::taken,
+          "delayed", QueueDepth::delayed,
+          "dead", QueueDepth::dead);
 
   private record Measurement(QueueDepth depth, long atNanos) {}
 
   private final Clock clock;
+  private final Map<String, Meter.Id> ids = new HashMap<>(); // A gauge can refer to its registry.
   private volatile Measurement last;
 
   private QueueGauges(Clock clock, Measurement first) {
@@ -40,24 +50,29 @@ final class QueueGauges {
               .computeIfAbsent(tags, unused -> new QueueGauges(clock, now));
     }
     gauges.last = now;
-    gauges.register(registry, tags); // No effect, unless they are new or were removed.
+    gauges.register(registry, tags);
   }
 
-  private void register(MeterRegistry registry, Tags tags) {
-    Map.<String, ToDoubleFunction<QueueDepth>>of(
-            "waiting", QueueDepth::waiting,
-            "taken", QueueDepth::taken,
-            "delayed", QueueDepth::delayed,
-            "dead", QueueDepth::dead)
-        .forEach(
-            (state, count) ->
-                Gauge.builder("etcd.recipes.queue.items", () -> read(count))
-                    .tags(tags.and("state", state))
-                    .register(registry));
-    Gauge.builder("etcd.recipes.queue.oldest.age", () -> read(QueueGauges::ageSeconds))
-        .baseUnit("seconds")
-        .tags(tags)
-        .register(registry);
+  /** Registers those that are new or were removed. Micrometer warns of any other. */
+  private synchronized void register(MeterRegistry registry, Tags tags) {
+    ids.values().retainAll(registry.getMeters().stream().map(Meter::getId).collect(toSet()));
+    COUNTS.forEach(
+        (state, count) ->
+            ids.computeIfAbsent(
+                state,
+                absent ->
+                    Gauge.builder("etcd.recipes.queue.items", () -> read(count))
+                        .tags(tags.and("state", state))
+                        .register(registry)
+                        .getId()));
+    ids.computeIfAbsent(
+        "age",
+        absent ->
+            Gauge.builder("etcd.recipes.queue.oldest.age", () -> read(QueueGauges::ageSeconds))
+                .baseUnit("seconds")
+                .tags(tags)
+                .register(registry)
+                .getId());
   }
 
   private static double ageSeconds(QueueDepth depth) {

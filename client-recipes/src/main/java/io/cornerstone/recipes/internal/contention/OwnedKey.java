@@ -68,6 +68,7 @@ public class OwnedKey implements Hold {
   private final Listeners<LossCause> lossListeners;
   private final CompletableFuture<LossCause> lost = new CompletableFuture<>(); // Has no stages.
   private final CompletableFuture<LossCause> lossReport = new CompletableFuture<>();
+  private final CompletableFuture<Boolean> deleted = new CompletableFuture<>(); // By a release.
   private final CompletableFuture<Void> over = new CompletableFuture<>();
 
   private final SerialExecutor steps;
@@ -110,7 +111,7 @@ public class OwnedKey implements Hold {
     this.guarantee = new Guarantee(session);
     this.steps = Steps.withoutHandOff(session.client());
     this.work = new WorkGroup(session.client());
-    place.subject().ifPresent(subject -> Meters.hold(session.client(), subject, over, lost));
+    place.subject().ifPresent(subject -> Meters.hold(session, subject, over, lost, deleted));
     watchSoon(); // Last: the timer uses the fields above, and calls no method of a subclass.
   }
 
@@ -251,6 +252,7 @@ public class OwnedKey implements Hold {
         workStopped.thenCompose(stopped -> place.remove()),
         existed -> {
           state = State.RELEASED;
+          deleted.complete(existed);
           ReleaseOutcome outcome =
               existed && !lost.isDone() ? ReleaseOutcome.RELEASED : ReleaseOutcome.ALREADY_LOST;
           steps.deliver(

@@ -104,8 +104,11 @@ public final class LeaderLoop {
         if (session.isPresent()) {
           lead(session.get());
         }
-      } catch (HoldLostException | SessionExpiredException | InterruptedException e) {
+      } catch (HoldLostException | SessionExpiredException e) {
         LOG.info("the leadership or candidacy of {} has ended: {}", name, e.toString());
+      } catch (InterruptedException e) {
+        String reason = isOver() ? "it is closed" : "its task was interrupted";
+        LOG.info("this instance gives up the leadership or candidacy of {}: {}", name, reason);
       } catch (Throwable failure) {
         if (failure instanceof EtcdException e
             && e.code() == StatusCode.CANCELLED
