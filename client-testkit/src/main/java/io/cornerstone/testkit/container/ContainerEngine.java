@@ -10,13 +10,13 @@ import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
+import io.cornerstone.testkit.seam.ExitOrder;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,8 +60,7 @@ public final class ContainerEngine {
     if (found == null) {
       Testcontainers.Engine engine = Testcontainers.findEngine();
       found = new ContainerEngine(engine.client(), host(engine.address()));
-      Runtime.getRuntime()
-          .addShutdownHook(Executors.defaultThreadFactory().newThread(found::removeAll));
+      ExitOrder.OF_JVM.stopAtExit(found::removeAll);
       ofMachine = found;
     }
     return found;

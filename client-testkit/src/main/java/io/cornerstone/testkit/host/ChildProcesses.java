@@ -1,9 +1,9 @@
 package io.cornerstone.testkit.host;
 
+import io.cornerstone.testkit.seam.ExitOrder;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.Executors;
 
 /** Running processes that must not outlive this JVM. */
 public final class ChildProcesses {
@@ -11,8 +11,7 @@ public final class ChildProcesses {
   public static final ChildProcesses OF_JVM = new ChildProcesses();
 
   static {
-    Runtime.getRuntime()
-        .addShutdownHook(Executors.defaultThreadFactory().newThread(OF_JVM::killAll));
+    ExitOrder.OF_JVM.stopAtExit(OF_JVM::killAll);
   }
 
   private final Set<Process> live = new HashSet<>();

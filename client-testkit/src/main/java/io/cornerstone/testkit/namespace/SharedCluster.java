@@ -8,6 +8,7 @@ import io.cornerstone.testkit.cluster.Capability;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestClusterConfig;
 import io.cornerstone.testkit.cluster.TestMember;
+import io.cornerstone.testkit.seam.ExitOrder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.function.UnaryOperator;
 
 /** A cluster that runs until the JVM exits, with a client that removes what tests leave behind. */
@@ -114,8 +114,7 @@ final class SharedCluster {
     SharedCluster started = new SharedCluster(config);
     try {
       started.warmUp();
-      Runtime.getRuntime()
-          .addShutdownHook(Executors.defaultThreadFactory().newThread(started::exit));
+      ExitOrder.OF_JVM.stopAtExit(started::exit);
       return started;
     } catch (RuntimeException e) {
       started.stop();

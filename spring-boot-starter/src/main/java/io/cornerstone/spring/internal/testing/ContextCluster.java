@@ -9,6 +9,7 @@ import io.cornerstone.testkit.cluster.Capability;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestClusterConfig;
 import io.cornerstone.testkit.namespace.TestNamespace;
+import io.cornerstone.testkit.seam.ExitOrder;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -22,7 +23,7 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.test.context.event.AfterTestMethodEvent;
 
 /** The cluster of one context, and the properties that lead the application to it. */
-final class ContextCluster extends MapPropertySource implements DisposableBean {
+final class ContextCluster extends MapPropertySource {
   private static final String NAME = "cornerstoneTestCluster";
 
   private final @Nullable TestCluster own;
@@ -78,7 +79,16 @@ final class ContextCluster extends MapPropertySource implements DisposableBean {
   void addTo(ConfigurableApplicationContext context) {
     context.getEnvironment().getPropertySources().addFirst(this);
     DefaultListableBeanFactory beans = (DefaultListableBeanFactory) context.getBeanFactory();
-    beans.registerDisposableBean(NAME, this); // The first to be registered is the last to close.
+    Runnable leave = ExitOrder.OF_JVM.addUser(() -> closesAtExit(context));
+    DisposableBean end =
+        () -> {
+          try {
+            closer.run();
+          } finally {
+            leave.run();
+          }
+        };
+    beans.registerDisposableBean(NAME, end); // The first to be registered is the last to close.
     RootBeanDefinition details =
         new RootBeanDefinition(CornerstoneConnectionDetails.class, () -> () -> endpoints);
     details.setPrimary(true);
@@ -108,8 +118,11 @@ final class ContextCluster extends MapPropertySource implements DisposableBean {
     }
   }
 
-  @Override
-  public void destroy() {
-    closer.run();
+  /** Spring closes its cached contexts in a shutdown hook, and they need the cluster for that. */
+  private static boolean closesAtExit(ConfigurableApplicationContext context) {
+    return context.isActive()
+        && context
+            .getEnvironment()
+            .getProperty("spring.main.register-shutdown-hook", Boolean.class, true);
   }
 }
