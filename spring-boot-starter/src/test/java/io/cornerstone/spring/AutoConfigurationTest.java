@@ -121,6 +121,10 @@ class AutoConfigurationTest {
           close-timeout=0            | cornerstone.close-timeout is invalid
           instance-name=             | cornerstone.instance-name is invalid
           await-cluster=0            | cornerstone.await-cluster is invalid
+          call-timeout=5             | cornerstone.call-timeout is invalid: 5 has no unit
+          sessionTtl=${absent:10}    | cornerstone.session-ttl is invalid: 10 has no unit
+          embedded.history-kept=5    | cornerstone.embedded.history-kept is invalid
+          discovery.drain-delay=1    | cornerstone.discovery.drain-delay is invalid
           password=hush              | needs cornerstone.username
           ssl.bundle=missing         | no bundle named missing
           endpoint=a:1               | cornerstone.endpoint is unknown

@@ -125,7 +125,12 @@ class LeaderOnlyTest {
               CompletableFuture<?> call = runElsewhere(relay, new CompletableFuture<>()::get);
               client.kv().delete(KeyRange.prefix("relay/")).join();
               assertThatThrownBy(() -> call.get(30, TimeUnit.SECONDS))
-                  .hasCauseInstanceOf(HoldLostException.class);
+                  .cause()
+                  .isInstanceOf(HoldLostException.class)
+                  .satisfies(
+                      lost ->
+                          assertThat(String.valueOf(lost.getCause()))
+                              .doesNotContain("MethodFailure"));
               Contexts.until(() -> leads(relay));
             });
   }

@@ -160,7 +160,8 @@ class UnderLockTest {
                     return "not interrupted";
                   };
               assertThatThrownBy(() -> context.getBean(Accounts.class).book("anna", work))
-                  .isInstanceOf(HoldLostException.class);
+                  .isInstanceOf(HoldLostException.class)
+                  .hasCauseExactlyInstanceOf(InterruptedException.class);
             });
   }
 
@@ -171,7 +172,8 @@ class UnderLockTest {
         .run(
             context ->
                 assertThatThrownBy(() -> context.getBean(Accounts.class).book(null, () -> ""))
-                    .hasMessageContaining("#account is null"));
+                    .hasMessageContaining("#account is null")
+                    .hasMessageNotContaining("-parameters"));
   }
 
   interface Ledger {

@@ -69,6 +69,11 @@ class WrongAnnotationsTest {
     public void run() {}
   }
 
+  static class TimeoutWithoutUnit {
+    @UnderLock(value = "a", timeout = "3")
+    public void run() {}
+  }
+
   static class Unskippable {
     @LeaderOnly("a")
     public int run() {
@@ -102,6 +107,7 @@ class WrongAnnotationsTest {
         Arguments.of(NoBraces.class, "needs braces"),
         Arguments.of(BrokenExpression.class, "is invalid"),
         Arguments.of(BrokenTimeout.class, "soon"),
+        Arguments.of(TimeoutWithoutUnit.class, "3 has no unit"),
         Arguments.of(Unskippable.class, "void or Optional"),
         Arguments.of(MissingProperty.class, "absent"),
         Arguments.of(NoParameter.class, "one parameter"),

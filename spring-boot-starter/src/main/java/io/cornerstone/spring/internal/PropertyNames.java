@@ -4,6 +4,7 @@ import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
@@ -27,7 +28,7 @@ public final class PropertyNames {
   /**
    * Checks the names of {@link CornerstoneProperties} and of the groups beside them. System
    * properties and environment variables are shared with the test kit and the program, so they may
-   * have other names.
+   * have other names. Then checks the {@linkplain DurationUnits units of durations}.
    */
   public static void check(Environment environment) {
     for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
@@ -39,6 +40,7 @@ public final class PropertyNames {
         }
       }
     }
+    DurationUnits.check(Binder.get(environment));
   }
 
   private static boolean isOfAnAdapter(ConfigurationPropertyName name) {

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.LeaderTask;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -64,6 +65,8 @@ final class LeaderGate {
       return result.get(0);
     } catch (ThreadHold.MethodFailure e) {
       throw e.unwrap();
+    } catch (HoldLostException e) {
+      throw ThreadHold.withOwnCause(e);
     } finally {
       leave(call);
     }

@@ -5,11 +5,14 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.CoordinatedLock;
 import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.spring.LockTimeoutException;
 import io.cornerstone.spring.UnderLock;
+import io.cornerstone.spring.internal.DurationUnits;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeoutException;
@@ -67,6 +70,7 @@ final class LockedMethod {
   }
 
   private static Duration parseTimeout(String text) {
+    DurationUnits.require(text);
     Duration timeout = DurationStyle.detectAndParse(text);
     if (timeout.isNegative() || timeout.isZero()) {
       throw new IllegalArgumentException("the timeout must be positive");
@@ -88,6 +92,8 @@ final class LockedMethod {
       return result.get(0);
     } catch (ThreadHold.MethodFailure e) {
       throw e.unwrap();
+    } catch (HoldLostException e) {
+      throw ThreadHold.withOwnCause(e);
     } catch (TimeoutException e) {
       throw new LockTimeoutException(e);
     } catch (InterruptedException e) {
@@ -110,11 +116,18 @@ final class LockedMethod {
       String text = part.getValue(context, String.class);
       if (text == null) {
         throw new IllegalArgumentException(
-            "%s is null in the name of the lock of %s; names of arguments need the compiler's flag -parameters"
-                .formatted(part.getExpressionString(), method.getName()));
+            "%s is null in the name of the lock of %s; %s"
+                .formatted(part.getExpressionString(), method.getName(), knownArguments()));
       }
       name.append(text);
     }
     return name.toString();
+  }
+
+  private String knownArguments() {
+    var names = PARAMETERS.getParameterNames(method);
+    return names == null
+        ? "names of arguments need the compiler's flag -parameters"
+        : "its arguments are " + Arrays.toString(names);
   }
 }

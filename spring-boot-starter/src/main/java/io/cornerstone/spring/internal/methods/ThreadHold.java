@@ -3,6 +3,7 @@ package io.cornerstone.spring.internal.methods;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.recipes.CoordinatedHold;
+import io.cornerstone.recipes.HoldLostException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,18 @@ public final class ThreadHold {
           "this thread is in no method with @UnderLock or @LeaderOnly; a call on this, instead of on the bean, ignores these annotations");
     }
     return hold;
+  }
+
+  /** Gives a loss the method's own exception as its cause. A cause cannot be replaced in place. */
+  static HoldLostException withOwnCause(HoldLostException lost) {
+    if (!(lost.getCause() instanceof MethodFailure failure)) {
+      return lost;
+    }
+    HoldLostException copy = new HoldLostException(requireNonNull(lost.getMessage()));
+    copy.initCause(failure.unwrap());
+    copy.setStackTrace(lost.getStackTrace());
+    Stream.of(lost.getSuppressed()).forEach(copy::addSuppressed);
+    return copy;
   }
 
   /** Runs the method with the hold in reach. */
