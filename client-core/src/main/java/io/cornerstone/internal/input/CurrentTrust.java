@@ -73,7 +73,7 @@ final class CurrentTrust extends X509ExtendedTrustManager {
     return known.trust();
   }
 
-  private static boolean isValid(X509Certificate certificate, Instant now) {
+  static boolean isValid(X509Certificate certificate, Instant now) {
     return !now.isBefore(certificate.getNotBefore().toInstant())
         && !now.isAfter(certificate.getNotAfter().toInstant());
   }

@@ -8,6 +8,7 @@ import java.security.KeyStore.PrivateKeyEntry;
 import java.security.NoSuchAlgorithmException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -81,7 +82,8 @@ public final class TlsManagers {
 
   /**
    * Returns the certificate of an entry and then its issuers, each after the one that it has
-   * signed. Leaves out the other certificates, which the JDK's key stores would refuse.
+   * signed. Leaves out the other certificates, which the JDK's key stores would refuse. Of several
+   * certificates of one issuer, it takes the first that is valid now, or else the first.
    */
   public static X509Certificate[] chain(PrivateKeyEntry entry) {
     final List<X509Certificate> rest =
@@ -90,12 +92,19 @@ public final class TlsManagers {
             .distinct()
             .collect(Collectors.toCollection(ArrayList::new));
     final List<X509Certificate> chain = new ArrayList<>();
+    final Instant now = InstantSource.system().instant();
     Optional<X509Certificate> next = Optional.of(rest.get(0));
     while (next.isPresent()) {
       final X509Certificate last = next.get();
       chain.add(last);
       rest.remove(last);
-      next = rest.stream().filter(issuer -> hasSigned(issuer, last)).findFirst();
+      final List<X509Certificate> issuers =
+          rest.stream().filter(issuer -> hasSigned(issuer, last)).toList();
+      next =
+          issuers.stream()
+              .filter(issuer -> CurrentTrust.isValid(issuer, now))
+              .findFirst()
+              .or(() -> issuers.stream().findFirst());
     }
     return chain.toArray(X509Certificate[]::new);
   }
