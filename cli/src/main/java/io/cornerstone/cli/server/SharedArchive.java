@@ -46,6 +46,7 @@ final class SharedArchive {
   private static final Logger log = LoggerFactory.getLogger(SharedArchive.class);
   private static final String KEY = "cornerstone.archive";
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration LOCK_AGE_MAX = TIMEOUT.plusMinutes(1);
   private static final Duration KEPT = Duration.ofDays(30); // For archives of older jars and JVMs.
   private static final String UNFINISHED = ".tmp";
 
@@ -261,14 +262,17 @@ final class SharedArchive {
   }
 
   /**
-   * Returns whether a lock file names a running process, or is empty and newer than {@link
-   * #TIMEOUT}.
+   * Returns whether a lock file is newer than {@link #LOCK_AGE_MAX}, and is empty or names a
+   * running process. The id alone proves nothing: in a container, each start has the same one.
    */
   static boolean isHeld(Path lock) throws IOException {
+    final Instant oldest = InstantSource.system().instant().minus(LOCK_AGE_MAX);
+    if (Files.getLastModifiedTime(lock).toInstant().isBefore(oldest)) {
+      return false;
+    }
     final String text = Files.readString(lock, StandardCharsets.US_ASCII).strip();
     if (text.isEmpty()) { // The holder writes its process id after it has created the file.
-      final Instant oldest = InstantSource.system().instant().minus(TIMEOUT);
-      return Files.getLastModifiedTime(lock).toInstant().isAfter(oldest);
+      return true;
     }
     return text.matches("[0-9]{1,18}")
         && ProcessHandle.of(Long.parseLong(text)).map(ProcessHandle::isAlive).orElse(false);

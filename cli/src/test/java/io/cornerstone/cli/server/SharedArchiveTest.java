@@ -20,6 +20,16 @@ class SharedArchiveTest {
     assertThat(dir).isEmptyDirectory();
   }
 
+  /** In a container, each start has the process id of the killed process that left the lock. */
+  @Test
+  void anOldLockIsNotHeldAlthoughItsProcessIdIsInUse(@TempDir Path dir) throws IOException {
+    Path lock = Files.writeString(dir.resolve("lock"), "" + ProcessHandle.current().pid());
+    assertThat(SharedArchive.isHeld(lock)).isTrue();
+
+    Files.setLastModifiedTime(lock, FileTime.fromMillis(0));
+    assertThat(SharedArchive.isHeld(lock)).isFalse();
+  }
+
   @Test
   void aLockWithoutAProcessIdIsHeldOnlyWhileItIsNew(@TempDir Path dir) throws IOException {
     Path lock = Files.createFile(dir.resolve("lock"));

@@ -21,6 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LauncherArchiveIT {
   private static final String MAPS = "-XX:SharedArchiveFile=";
   private static final String CREATES = "-Dcornerstone.archive=";
+  private static final String LAUNCHER =
+      System.getProperty("cornerstone.root") + "/bin/cornerstone";
 
   private final Path dir;
   private final Path cache;
@@ -89,6 +91,17 @@ class LauncherArchiveIT {
     assertThat(launch("")).anyMatch(word -> word.startsWith(CREATES + dir.resolve("home")));
   }
 
+  /** Small images have no {@code find}, and their {@code sh} may be Bash. */
+  @Test
+  void startsQuietlyWithoutAnArchiveIfFindFails() throws IOException {
+    Path find = Files.createDirectory(dir.resolve("tools")).resolve("find");
+    permit(Files.writeString(find, "#!/bin/sh\necho not found >&2\nexit 127\n"), "rwx------");
+    String path = "PATH=" + find.getParent() + ":" + System.getenv("PATH");
+    assertThat(launch(List.of("env", path, "bash", "--posix", LAUNCHER), ""))
+        .contains("-jar")
+        .noneMatch(word -> word.startsWith(MAPS) || word.startsWith(CREATES));
+  }
+
   private Path above(int levels) {
     return levels == 0 ? archive : requireNonNull(above(levels - 1).getParent());
   }
@@ -99,9 +112,13 @@ class LauncherArchiveIT {
 
   /** Returns the arguments of the JVM. */
   private List<String> launch(String options) {
+    return launch(List.of(LAUNCHER), options);
+  }
+
+  private List<String> launch(List<String> command, String options) {
     CommandResult result =
         RunningCommand.run(
-            List.of(System.getProperty("cornerstone.root") + "/bin/cornerstone"),
+            command,
             Map.of(
                 "JAVA_HOME", dir.resolve("jdk").toString(),
                 "CORNERSTONE_JAR", dir.resolve("server.jar").toString(),
