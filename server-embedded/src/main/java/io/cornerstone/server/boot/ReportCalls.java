@@ -10,6 +10,7 @@ import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.instance.ReportCodec;
 import io.cornerstone.server.peer.EventLoops;
 import io.grpc.CallOptions;
+import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerServiceDefinition;
@@ -29,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -50,14 +52,19 @@ final class ReportCalls {
   /** More than this many addresses close the channel that was unused for longest. */
   private static final int CHANNELS_MAX = 256;
 
+  private static final int TIMEOUTS_PER_CONNECT_MAX = 10;
+
+  /** A channel, and the number of calls that have timed out while it was connecting. */
+  private record Link(ManagedChannel channel, AtomicInteger timeouts) {}
+
   private final EventLoops loops;
   private final Executor lookups;
-  private final Cache<String, ManagedChannel> channels =
+  private final Cache<String, Link> channels =
       CacheBuilder.newBuilder()
           .maximumSize(CHANNELS_MAX)
           .expireAfterAccess(Duration.ofMinutes(1))
-          .<String, ManagedChannel>removalListener(
-              gone -> Objects.requireNonNull(gone.getValue()).shutdownNow())
+          .<String, Link>removalListener(
+              gone -> Objects.requireNonNull(gone.getValue()).channel().shutdownNow())
           .build();
   private final Set<String> refusing = ConcurrentHashMap.newKeySet();
 
@@ -101,7 +108,11 @@ final class ReportCalls {
               .asMap()
               .computeIfAbsent(
                   url,
-                  any -> loops.channel(URI.create(url), timeout).offloadExecutor(lookups).build());
+                  any ->
+                      new Link(
+                          loops.channel(URI.create(url), timeout).offloadExecutor(lookups).build(),
+                          new AtomicInteger()))
+              .channel();
       ClientCalls.asyncUnaryCall(
           channel.newCall(
               METHOD,
@@ -121,9 +132,12 @@ final class ReportCalls {
       refusing.remove(url);
       return;
     }
-    // A channel that has failed would fail the next calls without trying, as if nobody were there.
-    channels.invalidate(url);
     final Status status = Status.fromThrowable(failure);
+    if (!mayGoOnConnecting(url, status)) {
+      // A channel that has failed would fail the next calls without trying, as if nobody were
+      // there.
+      channels.invalidate(url);
+    }
     final boolean isAbsent =
         status.getCode() == Status.Code.DEADLINE_EXCEEDED
             || status.getCause() instanceof SocketException
@@ -134,6 +148,15 @@ final class ReportCalls {
           url,
           Throwables.getRootCause(failure).getMessage());
     }
+  }
+
+  /** On a busy machine, a TLS handshake can outlast a call, and a new one would be no faster. */
+  private boolean mayGoOnConnecting(String url, Status status) {
+    final Link link = channels.getIfPresent(url);
+    return link != null
+        && status.getCode() == Status.Code.DEADLINE_EXCEEDED
+        && link.channel().getState(false) == ConnectivityState.CONNECTING
+        && link.timeouts().incrementAndGet() < TIMEOUTS_PER_CONNECT_MAX;
   }
 
   void close() {
