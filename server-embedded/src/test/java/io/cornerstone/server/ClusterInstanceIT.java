@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
+import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.TlsFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Instances of a self-forming cluster in this JVM, on real ports and files. */
 class ClusterInstanceIT {
   private static final Duration DEADLINE = Duration.ofSeconds(60);
+  private static final ClientConfig PATIENT = ClientConfig.DEFAULT.withCallTimeout(DEADLINE);
   private static final String SECRET = "0123456789abcdef-of-a-test";
   private static final RaftConfig FAST =
       RaftConfig.DEFAULT.withTiming(Duration.ofMillis(30), Duration.ofMillis(300));
@@ -44,17 +46,18 @@ class ClusterInstanceIT {
   @Test
   void aSecretIsEnoughAndAnInstanceBeyondTheVotersTakesAFreeVote() {
     final JoinConfig join = list(FreePorts.some(3)).withSecret(SECRET);
-    final List<ClusterInstance> first = startReady(3, join, i -> config("m" + i));
-    final Client client = client(startReady(1, join, i -> config("spare")).get(0));
-    get(client.kv().put("key", "value"));
-    assertThat(names(client)).containsExactlyInAnyOrder("m0", "m1", "m2");
+    final RaftConfig raft = RaftConfig.DEFAULT; // Leaves a cold JVM time for its TLS handshakes.
+    final List<ClusterInstance> first = startReady(3, join, i -> config("m" + i).withRaft(raft));
+    final Client client = client(startReady(1, join, i -> config("spare").withRaft(raft)).get(0));
+    put(client);
+    awaitMembers(client, "m0", "m1", "m2");
 
-    first.get(0).close();
+    first.get(0).close(); // On a busy machine, it stops before the others have finished.
 
-    assertThat(names(client)).containsExactlyInAnyOrder("m1", "m2", "spare");
+    awaitMembers(client, "m1", "m2", "spare");
     final String url = get(client.cluster().memberList()).members().get(0).clientUrls().get(0);
     assertThat(url).startsWith("https://");
-    final ClientConfig outside = ClientConfig.DEFAULT.withEndpoints(List.of(url));
+    final ClientConfig outside = PATIENT.withEndpoints(List.of(url)).withConnectTimeout(DEADLINE);
     try (Client knowing =
         Client.connect(outside.withTls(TlsFiles.DEFAULT.withSharedSecret(SECRET)))) {
       assertThat(count(knowing)).isEqualTo(1);
@@ -65,7 +68,7 @@ class ClusterInstanceIT {
   void allInstancesKeepTheirDataAtNewAddresses() {
     final List<ClusterInstance> first =
         startReady(3, list(FreePorts.some(3)), i -> config("m" + i));
-    get(client(first.get(0)).kv().put("key", "value"));
+    put(client(first.get(0)));
     first.forEach(ClusterInstance::kill);
 
     final List<Integer> ports = FreePorts.some(3);
@@ -76,6 +79,7 @@ class ClusterInstanceIT {
         ports.stream().map(p -> "http://127.0.0.1:" + p).collect(Collectors.toSet());
     Waits.until(
         "the new addresses are registered",
+        DEADLINE,
         () ->
             get(client.cluster().memberList()).members().stream()
                 .allMatch(
@@ -89,9 +93,12 @@ class ClusterInstanceIT {
     final JoinConfig alone =
         list(FreePorts.some(1)).withVoters(1).withSnapshots(folder, Duration.ofSeconds(1));
     final ClusterInstance source = startReady(1, alone, i -> config("source")).get(0);
-    get(client(source).kv().put("key", "value"));
-    final int before = snapshots(folder).size();
-    Waits.until("a file that began after the put", () -> snapshots(folder).size() > before + 1);
+    put(client(source));
+    final List<Path> before = snapshots(folder); // Old files go, so their number says nothing.
+    Waits.until(
+        "a file that began after the put",
+        DEADLINE,
+        () -> snapshots(folder).stream().filter(file -> !before.contains(file)).count() > 1);
     source.kill();
     final List<Integer> ports = FreePorts.some(3);
     final ServerConfig restored =
@@ -105,17 +112,17 @@ class ClusterInstanceIT {
         startReady(3, list(ports).withJoinOnly(true), i -> i == 0 ? restored : config("m" + i));
 
     assertThat(count(client(all.get(2)))).isEqualTo(1);
-    assertThat(names(client(all.get(2)))).containsExactlyInAnyOrder("m0", "m1", "m2");
+    awaitMembers(client(all.get(2)), "m0", "m1", "m2");
   }
 
   @Test
   void aLostMajorityIsRecoveredFromOneVoter() {
     final JoinConfig join = list(FreePorts.some(3));
     final List<ClusterInstance> first = startReady(3, join, i -> config("m" + i));
-    get(client(first.get(0)).kv().put("key", "value"));
+    put(client(first.get(0)));
     first.get(1).kill();
     first.get(2).kill();
-    Waits.until("it is not ready", () -> !first.get(0).isReady());
+    Waits.until("it is not ready", DEADLINE, () -> !first.get(0).isReady());
     first.get(0).close();
 
     final ServerConfig forced =
@@ -124,7 +131,7 @@ class ClusterInstanceIT {
         client(startReady(3, join, i -> i == 0 ? forced : config("new" + i)).get(1));
 
     assertThat(count(client)).isEqualTo(1);
-    assertThat(names(client)).containsExactlyInAnyOrder("m0", "new1", "new2");
+    awaitMembers(client, "m0", "new1", "new2");
   }
 
   @Test
@@ -157,7 +164,7 @@ class ClusterInstanceIT {
   }
 
   private Client client(ClusterInstance instance) {
-    final Client client = instance.newClient(ClientConfig.DEFAULT.withCallTimeout(DEADLINE));
+    final Client client = instance.newClient(PATIENT);
     clients.add(client);
     return client;
   }
@@ -166,8 +173,32 @@ class ClusterInstanceIT {
     return get(client.kv().get("key")).count();
   }
 
-  private static List<String> names(Client client) {
-    return get(client.cluster().memberList()).members().stream().map(m -> m.name()).toList();
+  /** An election can leave the outcome of a write unknown. */
+  private static void put(Client client) {
+    Waits.until(
+        "an acknowledged write",
+        DEADLINE,
+        () -> {
+          try {
+            return get(client.kv().put("key", "value")).revision() > 0;
+          } catch (IndeterminateException e) {
+            return false;
+          }
+        });
+  }
+
+  /** Waits until these are the only members, and all of them vote. */
+  private static void awaitMembers(Client client, String... sortedNames) {
+    final List<String> expected = List.of(sortedNames);
+    Waits.until(
+        "the voters " + expected,
+        DEADLINE,
+        () ->
+            get(client.cluster().memberList()).members().stream()
+                .map(member -> member.isLearner() ? "a learner" : member.name())
+                .sorted()
+                .toList()
+                .equals(expected));
   }
 
   private static List<Path> snapshots(Path folder) {

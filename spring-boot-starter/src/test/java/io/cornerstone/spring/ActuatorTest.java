@@ -55,8 +55,14 @@ class ActuatorTest {
 
   @Test
   void isDownButAliveWithoutTheCluster(@Autowired TestCluster cluster) throws Exception {
-    Contexts.until(() -> get("health/cornerstone").statusCode() == 200);
-    assertThat(get("health/cornerstone").body()).contains("\"UP\"", cluster.endpoints().get(0));
+    await()
+        .atMost(Duration.ofSeconds(30))
+        .untilAsserted(
+            () -> {
+              HttpResponse<String> health = get("health/cornerstone");
+              assertThat(health.statusCode()).isEqualTo(200);
+              assertThat(health.body()).contains("\"UP\"", cluster.endpoints().get(0));
+            });
 
     var unused = cluster.faults().clients(cluster.member(0)).cut();
     assertThat(get("health/cornerstone").body()).contains("\"DOWN\"", "\"error\"");

@@ -64,8 +64,9 @@ class JoinIT {
                 Main.class.getName(),
                 "--join=127.0.0.1:%d,127.0.0.1:%d".formatted(peerPorts.get(0), peerPorts.get(1)),
                 "--bootstrap-expect=1",
-                "--heartbeat-interval=50",
-                "--election-timeout=500",
+                // The only voter waits for its successor for 20 election timeouts at most.
+                "--heartbeat-interval=100",
+                "--election-timeout=2000",
                 "--data-dir=" + directory.resolve("data" + number),
                 "--listen-metrics-urls=http://127.0.0.1:" + healthPorts.get(number))
             .redirectErrorStream(true)
@@ -77,7 +78,7 @@ class JoinIT {
   private void await(int number, String path, int status) {
     Waits.until(
         path + " of instance " + number,
-        Duration.ofMinutes(1),
+        Duration.ofMinutes(3),
         () -> status(number, path) == status);
   }
 

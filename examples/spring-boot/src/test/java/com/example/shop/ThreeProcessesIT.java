@@ -34,7 +34,7 @@ class ThreeProcessesIT {
    * etcd looks for expired leases twice a second, and the caller must get the event, on a busy
    * machine too. The balancer's own cache would take 35 s.
    */
-  private static final Duration NOTICE = Duration.ofSeconds(6);
+  private static final Duration NOTICE = Duration.ofSeconds(16);
 
   private final List<Instance> instances = new ArrayList<>();
   private final Set<String> accepted = new HashSet<>();

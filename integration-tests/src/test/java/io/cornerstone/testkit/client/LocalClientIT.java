@@ -13,6 +13,7 @@ import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.TlsFiles;
+import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.testkit.cluster.TestCluster;
@@ -118,6 +119,8 @@ class LocalClientIT {
 
       cluster.faults().slowDisk(cluster.member(0), Duration.ofMillis(500));
       CompletableFuture<?> write = client.kv().put("k", "v");
+      // Calls start in order. A write that was not sent yet would wait for the member's return.
+      await(client.kv().get("k", GetOptions.DEFAULT.withSerializable()));
       cluster.member(0).kill();
       assertThat(write.handle((put, failed) -> failed).join())
           .satisfiesAnyOf(
@@ -128,12 +131,15 @@ class LocalClientIT {
 
   @Test
   void accessControlAndLimitsAreThoseOfASocket() {
-    TestClusterConfig config = TestClusterConfig.DEFAULT.withAccessControl();
+    TestClusterConfig config =
+        TestClusterConfig.DEFAULT
+            .withAccessControl()
+            .withClient(client -> client.withCallTimeout(PATIENT.callTimeout()));
     ClientConfig root = PATIENT.withCredentials(TestClusterConfig.ROOT);
     try (TestCluster cluster = TestCluster.start(config);
         Client socket = cluster.newClient();
         Client local = cluster.member(0).server().newClient(root);
-        Client anonymous = cluster.member(0).server().newClient()) {
+        Client anonymous = cluster.member(0).server().newClient(PATIENT)) {
       await(local.kv().put("k", "v"));
       assertThat(failure(anonymous.kv().get("k")).error()).contains(EtcdError.USER_EMPTY);
       for (int size : new int[] {1_600_000, 3_000_000}) {

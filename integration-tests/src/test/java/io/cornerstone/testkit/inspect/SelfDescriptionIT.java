@@ -1,7 +1,7 @@
 package io.cornerstone.testkit.inspect;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.cornerstone.cli.inspect.Inspector;
 import io.cornerstone.cli.inspect.Participant;
@@ -36,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -194,12 +195,21 @@ class SelfDescriptionIT {
       session(waiter);
       Duration soon = Duration.ofMillis(50);
 
-      assertThatThrownBy(() -> waiter.semaphore("pool", 1).run(soon, hold -> {}))
-          .isInstanceOf(TimeoutException.class)
-          .hasMessageContaining("held by shop-1 (session");
-      assertThatThrownBy(() -> waiter.readWriteLock("rw").read().run(soon, hold -> {}))
-          .hasMessageContaining("held by shop-1 (session");
+      awaitHolderInTimeout(() -> waiter.semaphore("pool", 1).run(soon, hold -> {}));
+      awaitHolderInTimeout(() -> waiter.readWriteLock("rw").read().run(soon, hold -> {}));
     }
+  }
+
+  /**
+   * A timeout names the holder only if it can read it within a second. The test's time limit ends
+   * the wait.
+   */
+  private static void awaitHolderInTimeout(ThrowingCallable waiting) {
+    Throwable thrown;
+    do {
+      thrown = catchThrowable(waiting);
+      assertThat(thrown).isInstanceOf(TimeoutException.class);
+    } while (!thrown.toString().contains("held by shop-1 (session"));
   }
 
   @Test

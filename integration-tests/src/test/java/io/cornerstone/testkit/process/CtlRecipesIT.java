@@ -150,7 +150,7 @@ class CtlRecipesIT {
     IntStream.range(0, 160)
         .mapToObj(
             batch -> IntStream.range(0, 128).mapToObj(i -> Op.put("job/2-" + batch + "-" + i, "")))
-        .map(puts -> client.txn().then(puts.toList()).commit())
+        .map(puts -> client.txn().withTimeout(Duration.ofSeconds(45)).then(puts.toList()).commit())
         .toList()
         .forEach(CompletableFuture::join);
     contend(client, new LeaseId(0x3000_0000_0000_0000L));

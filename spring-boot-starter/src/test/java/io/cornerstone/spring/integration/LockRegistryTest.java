@@ -71,7 +71,7 @@ class LockRegistryTest {
     assertThat(isFree(other.obtain("order/1"))).isTrue();
     one.expireUnusedOlderThan(0);
     one.obtain("order").unlock();
-    assertThat(isFree(other.obtain("order"))).isTrue();
+    eventually(() -> isFree(other.obtain("order"))); // A wait that timed out leaves a bit later.
   }
 
   @Test
