@@ -63,9 +63,9 @@ abstract class WorkQueueContract {
     await(
         () ->
             client.kv().get(KeyRange.prefix("jobs/")).join().kvs().stream()
-                .allMatch(kv -> kv.key().utf8().equals("jobs/gate")));
+                .allMatch(kv -> kv.key().utf8().matches("jobs/(gate|floor)")));
     await(() -> client.diagnose().join().watchers().running() == 0);
-    get(client.kv().delete("jobs/gate"));
+    get(client.kv().delete(KeyRange.prefix("jobs/")));
     here.close();
     there.close();
     client.close();

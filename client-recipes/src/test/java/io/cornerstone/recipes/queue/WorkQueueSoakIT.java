@@ -204,9 +204,9 @@ class WorkQueueSoakIT {
     assertThat(results.stream().map(kv -> kv.key().utf8().substring("results/".length())))
         .containsAll(history.completed());
     await( // The keys of a session that was cut off end with its lease.
-        "nothing but the gate is left",
+        "nothing but the gate and the floor is left",
         () ->
             control.kv().get(KeyRange.prefix("jobs/")).join().kvs().stream()
-                .allMatch(kv -> kv.key().utf8().equals("jobs/gate")));
+                .allMatch(kv -> kv.key().utf8().matches("jobs/(gate|floor)")));
   }
 }
