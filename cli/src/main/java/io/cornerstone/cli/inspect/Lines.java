@@ -161,7 +161,7 @@ final class Lines {
     return firstKeys().stream()
         .map(KeyValue::value)
         .filter(value -> value.startsWith(KeyParts.PERMITS))
-        .map(value -> value.substring(KeyParts.PERMITS.size()).utf8())
+        .map(KeyParts::permits)
         .filter(number -> PERMITS.matcher(number).matches())
         .map(Integer::valueOf)
         .findFirst();

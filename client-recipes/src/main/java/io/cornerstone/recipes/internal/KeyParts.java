@@ -19,7 +19,7 @@ public final class KeyParts {
   /** The value of a writer that has become a reader. */
   public static final Bytes DOWNGRADED = Bytes.of("reading");
 
-  /** The value of a semaphore's contender, before the number. */
+  /** The value of a semaphore's contender, before the number, a space and the name. */
   public static final Bytes PERMITS = Bytes.of("permits=");
 
   /** Under the name of a double barrier. */
@@ -49,6 +49,11 @@ public final class KeyParts {
   private static final Pattern PUT_HINT = Pattern.compile("-p([0-9a-f]{1,15})(-|$)");
 
   private KeyParts() {}
+
+  /** The number in a value that starts with {@link #PERMITS}, as a text. */
+  public static String permits(Bytes value) {
+    return value.substring(PERMITS.size()).utf8().split(" ", 2)[0];
+  }
 
   /** The part of an id that says when the item was put. */
   public static String putHint(long epochMillis) {

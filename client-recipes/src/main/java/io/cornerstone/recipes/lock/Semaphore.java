@@ -50,7 +50,7 @@ import java.util.concurrent.TimeoutException;
  * one name for both. For threads, failures and cancelling see {@link Mutex}.
  */
 public final class Semaphore {
-  /** The greatest number of permits. A request that has to wait reads about that many keys. */
+  /** The greatest number of permits. */
   public static final int PERMITS_MAX = 10_000;
 
   /** The greatest number of permits in one request, which has a key for each. */
@@ -73,7 +73,9 @@ public final class Semaphore {
           "permits must be from 1 to " + PERMITS_MAX + ": " + permits);
     }
     Bytes prefix = Bytes.of(Names.requireName(name) + "/");
-    this.rule = new Rule(prefix, permits, 1, Optional.of(new Subject(RecipeKind.SEMAPHORE, name)));
+    Bytes value = KeyParts.PERMITS.concat(Bytes.of(permits + " " + name));
+    Optional<Subject> subject = Optional.of(new Subject(RecipeKind.SEMAPHORE, name));
+    this.rule = new Rule(prefix, value, permits, 1, subject);
     this.acquirer = new Acquirer<>(session, rule, OwnedKey::new);
   }
 
@@ -145,17 +147,18 @@ public final class Semaphore {
     }
     List<QueueRule> rules =
         Collections.nCopies(
-            permits, new Rule(rule.ownPrefix(), rule.permits(), permits, rule.subject()));
+            permits,
+            new Rule(rule.ownPrefix(), rule.value(), rule.permits(), permits, rule.subject()));
     return new JointAcquirer(session.client(), () -> new SessionEntry(session, rules));
   }
 
-  private record Rule(Bytes ownPrefix, int permits, int permitsWanted, Optional<Subject> subject)
+  /** The value has the name, which tells the keys from those of a semaphore with a nested name. */
+  private record Rule(
+      Bytes ownPrefix, Bytes value, int permits, int permitsWanted, Optional<Subject> subject)
       implements QueueRule {
-    private static final Bytes LABEL = KeyParts.PERMITS;
-
     @Override
-    public Bytes value() {
-      return LABEL.concat(Bytes.of(Integer.toString(permits)));
+    public boolean isIdentifiedByValue() {
+      return true;
     }
 
     @Override
@@ -167,17 +170,14 @@ public final class Semaphore {
     @Override
     public Optional<RuntimeException> conflictWith(List<KeyValue> newest) {
       return newest.stream()
-          .filter(kv -> kv.value().startsWith(LABEL) && isRival(kv))
+          .filter(kv -> kv.value().startsWith(KeyParts.PERMITS) && isRival(kv))
           .reduce((newer, older) -> older)
-          .filter(kv -> !kv.value().equals(value()))
+          .filter(kv -> !KeyParts.permits(kv.value()).equals(Integer.toString(permits)))
           .map(
               kv ->
                   new IllegalStateException(
                       "this semaphore has %d permits, but the contender %s uses %s"
-                          .formatted(
-                              permits,
-                              kv.key().utf8(),
-                              kv.value().substring(LABEL.size()).utf8())));
+                          .formatted(permits, kv.key().utf8(), KeyParts.permits(kv.value()))));
     }
   }
 }

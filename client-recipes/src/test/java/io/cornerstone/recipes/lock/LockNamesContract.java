@@ -87,6 +87,27 @@ abstract class LockNamesContract {
   }
 
   @Test
+  void aSemaphoreCountsMoreHoldersThanItReads() throws Exception {
+    Semaphore semaphore = new Semaphore(session, "counted", MORE_THAN_A_PAGE);
+    semaphore.acquire(MORE_THAN_A_PAGE - 1).get(20, SECONDS);
+    Hold last = semaphore.acquire().get(20, SECONDS);
+    assertThat(semaphore.tryAcquire().get(20, SECONDS)).isEmpty();
+    CompletableFuture<Hold> first = semaphore.acquire();
+    Queues.await(client, "counted/", MORE_THAN_A_PAGE + 1);
+    CompletableFuture<Hold> second = semaphore.acquire();
+    Queues.await(client, "counted/", MORE_THAN_A_PAGE + 2);
+    assertThat(first).isNotDone();
+
+    last.release().get(20, SECONDS);
+
+    Hold admitted = first.get(20, SECONDS);
+    assertThat(semaphore.tryAcquire().get(20, SECONDS)).isEmpty();
+    assertThat(second).isNotDone();
+    admitted.release().get(20, SECONDS);
+    second.get(20, SECONDS);
+  }
+
+  @Test
   void aWriterFindsAReader() throws Exception {
     ReadWriteLock lock = new ReadWriteLock(session, "shared");
     Hold reader = lock.acquireRead().get(20, SECONDS);

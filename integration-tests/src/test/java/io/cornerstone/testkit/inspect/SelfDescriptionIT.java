@@ -95,7 +95,7 @@ class SelfDescriptionIT {
               "[ELECTION] mine",
               "[GROUP] mine",
               "[SERVICE] mine",
-              "[SEMAPHORE] permits=3",
+              "[SEMAPHORE] permits=3 e",
               "[READ_WRITE_LOCK] ");
       SessionView view = inspector.session("", session.leaseId()).orElseThrow();
       Identity identity = view.identity().orElseThrow();

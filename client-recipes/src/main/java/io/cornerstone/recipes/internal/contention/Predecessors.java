@@ -63,6 +63,7 @@ final class Predecessors {
   /** The possible rivals of the last page that are not in {@link #found}. The first is in doubt. */
   private final Deque<KeyValue> candidates = new ArrayDeque<>();
 
+  private boolean hasOtherValues; // A page has shown a key without the value of the rule.
   private int checks; // How many candidates the last check has read.
   private @Nullable Op nextPage; // Null after the last page.
 
@@ -151,6 +152,7 @@ final class Predecessors {
       otherKeys = page.count() - ownKeys;
       nextSize = rule.permits() > 1 ? needed() + PAGE_FIRST : nextSize;
     }
+    hasOtherValues |= page.kvs().stream().anyMatch(kv -> !kv.value().equals(rule.value()));
     // One transaction can create several keys, and the page may have ended between them. So the
     // next page includes all keys of the last revision of this one.
     long end = page.more() ? lastRevision(page) : 0;
@@ -190,6 +192,14 @@ final class Predecessors {
   /** With one permit, the own keys may be more than one, or under another prefix. */
   private boolean isRoomByCount() {
     return rule.permits() > 1 && otherKeys <= room;
+  }
+
+  /**
+   * Whether a {@link PredecessorCount} is likely to succeed, and is cheaper than further pages. Its
+   * cost grows with the waiters, and that of the pages with the permits.
+   */
+  boolean isWorthCounting() {
+    return rule.isIdentifiedByValue() && otherKeys <= 2L * rule.permits() && !hasOtherValues;
   }
 
   /** Whether the rivals that are known leave room. Right after the decision: all rivals do. */

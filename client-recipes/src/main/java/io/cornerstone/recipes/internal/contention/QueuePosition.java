@@ -7,6 +7,7 @@ import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.client.watch.Watch;
 import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
@@ -18,6 +19,7 @@ import io.cornerstone.recipes.internal.SerialExecutor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * reads again when one changes. Near the front, it watches all deletions in the queue. These arrive
  * in order and include its own key, so it needs no read once it knows all predecessors. No wait
  * depends on an action of another process, which may be dead.
+ *
+ * <p>Behind many holders, it keeps a {@link PredecessorCount} instead of their keys, if it can.
  *
  * <pre>
  * READING  few enough predecessors                          HAS_ROOM
@@ -69,6 +73,8 @@ final class QueuePosition {
 
   private State state = State.READING;
   private Predecessors predecessors;
+  private @Nullable PredecessorCount count; // If present, it replaces the predecessors.
+  private boolean mayCount = true; // Until a count has met a key that may be no rival.
   private @Nullable Deletions deletions;
   private boolean hasReadAgain;
   private boolean isRuleChecked;
@@ -98,8 +104,12 @@ final class QueuePosition {
   /** Reads the predecessors anew. */
   void recheck() {
     closeKeyWatches();
-    predecessors = new Predecessors(rule);
-    read(readOwnKey().then(predecessors.newestBefore(createRevision)));
+    if (count != null) {
+      readCount();
+    } else {
+      predecessors = new Predecessors(rule);
+      read(readOwnKey().then(predecessors.newestBefore(createRevision)), this::onPage);
+    }
   }
 
   boolean hasRoom() {
@@ -118,7 +128,7 @@ final class QueuePosition {
 
   /** All keys that were created up to this revision are taken into account. */
   long readAt() {
-    return predecessors.readAt();
+    return count != null ? count.readAt() : predecessors.readAt();
   }
 
   void close() {
@@ -134,12 +144,16 @@ final class QueuePosition {
     return client.txn().then(Op.get(own.key())).otherwise(Op.get(own.key()));
   }
 
-  private void read(Txn reads) {
+  private void readCount() {
+    read(PredecessorCount.read(readOwnKey(), rule, createRevision), this::onCount);
+  }
+
+  private void read(Txn reads, Consumer<TxnResult> next) {
     state = State.READING;
     hasReadAgain = true;
     steps.whenDone(
         Retry.untilAnswered(client, reads::commit, owner::shouldAbort),
-        this::onRead,
+        seen -> onRead(seen, next),
         failure -> {
           if (state == State.READING) {
             owner.onFailure(failure);
@@ -147,15 +161,34 @@ final class QueuePosition {
         });
   }
 
-  private void onRead(TxnResult seen) {
+  private void onRead(TxnResult seen, Consumer<TxnResult> next) {
     if (state != State.READING) {
       return;
     }
     long found = seen.get(0).first().map(KeyValue::createRevision).orElse(0L);
     if (createRevision > 0 && found != createRevision) {
       owner.onKeyDeleted();
+    } else {
+      next.accept(seen);
+    }
+  }
+
+  private void onCount(TxnResult seen) {
+    if (seen.succeeded()) {
+      count = new PredecessorCount(rule, createRevision, seen);
+      conclude();
       return;
     }
+    mayCount = false;
+    if (count == null) {
+      decide();
+    } else { // The pages have missed the deletions since the first count.
+      count = null;
+      recheck();
+    }
+  }
+
+  private void onPage(TxnResult seen) {
     if (isRuleChecked || agreesWith(seen.get(1))) {
       predecessors.add(seen);
       decide();
@@ -170,9 +203,21 @@ final class QueuePosition {
   }
 
   private void decide() {
-    if (!predecessors.isDecided()) {
-      read(predecessors.next(readOwnKey()));
-    } else if (predecessors.areFewEnough()) {
+    if (predecessors.isDecided()) {
+      conclude();
+    } else if (mayCount && predecessors.isWorthCounting()) {
+      readCount();
+    } else {
+      read(predecessors.next(readOwnKey()), this::onPage);
+    }
+  }
+
+  private boolean areFewEnough() {
+    return count != null ? count.areFewEnough() : predecessors.areFewEnough();
+  }
+
+  private void conclude() {
+    if (areFewEnough()) {
       reportRoom();
     } else {
       owner.onBlocked();
@@ -190,7 +235,8 @@ final class QueuePosition {
   private void await() {
     state = State.WAITING;
     hasReadAgain = true;
-    List<KeyValue> watched = predecessors.keysToWatch(own::isOfSameProcess);
+    List<KeyValue> watched =
+        count != null ? List.of() : predecessors.keysToWatch(own::isOfSameProcess);
     if (!watched.isEmpty()) {
       closeDeletions();
       for (KeyValue kv : watched) {
@@ -198,7 +244,8 @@ final class QueuePosition {
         keyWatches.add(watch);
         watch.start(kv.key(), readAt() + 1, predecessors.calmRevisions());
       }
-    } else if (deletions == null) {
+    } else if (deletions == null || (count != null && !deletions.hasPrevKvs)) {
+      closeDeletions();
       deletions = new Deletions();
       deletions.start();
     } else {
@@ -214,14 +261,18 @@ final class QueuePosition {
     for (WatchEvent deletion : watch.pending) {
       if (deletion.modRevision() > readAt()) {
         isUncertain |= deletion.key().equals(own.key());
-        predecessors.remove(deletion.key());
+        if (count != null) {
+          isUncertain |= !count.remove(deletion);
+        } else {
+          predecessors.remove(deletion.key());
+        }
       }
     }
     watch.pending.clear();
     if (isUncertain) {
       recheck();
-    } else if (predecessors.areFewEnough()) {
-      if (predecessors.areAllKnown() && own.session().isAlive()) {
+    } else if (areFewEnough()) {
+      if ((count != null || predecessors.areAllKnown()) && own.session().isAlive()) {
         reportRoom();
       } else {
         recheck();
@@ -278,11 +329,13 @@ final class QueuePosition {
   /** The deletions in the queue, from now on for the reason that {@link KeyWatch} gives. */
   private final class Deletions implements WatchListener {
     final List<WatchEvent> pending = new ArrayList<>(); // Those that arrived during a read.
+    final boolean hasPrevKvs = count != null;
     long startedAt; // All later deletions arrive. 0 until the server has accepted the watcher.
     @Nullable Watcher watcher;
 
     void start() {
-      watcher = client.watch().range(rule.rivals()).withoutPuts().listen(this);
+      Watch watch = client.watch().range(rule.rivals()).withoutPuts();
+      watcher = (hasPrevKvs ? watch.withPrevKv() : watch).listen(this);
       steps.whenDone(
           watcher.created(),
           revision -> {

@@ -47,6 +47,14 @@ public interface QueueRule {
     return false;
   }
 
+  /**
+   * Whether each key under the {@link #rivalPrefix} that has a lease and this {@link #value} is a
+   * rival. The value must then differ from those in queues with nested names.
+   */
+  default boolean isIdentifiedByValue() {
+    return false;
+  }
+
   /** How many keys at the front of the queue are admitted. */
   default int permits() {
     return 1;
