@@ -4,11 +4,14 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.PutOptions;
+import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseOutcome;
@@ -30,9 +33,12 @@ import org.junit.jupiter.api.Test;
 class ForcedReleaseSimulationTest {
   private static final Duration TTL = ofSeconds(20);
   private static final Duration GRACE = ofSeconds(1);
+  private static final IndeterminateException CONNECTION_LOST =
+      new IndeterminateException(StatusCode.UNAVAILABLE, null, "connection lost");
 
   /** The session of the holder, and that of the process that asks. */
   private record Scene(World world, SimulatedProcess holding, Session holder, Session asker) {
+    @CanIgnoreReturnValue
     Hold acquire() {
       return world.await(new Mutex(holder, "job").acquire());
     }
@@ -154,6 +160,49 @@ class ForcedReleaseSimulationTest {
 
           assertThat(hold.isHeld()).isTrue();
           assertThat(scene.world.await(released)).isFalse();
+        });
+  }
+
+  @Test
+  void aWithdrawalIsRepeatedUntilTheRequestIsGone() {
+    run(
+        scene -> {
+          scene.acquire();
+          TappedClient tapped = new TappedClient(scene.asker.client());
+          Mutex mutex = new Mutex(scene.world.await(Session.open(tapped.client())), "job");
+          CompletableFuture<Boolean> released = mutex.requestRelease("test", TTL);
+          scene.world.advance(GRACE);
+          assertThat(scene.count("job!release/")).isOne();
+          tapped.failNext("commit", CONNECTION_LOST);
+          tapped.failNext("commit", CONNECTION_LOST);
+
+          released.cancel(true);
+
+          scene.world.advance(GRACE);
+          assertThat(scene.count("job!release/")).isZero();
+        });
+  }
+
+  @Test
+  void aLateWithdrawalSparesTheNextRequestOfTheSession() {
+    run(
+        scene -> {
+          scene.acquire();
+          TappedClient tapped = new TappedClient(scene.asker.client());
+          Mutex mutex = new Mutex(scene.world.await(Session.open(tapped.client())), "job");
+          CompletableFuture<Boolean> first = mutex.requestRelease("first", TTL);
+          scene.world.advance(GRACE);
+          CompletableFuture<Void> withdrawal = tapped.holdNext("commit");
+          first.cancel(true);
+          scene.world.advance(GRACE);
+          CompletableFuture<Boolean> second = mutex.requestRelease("second", TTL);
+          scene.world.advance(GRACE);
+
+          withdrawal.complete(null);
+
+          scene.world.advance(GRACE);
+          assertThat(second).isNotDone();
+          assertThat(scene.count("job!release/")).isOne();
         });
   }
 

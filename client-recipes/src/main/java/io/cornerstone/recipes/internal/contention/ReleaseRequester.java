@@ -1,7 +1,9 @@
 package io.cornerstone.recipes.internal.contention;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.PutOptions;
@@ -10,6 +12,7 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.internal.Retry;
@@ -22,6 +25,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Asks one holder to release, and forces it after the grace period.
@@ -40,6 +45,7 @@ import java.util.function.Supplier;
  * </pre>
  */
 final class ReleaseRequester {
+  private static final Logger LOG = LoggerFactory.getLogger(ReleaseRequester.class);
   private static final Duration TTL_READ_PAUSE = Duration.ofSeconds(1);
 
   private enum State {
@@ -66,7 +72,7 @@ final class ReleaseRequester {
   private State state = State.ASKING;
   private boolean isHolderGone;
   private boolean hasMarked;
-  private CompletableFuture<?> lastRequest = CompletableFuture.completedFuture(null);
+  private CompletableFuture<Long> lastWrite = CompletableFuture.completedFuture(0L); // Revision.
 
   /**
    * @param result gets whether the holder has released in time; completing it withdraws the request
@@ -100,7 +106,7 @@ final class ReleaseRequester {
     holderWatch.put(() -> gone.cancel(true));
     steps.whenDone(gone, done -> holderGone(), this::fail);
     Txn put = whileHeld().then(Op.put(requestKey, ReleaseRequests.encode(request), attached));
-    send(put::commit, this::asked);
+    write(put, this::asked);
   }
 
   private void asked(TxnResult stored) {
@@ -123,7 +129,7 @@ final class ReleaseRequester {
             .then(Op.get(markerKey))
             .then(Op.put(holder.key(), Bytes.EMPTY, unchanged))
             .otherwise(Op.get(markerKey));
-    send(mark::commit, this::marked);
+    write(mark, this::marked);
   }
 
   private void marked(TxnResult stored) {
@@ -157,8 +163,8 @@ final class ReleaseRequester {
             .when(Compare.createRevision(markerKey, Relation.EQUAL, marker.createRevision()))
             .then(Op.delete(holder.key()))
             .otherwise(Op.get(holder.key()));
-    send(
-        delete::commit,
+    write(
+        delete,
         deleted -> {
           Optional<KeyValue> left = deleted.succeeded() ? Optional.empty() : deleted.get(0).first();
           if (left.filter(this::isHolder).isPresent()) {
@@ -188,9 +194,14 @@ final class ReleaseRequester {
         .when(Compare.createRevision(holder.key(), Relation.EQUAL, holder.createRevision()));
   }
 
-  private <T> void send(Supplier<CompletableFuture<T>> call, Consumer<T> onResponse) {
+  private void write(Txn txn, Consumer<TxnResult> onResponse) {
+    lastWrite = send(txn::commit, onResponse).thenApply(TxnResult::revision);
+  }
+
+  @CanIgnoreReturnValue
+  private <T> CompletableFuture<T> send(
+      Supplier<CompletableFuture<T>> call, Consumer<T> onResponse) {
     CompletableFuture<T> response = Retry.untilAnswered(client, call, failure -> result.isDone());
-    lastRequest = response;
     steps.whenDone(
         response,
         value -> {
@@ -199,6 +210,7 @@ final class ReleaseRequester {
           }
         },
         this::fail);
+    return response;
   }
 
   private void finish(boolean isReleased) {
@@ -221,22 +233,35 @@ final class ReleaseRequester {
     timer.close();
     holderWatch.close();
     sessionEnd.close();
-    steps.whenDone(lastRequest, response -> deleteOwnKeys(), failure -> deleteOwnKeys());
+    steps.whenDone(lastWrite, this::deleteOwnKeys, failure -> deleteOwnKeys(Long.MAX_VALUE - 1));
   }
 
-  private void deleteOwnKeys() {
-    deleteIfOwn(requestKey);
+  private void deleteOwnKeys(long writtenUpTo) {
+    deleteIfOwn(requestKey, writtenUpTo);
     if (hasMarked) {
-      deleteIfOwn(markerKey);
+      deleteIfOwn(markerKey, writtenUpTo);
     }
   }
 
-  private void deleteIfOwn(Bytes key) {
+  /** The revision keeps a repeated deletion from a later request of the same session. */
+  private void deleteIfOwn(Bytes key, long writtenUpTo) {
     Txn delete =
         client
             .txn()
             .when(Compare.lease(key, Relation.EQUAL, session.leaseId()))
+            .when(Compare.modRevision(key, Relation.LESS, writtenUpTo + 1))
             .then(Op.delete(key));
-    var unused = delete.commit(); // If this fails, the key is deleted with the session.
+    steps.whenDone(
+        Retry.untilAnswered(client, delete::commit, failure -> session.state().isFinal()),
+        deleted -> {},
+        failure -> {
+          if (!session.state().isFinal() && !isClientClosed(failure)) {
+            LOG.warn("a withdrawn release request stays until its session ends: {}", key, failure);
+          }
+        });
+  }
+
+  private static boolean isClientClosed(Throwable failure) {
+    return failure instanceof EtcdException e && e.code() == StatusCode.CANCELLED;
   }
 }
