@@ -20,12 +20,8 @@ import io.cornerstone.recipes.internal.Listeners;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SessionControl;
 import java.time.Duration;
-import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
@@ -57,30 +53,24 @@ public final class Session implements AutoCloseable {
     SessionControl.register(session -> session.control);
   }
 
-  // No serial executor: the end and the close happen once, and their callers, like those that take
-  // a suffix, need the effect before they return.
+  private final Lifecycle lifecycle = new Lifecycle();
   private final SessionControl control = new Control();
   private final Client client;
   private final KeepAlive keepAlive;
   private final StateListeners states;
   private final SessionLog log;
   private final Listeners<LeaseState> endListeners;
-  private final CompletableFuture<LeaseState> ended = new CompletableFuture<>(); // Has no stages.
   private final CompletableFuture<LeaseState> endReport = new CompletableFuture<>();
   private final CompletableFuture<Void> lost = new CompletableFuture<>();
-  private final AtomicBoolean closed = new AtomicBoolean();
   private final CompletableFuture<Void> revoked = new CompletableFuture<>();
   private final LostLease lostLease;
-  private final Deque<String> freeSuffixes = new ConcurrentLinkedDeque<>();
-  private final long firstSuffix; // 0 unless the session was resumed.
-  private final AtomicLong suffixes;
+  private final Suffixes suffixes;
 
   private Session(Client client, KeepAlive keepAlive, StateListeners states, long firstSuffix) {
     this.client = client;
     this.keepAlive = keepAlive;
     this.states = states;
-    this.firstSuffix = firstSuffix;
-    this.suffixes = new AtomicLong(firstSuffix);
+    this.suffixes = new Suffixes(keepAlive.id(), firstSuffix);
     this.endListeners = new Listeners<>(client.callbackExecutor());
     this.lostLease = new LostLease(client, keepAlive);
     this.log = new SessionLog(keepAlive.id());
@@ -218,7 +208,8 @@ public final class Session implements AutoCloseable {
   }
 
   private void ended(LeaseState last) {
-    if (!ended.complete(last)) {
+    Optional<Lifecycle.State> reached = lifecycle.end(last);
+    if (reached.isEmpty()) {
       return;
     }
     log.ended(last, lossDetail());
@@ -229,9 +220,8 @@ public final class Session implements AutoCloseable {
       lostLease.leave();
     }
     // The stages of the user may block, and the caller may be a step of a recipe.
-    boolean isLost = !closed.get();
     client.callbackExecutor().execute(() -> endReport.complete(last));
-    if (isLost) {
+    if (reached.get() == Lifecycle.State.LOST) {
       client.callbackExecutor().execute(() -> lost.complete(null));
     }
   }
@@ -248,7 +238,7 @@ public final class Session implements AutoCloseable {
 
   /** The state of the lease, as known to this process. */
   public LeaseState state() {
-    return ended.getNow(keepAlive.state());
+    return lifecycle.last().orElseGet(keepAlive::state);
   }
 
   /**
@@ -261,7 +251,7 @@ public final class Session implements AutoCloseable {
 
   /** The guaranteed remaining lifetime; zero if the session may have expired or has ended. */
   public Duration remaining() {
-    return ended.isDone() ? Duration.ZERO : keepAlive.remaining();
+    return lifecycle.last().isPresent() ? Duration.ZERO : keepAlive.remaining();
   }
 
   /** Whether the session is guaranteed to be alive at this moment. */
@@ -282,7 +272,7 @@ public final class Session implements AutoCloseable {
 
   /** Completes when the session is lost or closed. Uses memory as {@link #lost} does. */
   public CompletableFuture<LeaseState> ended() {
-    return (ended.isDone() ? ended : endReport).copy();
+    return lifecycle.last().map(CompletableFuture::completedFuture).orElseGet(endReport::copy);
   }
 
   /**
@@ -335,7 +325,7 @@ public final class Session implements AutoCloseable {
    */
   @Deprecated
   public String uniqueSuffix() {
-    return leaseId().hex() + "-" + suffixes.getAndIncrement();
+    return suffixes.takeUnused();
   }
 
   /**
@@ -386,7 +376,7 @@ public final class Session implements AutoCloseable {
    */
   @CanIgnoreReturnValue
   public CompletableFuture<Void> closeAsync() {
-    if (closed.compareAndSet(false, true)) {
+    if (lifecycle.close()) {
       boolean isClientClosed = state() instanceof LeaseState.Closed;
       keepAlive.close();
       if (isClientClosed) {
@@ -405,7 +395,7 @@ public final class Session implements AutoCloseable {
    */
   public void detach() {
     lostLease.leave();
-    if (closed.compareAndSet(false, true)) {
+    if (lifecycle.close()) {
       keepAlive.close();
       revoked.complete(null);
     }
@@ -452,20 +442,17 @@ public final class Session implements AutoCloseable {
   private final class Control extends SessionControl {
     @Override
     public String takeSuffix() {
-      String free = freeSuffixes.pollFirst();
-      return free != null ? free : leaseId().hex() + "-" + suffixes.getAndIncrement();
+      return suffixes.take();
     }
 
     @Override
     public void returnSuffix(String suffix) {
-      freeSuffixes.addFirst(suffix); // Reuses the last one first, so that few different keys exist.
+      suffixes.giveBack(suffix);
     }
 
     @Override
     public boolean isInherited(String suffix) {
-      int dash = suffix.lastIndexOf('-');
-      return firstSuffix > 0
-          && (dash <= 0 || Long.parseLong(suffix.substring(dash + 1)) < firstSuffix);
+      return suffixes.isInherited(suffix);
     }
 
     @Override

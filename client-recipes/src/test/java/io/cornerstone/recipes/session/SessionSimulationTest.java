@@ -3,12 +3,15 @@ package io.cornerstone.recipes.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.SimulatedProcess;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.World;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 
 class SessionSimulationTest {
@@ -17,6 +20,36 @@ class SessionSimulationTest {
   @Test
   void aSessionThatIsOpenedDuringAnOutageStartsAlive() {
     Simulation.run(1, SessionSimulationTest::openDuringOutage);
+  }
+
+  @Test
+  void aLossIsReportedEvenIfAListenerClosesTheSessionAtOnce() {
+    Simulation.run(
+        1,
+        world -> {
+          Client client = withDirectCallbacks(world.cluster(1).newClient());
+          Session session = world.await(Session.open(client, TTL));
+          var unused = session.onEnded(last -> session.detach());
+
+          world.await(client.leases().revoke(session.leaseId()));
+          world.advance(TTL);
+
+          assertThat(session.state()).isInstanceOf(LeaseState.Lost.class);
+          assertThat(session.lost()).isCompleted();
+        });
+  }
+
+  /** Its listeners run as early as those of a thread pool can. */
+  private static Client withDirectCallbacks(Client client) {
+    Executor direct = Runnable::run;
+    return (Client)
+        Proxy.newProxyInstance(
+            Client.class.getClassLoader(),
+            new Class<?>[] {Client.class},
+            (proxy, method, arguments) ->
+                method.getName().equals("callbackExecutor")
+                    ? direct
+                    : method.invoke(client, arguments));
   }
 
   private static void openDuringOutage(World world) {
