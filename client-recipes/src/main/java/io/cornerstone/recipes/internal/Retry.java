@@ -21,26 +21,26 @@ public final class Retry<T> {
 
   private final Client client;
   private final Supplier<CompletableFuture<T>> request;
-  private final Predicate<Throwable> isPointless;
+  private final Predicate<Throwable> shouldAbort;
   private final CompletableFuture<T> result = new CompletableFuture<>();
   private long pauseMillis = PAUSE_MILLIS; // Attempts follow one another.
 
   private Retry(
-      Client client, Supplier<CompletableFuture<T>> request, Predicate<Throwable> isPointless) {
+      Client client, Supplier<CompletableFuture<T>> request, Predicate<Throwable> shouldAbort) {
     this.client = client;
     this.request = request;
-    this.isPointless = isPointless;
+    this.shouldAbort = shouldAbort;
   }
 
   /**
    * Sends a request, and repeats it after transient failures and unknown outcomes.
    *
-   * @param isPointless asked after a transient failure, and again before the next attempt; if true,
+   * @param shouldAbort asked after a transient failure, and again before the next attempt; if true,
    *     the returned future fails with that failure
    */
   public static <T> CompletableFuture<T> untilAnswered(
-      Client client, Supplier<CompletableFuture<T>> request, Predicate<Throwable> isPointless) {
-    Retry<T> retry = new Retry<>(client, request, isPointless);
+      Client client, Supplier<CompletableFuture<T>> request, Predicate<Throwable> shouldAbort) {
+    Retry<T> retry = new Retry<>(client, request, shouldAbort);
     retry.attempt();
     return retry.result;
   }
@@ -66,7 +66,7 @@ public final class Retry<T> {
   }
 
   private void failed(Throwable failure) {
-    if (!mayRepeat(failure) || isPointless.test(failure)) {
+    if (!mayRepeat(failure) || shouldAbort.test(failure)) {
       result.completeExceptionally(failure);
       return;
     }
@@ -75,7 +75,7 @@ public final class Retry<T> {
     Delays.after(Duration.ofMillis(pause), client.callbackExecutor())
         .execute(
             () -> {
-              if (isPointless.test(failure)) {
+              if (shouldAbort.test(failure)) {
                 result.completeExceptionally(failure);
               } else {
                 attempt();
