@@ -1,12 +1,13 @@
 package io.cornerstone.recipes;
 
+import static java.util.Objects.requireNonNull;
+
 import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.internal.coordinator.Deadline;
 import io.cornerstone.recipes.internal.coordinator.Scope;
 import io.cornerstone.recipes.sync.DoubleBarrier;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +19,27 @@ public final class CoordinatedDoubleBarrier {
   private final Scope scope;
   private final String name;
   private final int members;
-  private final AtomicBoolean isInRound = new AtomicBoolean();
-  private final AtomicReference<@Nullable DoubleBarrier> entered = new AtomicReference<>();
+  private final AtomicReference<State> state = new AtomicReference<>(Step.OUTSIDE);
+
+  /**
+   * The thread that moves the state to ENTERING or LEAVING owns it until its call returns.
+   *
+   * <pre>
+   * OUTSIDE   enter                             ENTERING
+   * ENTERING  all have entered; the call fails  Inside; OUTSIDE
+   * Inside    leave                             LEAVING
+   * LEAVING   the call ends                     OUTSIDE
+   * </pre>
+   */
+  private sealed interface State {}
+
+  private enum Step implements State {
+    OUTSIDE,
+    ENTERING,
+    LEAVING
+  }
+
+  private record Inside(DoubleBarrier barrier) implements State {}
 
   CoordinatedDoubleBarrier(Scope scope, String name, int members) {
     if (members < 1) {
@@ -38,10 +58,11 @@ public final class CoordinatedDoubleBarrier {
    */
   public void enter(Duration timeout) throws InterruptedException, TimeoutException {
     Deadline deadline = Deadline.after(Timeouts.requirePositive(timeout));
-    if (!isInRound.compareAndSet(false, true)) {
+    if (!state.compareAndSet(Step.OUTSIDE, Step.ENTERING)) {
       throw new IllegalStateException("double barrier " + name + " was entered already");
     }
     AtomicReference<@Nullable DoubleBarrier> attempt = new AtomicReference<>();
+    State next = Step.OUTSIDE;
     try {
       scope.withSession(
           session -> {
@@ -50,11 +71,11 @@ public final class CoordinatedDoubleBarrier {
             return barrier.enter();
           },
           deadline);
-      entered.set(attempt.get());
+      next = new Inside(requireNonNull(attempt.get()));
     } catch (TimeoutException e) {
       throw late("entered", timeout);
     } finally {
-      isInRound.set(entered.get() != null);
+      state.set(next);
     }
   }
 
@@ -64,16 +85,15 @@ public final class CoordinatedDoubleBarrier {
    */
   public void leave(Duration timeout) throws InterruptedException, TimeoutException {
     Deadline deadline = Deadline.after(Timeouts.requirePositive(timeout));
-    DoubleBarrier barrier = entered.getAndSet(null);
-    if (barrier == null) {
+    if (!(state.get() instanceof Inside inside) || !state.compareAndSet(inside, Step.LEAVING)) {
       return;
     }
     try {
-      scope.await(barrier.leave(), deadline);
+      scope.await(inside.barrier().leave(), deadline);
     } catch (TimeoutException e) {
       throw late("left", timeout);
     } finally {
-      isInRound.set(false);
+      state.set(Step.OUTSIDE);
     }
   }
 

@@ -1,10 +1,12 @@
 package io.cornerstone.recipes.internal;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Registration;
-import java.util.concurrent.ConcurrentNavigableMap;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,10 +22,15 @@ public final class Listeners<T> implements Registration {
   private static final Logger LOG = LoggerFactory.getLogger(Listeners.class);
 
   private final Executor executor;
-  private final AtomicLong numbers = new AtomicLong();
-  private final ConcurrentNavigableMap<Long, Listener> waiting = new ConcurrentSkipListMap<>();
-  private volatile @Nullable T told;
-  private volatile boolean isClosed;
+
+  @GuardedBy("this")
+  private final Set<Listener> waiting = new LinkedHashSet<>();
+
+  @GuardedBy("this")
+  private @Nullable T told;
+
+  @GuardedBy("this")
+  private boolean isClosed;
 
   /**
    * @param executor runs the listeners
@@ -34,13 +41,16 @@ public final class Listeners<T> implements Registration {
 
   /** Adds a listener. Closing the registration removes it. */
   public Registration add(Consumer<? super T> consumer) {
-    Listener added = new Listener(numbers.incrementAndGet(), consumer);
-    waiting.put(added.number, added);
-    T value = told;
+    Listener added = new Listener(consumer);
+    T value;
+    synchronized (this) {
+      value = told;
+      if (value != null || !isClosed) {
+        waiting.add(added);
+      }
+    }
     if (value != null) { // The earlier listeners may have been called already.
       executor.execute(() -> added.tell(value));
-    } else if (isClosed) {
-      waiting.clear();
     }
     return added;
   }
@@ -49,33 +59,43 @@ public final class Listeners<T> implements Registration {
    * Calls all listeners, in the order in which they were added. Only the first call has an effect.
    */
   public void tell(T value) {
-    told = value;
-    waiting.values().forEach(listener -> executor.execute(() -> listener.tell(value)));
+    List<Listener> due;
+    synchronized (this) {
+      if (told != null) {
+        return;
+      }
+      told = value;
+      due = List.copyOf(waiting);
+    }
+    due.forEach(listener -> executor.execute(() -> listener.tell(value)));
   }
 
   /** How many listeners have not been called. */
-  public int size() {
+  public synchronized int size() {
     return waiting.size();
   }
 
   /** Removes all listeners, because the event will not happen. */
   @Override
-  public void close() {
+  public synchronized void close() {
     isClosed = true;
     waiting.clear();
   }
 
+  @CanIgnoreReturnValue
+  private synchronized boolean remove(Listener listener) {
+    return waiting.remove(listener);
+  }
+
   private final class Listener implements Registration {
-    private final long number;
     private final Consumer<? super T> consumer;
 
-    Listener(long number, Consumer<? super T> consumer) {
-      this.number = number;
+    Listener(Consumer<? super T> consumer) {
       this.consumer = consumer;
     }
 
     void tell(T value) {
-      if (waiting.remove(number) == null) {
+      if (!remove(this)) {
         return;
       }
       try {
@@ -87,7 +107,7 @@ public final class Listeners<T> implements Registration {
 
     @Override
     public void close() {
-      waiting.remove(number);
+      remove(this);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.internal;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
@@ -35,7 +36,15 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The watcher comes first for the reason that {@link KeyWatch} gives. One thread at a time owns
  * the copy: first that of the list, then that of the watcher. The listener runs on it, so a slow
- * one holds the watcher back, which the steps of a {@link SerialExecutor} could not.
+ * one holds the watcher back, which the steps of a {@link SerialExecutor} could not. A lock guards
+ * the transitions.
+ *
+ * <pre>
+ * IDLE       start, or the end of a pause                              LISTING
+ * LISTING    the list and the watcher's calls since then are applied   FOLLOWING
+ * LISTING, FOLLOWING   a compaction, a restore or a refusal            IDLE
+ * any        close                                                     CLOSED
+ * </pre>
  */
 public final class RangeFollower implements Registration {
   private static final Logger LOG = LoggerFactory.getLogger(RangeFollower.class);
@@ -47,8 +56,25 @@ public final class RangeFollower implements Registration {
   private final Listener listener;
   private final Slot watcher = new Slot();
   private final Map<Bytes, KeyValue> keys = new TreeMap<>(); // Calls come one after the other.
-  private volatile boolean isClosed;
-  private long pauseMillis = PAUSE_MILLIS; // After the next refusal.
+  private long pauseMillis = PAUSE_MILLIS; // After the next refusal. Owned with the copy.
+
+  @GuardedBy("this")
+  private State state = State.IDLE;
+
+  /** The listener of the watcher, while LISTING or FOLLOWING. Calls of others are ignored. */
+  @GuardedBy("this")
+  private @Nullable Events current;
+
+  /** The calls of the watcher while LISTING. */
+  @GuardedBy("this")
+  private final Queue<Runnable> early = new ArrayDeque<>();
+
+  private enum State {
+    IDLE,
+    LISTING,
+    FOLLOWING,
+    CLOSED
+  }
 
   /**
    * Receives the keys on the callback executor, one call at a time. If a call throws an exception,
@@ -129,10 +155,10 @@ public final class RangeFollower implements Registration {
   }
 
   private void list() {
-    if (isClosed) {
+    Events events = new Events();
+    if (!moveTo(State.LISTING, events)) {
       return;
     }
-    Events events = new Events();
     Slot own = new Slot(); // First: the watcher may be replaced at once.
     watcher.put(own);
     Watcher started = client.watch().range(range).listen(events);
@@ -141,22 +167,58 @@ public final class RangeFollower implements Registration {
     var unused =
         started
             .created()
-            .handle((revision, refused) -> isClosed)
+            .handle((revision, refused) -> isClosed())
             .thenCompose(
                 isOver ->
                     isOver
                         ? CompletableFuture.<GetResult>failedFuture(new CancellationException())
-                        : Retry.untilAnswered(client, () -> client.kv().get(range), e -> isClosed))
+                        : Retry.untilAnswered(
+                            client, () -> client.kv().get(range), e -> isClosed()))
             .whenCompleteAsync(
                 (found, failure) -> {
                   if (failure == null) {
                     events.listed(found);
-                  } else if (!isClosed) {
+                  } else if (moveTo(State.IDLE, null)) {
                     own.close();
                     end(asRefusal(Retry.unwrap(failure)));
                   }
                 },
                 client.callbackExecutor());
+  }
+
+  /** Returns false if the follower is closed. */
+  @CanIgnoreReturnValue
+  private synchronized boolean moveTo(State next, @Nullable Events events) {
+    if (state == State.CLOSED) {
+      return false;
+    }
+    state = next;
+    current = events;
+    early.clear();
+    return true;
+  }
+
+  private synchronized boolean isClosed() {
+    return state == State.CLOSED;
+  }
+
+  /** Whether a call of a watcher is to run now. While LISTING, it is kept for later. */
+  private synchronized boolean admits(Events events, Runnable call) {
+    if (events == current && state == State.LISTING) {
+      early.add(call);
+    }
+    return events == current && state == State.FOLLOWING;
+  }
+
+  /** The next call that was kept. After the last one, the watcher owns the copy. */
+  private synchronized @Nullable Runnable nextEarly(Events events) {
+    if (events != current) {
+      return null;
+    }
+    if (early.isEmpty()) {
+      state = State.FOLLOWING;
+    }
+    return early.poll();
   }
 
   private static EtcdException asRefusal(Throwable failure) {
@@ -181,7 +243,7 @@ public final class RangeFollower implements Registration {
   }
 
   private void call(Runnable listenerCall) {
-    if (isClosed) {
+    if (isClosed()) {
       return;
     }
     try {
@@ -193,15 +255,11 @@ public final class RangeFollower implements Registration {
 
   @Override
   public void close() {
-    isClosed = true;
+    moveTo(State.CLOSED, null);
     watcher.close();
   }
 
   private final class Events implements WatchListener {
-    /** The calls of the watcher before it owns the copy; null from then on. */
-    @GuardedBy("this")
-    private @Nullable Queue<Runnable> early = new ArrayDeque<>();
-
     private long listedAt;
 
     void listed(GetResult found) {
@@ -209,27 +267,15 @@ public final class RangeFollower implements Registration {
       keys.clear();
       found.kvs().forEach(kv -> keys.put(kv.key(), kv));
       report();
-      for (Runnable call = nextEarly(); call != null; call = nextEarly()) {
+      for (Runnable call = nextEarly(this); call != null; call = nextEarly(this)) {
         call.run();
       }
     }
 
-    private synchronized @Nullable Runnable nextEarly() {
-      Runnable call = early == null ? null : early.poll();
-      if (call == null) {
-        early = null;
-      }
-      return call;
-    }
-
     private void afterList(Runnable call) {
-      synchronized (this) {
-        if (early != null) {
-          early.add(call);
-          return;
-        }
+      if (admits(this, call)) {
+        call.run();
       }
-      call.run();
     }
 
     @Override
@@ -270,7 +316,7 @@ public final class RangeFollower implements Registration {
     }
 
     private void closed(WatchEnd end) {
-      if (isClosed) {
+      if (!moveTo(State.IDLE, null)) {
         return;
       }
       if (end instanceof WatchEnd.Refused refused && !refused.isHistoryChange()) {

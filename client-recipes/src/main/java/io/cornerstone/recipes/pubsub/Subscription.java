@@ -23,8 +23,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Passes the messages of a topic to one subscriber. It is a chain of phases, each a watcher or a
- * read. A phase owns the {@link Position}, and its last act is to start the next phase or to report
- * the end. The subscriber runs in the calls of the watcher, so a slow one holds the watcher back.
+ * read. The current phase is the only owner of the state, which is its {@link Position}; its last
+ * act is to start the next phase or to report the end, and {@link #close} only cancels it. The
+ * subscriber runs in the calls of the watcher, so a slow one holds the watcher back.
  */
 final class Subscription<T> implements Registration {
   private static final Logger LOG = LoggerFactory.getLogger(Topic.class);

@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A thread that campaigns, runs a task while it leads, resigns, pauses and campaigns again. */
+/**
+ * A thread that campaigns, runs a task while it leads, resigns, pauses and campaigns again. The
+ * thread owns the state and publishes its wait and its tenure; other threads only ask it to stop.
+ */
 public final class LeaderLoop {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderLoop.class);
   private static final Duration PAUSE = Duration.ofSeconds(1);

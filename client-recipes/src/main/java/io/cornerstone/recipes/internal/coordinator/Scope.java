@@ -22,7 +22,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -31,9 +31,14 @@ import org.slf4j.LoggerFactory;
 /**
  * The sessions of a coordinator, and all that it has started and must close.
  *
- * <p>Callers add an entry first and check for closing afterwards; closing sets its flag first and
- * reads the entries afterwards. So one of the two sides always sees the other. The same holds for
- * the end of the grace, until which a thread that is working can still wait and acquire.
+ * <p>Callers add an entry first and check for closing afterwards; closing changes the state first
+ * and reads the entries afterwards. So one of the two sides always sees the other. The same holds
+ * for the end of the grace, until which a thread that is working can still wait and acquire.
+ *
+ * <pre>
+ * OPEN   the first thread begins to close, and then owns the state   GRACE
+ * GRACE  the work has ended, or half of the close timeout            GRACE_OVER
+ * </pre>
  */
 public final class Scope {
   private static final Logger LOG = LoggerFactory.getLogger(Scope.class);
@@ -46,7 +51,7 @@ public final class Scope {
   private final String instanceName;
   private final Duration closeTimeout;
   private final Deadline firstContact;
-  private final AtomicBoolean isClosing = new AtomicBoolean();
+  private final AtomicReference<State> state = new AtomicReference<>(State.OPEN);
   private final Set<Wait> waits = ConcurrentHashMap.newKeySet();
   private final Set<Activity> activities = ConcurrentHashMap.newKeySet();
   private final ThreadLocal<Activity.Host> hosts = ThreadLocal.withInitial(Activity.Host::new);
@@ -54,7 +59,11 @@ public final class Scope {
   private final Map<Reference<?>, Part> partsByUser = new ConcurrentHashMap<>();
   private final ReferenceQueue<Object> collectedUsers = new ReferenceQueue<>();
 
-  private volatile boolean isGraceOver;
+  private enum State {
+    OPEN,
+    GRACE,
+    GRACE_OVER
+  }
 
   private record Wait(CompletableFuture<?> future, boolean isOfWork) {}
 
@@ -112,7 +121,7 @@ public final class Scope {
   }
 
   public boolean isClosing() {
-    return isClosing.get();
+    return state.get() != State.OPEN;
   }
 
   public Deadline callDeadline() {
@@ -143,7 +152,7 @@ public final class Scope {
   }
 
   private boolean refuses(boolean isOfWork) {
-    return isOfWork ? isGraceOver : isClosing();
+    return isOfWork ? state.get() == State.GRACE_OVER : isClosing();
   }
 
   private static IllegalStateException closed() {
@@ -329,7 +338,7 @@ public final class Scope {
 
   /** Refuses new work. Returns true for the one caller that must then call {@link #close}. */
   public boolean beginClosing() {
-    return isClosing.compareAndSet(false, true);
+    return state.compareAndSet(State.OPEN, State.GRACE);
   }
 
   /** Closes everything except the client, within the close timeout. */
@@ -342,7 +351,7 @@ public final class Scope {
     while (isWorkRunning() && grace.leftNanos() > 0) { // Work can begin further work.
       Futures.awaitDoneUninterruptibly(workEnded(), grace);
     }
-    isGraceOver = true;
+    state.set(State.GRACE_OVER);
     activities.forEach(Activity::interrupt);
     cancelRefusedWaits();
     Futures.awaitDoneUninterruptibly(workEnded(), interrupted);
