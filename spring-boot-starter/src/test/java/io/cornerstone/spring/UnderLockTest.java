@@ -17,6 +17,8 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -156,8 +158,9 @@ class UnderLockTest {
                             .client()
                             .leases()
                             .revoke(coordinator.sessions().current().orElseThrow().leaseId());
-                    Thread.sleep(PATIENCE.toMillis());
-                    return "not interrupted";
+                    CountDownLatch never = new CountDownLatch(1);
+                    return "not interrupted: "
+                        + never.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
                   };
               assertThatThrownBy(() -> context.getBean(Accounts.class).book("anna", work))
                   .isInstanceOf(HoldLostException.class)

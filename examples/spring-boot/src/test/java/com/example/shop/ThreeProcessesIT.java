@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -94,10 +96,14 @@ class ThreeProcessesIT {
     order(instances.get(0));
     try (Fault outage = cluster.faults().kill(cluster.member(0))) {
       Instant end = Instant.now().plus(TTL).plusSeconds(1);
-      while (Instant.now().isBefore(end)) {
-        assertThat(instances.get(0).ask("GET", "/relay")).as("a call in the outage").isPresent();
-        Thread.sleep(100);
-      }
+      until(
+          "the end of the sessions",
+          () -> {
+            assertThat(instances.get(0).ask("GET", "/relay"))
+                .as("a call in the outage")
+                .isPresent();
+            return !Instant.now().isBefore(end);
+          });
       assertThat(isAfter(events("count begins()"), end.minusSeconds(1))).as("a leader").isFalse();
     }
   }
@@ -109,21 +115,23 @@ class ThreeProcessesIT {
     Instant alive = Instant.now();
     victim.process.destroyForcibly().waitFor();
     Instant death = Instant.now();
-    Instant lastFailure = death;
-    for (int inARow = 0; inARow < 10; ) { // The balancer takes the instances in turn.
-      Instant asked = Instant.now();
-      if (caller.ask("GET", "/relay").isPresent()) {
-        inARow++;
-      } else {
-        inARow = 0;
-        lastFailure = asked;
-        assertThat(asked).as("a failed call").isBefore(death.plus(TTL).plus(NOTICE));
-        Thread.sleep(100);
-      }
-    }
+    AtomicReference<Instant> lastFailure = new AtomicReference<>(death);
+    until(
+        "ten answers in a row", // The balancer takes the instances in turn.
+        () -> {
+          for (int inARow = 0; inARow < 10; inARow++) {
+            Instant asked = Instant.now();
+            if (caller.ask("GET", "/relay").isEmpty()) {
+              lastFailure.set(asked);
+              assertThat(asked).as("a failed call").isBefore(death.plus(TTL).plus(NOTICE));
+              return false;
+            }
+          }
+          return true;
+        });
     System.out.printf(
         "callers left the killed instance after %d ms, with a TTL of %d ms%n",
-        Duration.between(death, lastFailure).toMillis(), TTL.toMillis());
+        Duration.between(death, lastFailure.get()).toMillis(), TTL.toMillis());
     // This thread may have seen the death late, when another instance was already leading.
     return victim.events("count ()").stream()
         .map(Event::time)
@@ -132,18 +140,22 @@ class ThreeProcessesIT {
         .orElse(alive);
   }
 
-  private void shutDown(Instance victim) throws InterruptedException {
+  private void shutDown(Instance victim) {
     Instance caller = otherThan(victim);
     awaitPacking(victim, caller);
     victim.process.destroy();
-    Instant end = Instant.now().plus(TestCluster.PATIENCE);
-    int calls = 0;
-    for (; victim.process.isAlive(); calls++) {
-      assertThat(caller.ask("GET", "/relay")).as("a call during the shutdown").isPresent();
-      assertThat(Instant.now()).as("the end of the shutdown").isBefore(end);
-      Thread.sleep(20);
-    }
-    System.out.printf("none of %d calls failed during the shutdown%n", calls);
+    AtomicInteger calls = new AtomicInteger();
+    Awaitility.await("the end of the shutdown")
+        .pollInSameThread()
+        .pollInterval(Duration.ofMillis(20))
+        .atMost(TestCluster.PATIENCE)
+        .until(
+            () -> {
+              assertThat(caller.ask("GET", "/relay")).as("a call during the shutdown").isPresent();
+              calls.incrementAndGet();
+              return !victim.process.isAlive();
+            });
+    System.out.printf("none of %d calls failed during the shutdown%n", calls.get());
   }
 
   private void awaitPacking(Instance victim, Instance caller) {
