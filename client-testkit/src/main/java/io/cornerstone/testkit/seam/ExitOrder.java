@@ -6,6 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * Keeps clusters running at the JVM's exit until their users have closed. The JVM runs all shutdown
@@ -13,15 +14,17 @@ import java.util.function.BooleanSupplier;
  */
 public final class ExitOrder {
   /** Waits for less than the 30 s after which Surefire kills a JVM. */
-  public static final ExitOrder OF_JVM = new ExitOrder(Duration.ofSeconds(20));
+  public static final ExitOrder OF_JVM = new ExitOrder(Duration.ofSeconds(20), System::nanoTime);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
   private final Set<BooleanSupplier> users = ConcurrentHashMap.newKeySet();
   private final Duration patience;
+  private final LongSupplier nanos;
 
-  ExitOrder(Duration patience) {
+  ExitOrder(Duration patience, LongSupplier nanos) {
     this.patience = patience;
+    this.nanos = nanos;
   }
 
   /**
@@ -41,8 +44,8 @@ public final class ExitOrder {
   }
 
   void afterUsers(Runnable stop) {
-    long end = System.nanoTime() + patience.toNanos();
-    while (users.stream().anyMatch(BooleanSupplier::getAsBoolean) && end - System.nanoTime() > 0) {
+    long end = nanos.getAsLong() + patience.toNanos();
+    while (users.stream().anyMatch(BooleanSupplier::getAsBoolean) && end - nanos.getAsLong() > 0) {
       LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
     stop.run();

@@ -3,14 +3,16 @@ package io.cornerstone.testkit.seam;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class ExitOrderTest {
   @Test
   void stopsWhenEachUserIsClosedOrRemoved() {
-    ExitOrder order = new ExitOrder(Duration.ofSeconds(30));
+    ExitOrder order = new ExitOrder(Duration.ofSeconds(30), () -> 0);
     AtomicInteger checksUntilClosed = new AtomicInteger(3);
     var unused = order.addUser(() -> checksUntilClosed.decrementAndGet() > 0);
     order.addUser(() -> true).run();
@@ -23,12 +25,15 @@ class ExitOrderTest {
 
   @Test
   void stopsBesideAUserThatNeverCloses() {
-    ExitOrder order = new ExitOrder(Duration.ofMillis(1));
+    AtomicLong hours = new AtomicLong();
+    ExitOrder order =
+        new ExitOrder(Duration.ofHours(2), () -> TimeUnit.HOURS.toNanos(hours.getAndIncrement()));
     var unused = order.addUser(() -> true);
     AtomicBoolean isStopped = new AtomicBoolean();
 
     order.afterUsers(() -> isStopped.set(true));
 
     assertThat(isStopped).isTrue();
+    assertThat(hours).as("the start and two checks").hasValue(3);
   }
 }

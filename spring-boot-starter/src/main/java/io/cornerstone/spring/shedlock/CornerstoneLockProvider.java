@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -53,6 +54,7 @@ public final class CornerstoneLockProvider implements ExtensibleLockProvider {
 
   private final Client client;
   private final String prefix;
+  private final LongSupplier nanos;
   private final Expiries expiries;
 
   /**
@@ -61,9 +63,14 @@ public final class CornerstoneLockProvider implements ExtensibleLockProvider {
    * @param prefix precedes the name of a lock in its key; the starter uses {@code shedlock/}
    */
   public CornerstoneLockProvider(Client client, String prefix) {
+    this(client, prefix, System::nanoTime);
+  }
+
+  CornerstoneLockProvider(Client client, String prefix, LongSupplier nanos) {
     this.client = requireNonNull(client, "client");
     this.prefix = requireNonNull(prefix, "prefix");
-    this.expiries = new Expiries(client);
+    this.nanos = nanos;
+    this.expiries = new Expiries(client, nanos);
   }
 
   /**
@@ -92,7 +99,7 @@ public final class CornerstoneLockProvider implements ExtensibleLockProvider {
       return false;
     }
     Duration time = bounded(Duration.ofMillis(Long.parseLong(value.group(1))));
-    if (!expiries.observe(present, time).isOverdue()) {
+    if (!expiries.isOverdue(expiries.observe(present, time))) {
       return false;
     }
     Calls.join(expiries.delete(present.key(), Expiries.unchanged(present)));
@@ -154,7 +161,7 @@ public final class CornerstoneLockProvider implements ExtensibleLockProvider {
   private final class Held extends AbstractSimpleLock {
     private final KeyValue written;
     private final Expiries.Expiry expiry;
-    private final long sinceNanos = System.nanoTime();
+    private final long sinceNanos = nanos.getAsLong();
 
     /**
      * The key is this lock's while it has one of these leases: that of the write, or of a later one
@@ -187,7 +194,7 @@ public final class CornerstoneLockProvider implements ExtensibleLockProvider {
 
     @Override
     protected Optional<SimpleLock> doExtend(LockConfiguration next) {
-      if (expiry.isOverdue()) {
+      if (expiries.isOverdue(expiry)) {
         return Optional.empty();
       }
       try {
@@ -203,8 +210,8 @@ public final class CornerstoneLockProvider implements ExtensibleLockProvider {
     @Override
     protected void doUnlock() {
       Duration rest =
-          bounded(lockConfiguration.getLockAtLeastFor()).minusNanos(System.nanoTime() - sinceNanos);
-      long endNanos = System.nanoTime() + rest.toNanos();
+          bounded(lockConfiguration.getLockAtLeastFor()).minusNanos(nanos.getAsLong() - sinceNanos);
+      long endNanos = nanos.getAsLong() + rest.toNanos();
       try {
         if (rest.isNegative() || rest.isZero()) {
           signsOfOwnership().forEach(isOwn -> Calls.join(expiries.delete(written.key(), isOwn)));
@@ -222,8 +229,8 @@ public final class CornerstoneLockProvider implements ExtensibleLockProvider {
       }
     }
 
-    private static Duration until(long endNanos) {
-      return Duration.ofNanos(endNanos - System.nanoTime());
+    private Duration until(long endNanos) {
+      return Duration.ofNanos(endNanos - nanos.getAsLong());
     }
   }
 }

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -25,19 +26,21 @@ final class Expiries {
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
   private final Client client;
+  private final LongSupplier nanos;
 
   /** The last version that was seen of each key, until its time is over. Guarded by this. */
   private final Map<Bytes, Expiry> pending = new HashMap<>();
 
   /** The end of one version of a key. */
-  record Expiry(KeyValue version, long endNanos, CompletableFuture<?> timer) {
-    boolean isOverdue() {
-      return System.nanoTime() - endNanos >= 0;
-    }
+  record Expiry(KeyValue version, long endNanos, CompletableFuture<?> timer) {}
+
+  Expiries(Client client, LongSupplier nanos) {
+    this.client = client;
+    this.nanos = nanos;
   }
 
-  Expiries(Client client) {
-    this.client = client;
+  boolean isOverdue(Expiry expiry) {
+    return nanos.getAsLong() - expiry.endNanos() >= 0;
   }
 
   /** Deletes this version of a key after a time, which counts from the first call for it. */
@@ -53,7 +56,7 @@ final class Expiries {
     }
     Expiry next =
         new Expiry(
-            version, System.nanoTime() + time.toNanos(), Calls.after(time, () -> expire(version)));
+            version, nanos.getAsLong() + time.toNanos(), Calls.after(time, () -> expire(version)));
     pending.put(version.key(), next);
     return next;
   }

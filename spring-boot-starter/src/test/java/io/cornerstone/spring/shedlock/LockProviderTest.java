@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -100,6 +101,19 @@ class LockProviderTest {
     assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(SHORT);
     late.unlock();
     assertThat(one.lock(job())).isEmpty();
+  }
+
+  @Test
+  void measuresALockOnItsOwnClock() {
+    AtomicLong nanos = new AtomicLong();
+    LockProvider late = new CornerstoneLockProvider(cluster.client(), "shedlock/", nanos::get);
+    assertThat(one.lock(job())).isPresent();
+    assertThat(late.lock(job())).isEmpty();
+
+    nanos.set(HOUR.toNanos() - 1);
+    assertThat(late.lock(job())).isEmpty();
+    nanos.incrementAndGet();
+    assertThat(late.lock(job())).isPresent();
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.cornerstone.cli.ctl.command;
 import io.cornerstone.cli.ctl.run.Context;
 import io.cornerstone.cli.ctl.run.Failure;
 import io.cornerstone.internal.input.GoDuration;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine;
@@ -50,7 +51,7 @@ public final class CommandTree {
     add(root, new ElectCommand(context));
     CommandLine recipes = group("recipes", "Shows who holds locks, and looks after queues.");
     if (needsRecipes) {
-      RecipesCommands.addTo(recipes, context);
+      RecipesCommands.addTo(recipes, context, Clock.systemUTC());
     }
     addMembers(group("member", "Membership related commands."));
     addEndpoints(group("endpoint", "Endpoint related commands."));

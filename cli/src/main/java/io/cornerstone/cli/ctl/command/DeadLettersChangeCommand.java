@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import io.cornerstone.cli.ctl.run.Context;
 import io.cornerstone.cli.ctl.run.Failure;
 import io.cornerstone.cli.inspect.DeadItems;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -16,8 +17,8 @@ abstract class DeadLettersChangeCommand extends RecipesCommand {
   @Option(names = "--all", description = "All dead letters of the queue, in place of ids.")
   private boolean isAll;
 
-  private DeadLettersChangeCommand(Context context, String done) {
-    super(context);
+  private DeadLettersChangeCommand(Context context, Clock clock, String done) {
+    super(context, clock);
     this.done = done;
   }
 
@@ -54,8 +55,8 @@ abstract class DeadLettersChangeCommand extends RecipesCommand {
       description = "Returns dead letters to their queue, with no deliveries counted.",
       customSynopsis = "ctl recipes dead-letters retry [options] <queue> (<id>... | --all)")
   static final class Retry extends DeadLettersChangeCommand {
-    Retry(Context context) {
-      super(context, "retried");
+    Retry(Context context, Clock clock) {
+      super(context, clock, "retried");
     }
 
     @Override
@@ -74,8 +75,8 @@ abstract class DeadLettersChangeCommand extends RecipesCommand {
       description = "Deletes dead letters with their payloads.",
       customSynopsis = "ctl recipes dead-letters drop [options] <queue> (<id>... | --all)")
   static final class Drop extends DeadLettersChangeCommand {
-    Drop(Context context) {
-      super(context, "dropped");
+    Drop(Context context, Clock clock) {
+      super(context, clock, "dropped");
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.cornerstone.cli.ctl.run.Context;
 import io.cornerstone.cli.inspect.DeadItem;
 import io.cornerstone.cli.inspect.Page;
 import io.cornerstone.cli.inspect.RecipeJson;
+import java.time.Clock;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -14,8 +15,8 @@ import picocli.CommandLine.Mixin;
 final class DeadLettersListCommand extends RecipesCommand {
   @Mixin private final Paging paging = new Paging();
 
-  DeadLettersListCommand(Context context) {
-    super(context);
+  DeadLettersListCommand(Context context, Clock clock) {
+    super(context, clock);
   }
 
   @Override

@@ -13,7 +13,7 @@ import io.cornerstone.cli.inspect.RecipeJson;
 import io.cornerstone.client.CornerstoneException;
 import io.cornerstone.client.KeyRange;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +25,8 @@ import picocli.CommandLine.Option;
  * Base class of the commands {@code recipes …}. Nothing that they print has a control character.
  */
 abstract class RecipesCommand extends CtlCommand {
+  private final Clock clock;
+
   /** The options of a list. */
   static final class Paging {
     @Option(names = "--limit", description = "Maximum number of entries; default 100.")
@@ -51,8 +53,9 @@ abstract class RecipesCommand extends CtlCommand {
     }
   }
 
-  RecipesCommand(Context context) {
+  RecipesCommand(Context context, Clock clock) {
     super(context);
+    this.clock = clock;
   }
 
   abstract void inspect();
@@ -87,7 +90,7 @@ abstract class RecipesCommand extends CtlCommand {
     String output =
         form == Form.JSON
             ? Printable.of(json.toString()) + "\n"
-            : text.apply(new RecipeText(Instant.now(), form == Form.TABLE));
+            : text.apply(new RecipeText(clock.instant(), form == Form.TABLE));
     context().print(output.getBytes(StandardCharsets.UTF_8));
   }
 

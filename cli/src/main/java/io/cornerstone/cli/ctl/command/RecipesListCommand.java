@@ -4,6 +4,7 @@ import io.cornerstone.cli.ctl.run.Context;
 import io.cornerstone.cli.inspect.Page;
 import io.cornerstone.cli.inspect.Recipe;
 import io.cornerstone.cli.inspect.RecipeJson;
+import java.time.Clock;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -18,8 +19,8 @@ final class RecipesListCommand extends RecipesCommand {
   @Option(names = "--every-key", description = "Do not skip long runs of other keys; can be slow.")
   private boolean readsEveryKey;
 
-  RecipesListCommand(Context context) {
-    super(context);
+  RecipesListCommand(Context context, Clock clock) {
+    super(context, clock);
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.cornerstone.cli.inspect.Participant;
 import io.cornerstone.cli.inspect.Recipe;
 import io.cornerstone.cli.inspect.RecipeJson;
 import io.cornerstone.recipes.internal.RecipeKind;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -33,8 +34,8 @@ final class RecipesReleaseCommand extends RecipesCommand {
   @Option(names = "--token", description = "Token of the holder, as show prints it.")
   private long token;
 
-  RecipesReleaseCommand(Context context) {
-    super(context);
+  RecipesReleaseCommand(Context context, Clock clock) {
+    super(context, clock);
   }
 
   @Override

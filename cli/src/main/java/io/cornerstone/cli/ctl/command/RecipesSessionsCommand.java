@@ -5,6 +5,7 @@ import io.cornerstone.cli.inspect.Inspector;
 import io.cornerstone.cli.inspect.Page;
 import io.cornerstone.cli.inspect.RecipeJson;
 import io.cornerstone.cli.inspect.SessionView;
+import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -21,8 +22,8 @@ final class RecipesSessionsCommand extends RecipesCommand {
   @Option(names = "--id", description = "Show only this session, with all its places.")
   private String id = "";
 
-  RecipesSessionsCommand(Context context) {
-    super(context);
+  RecipesSessionsCommand(Context context, Clock clock) {
+    super(context, clock);
   }
 
   @Override

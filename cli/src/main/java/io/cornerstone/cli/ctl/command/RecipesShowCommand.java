@@ -5,6 +5,7 @@ import io.cornerstone.cli.ctl.run.Context;
 import io.cornerstone.cli.ctl.run.Failure;
 import io.cornerstone.cli.inspect.Recipe;
 import io.cornerstone.cli.inspect.RecipeJson;
+import java.time.Clock;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -14,8 +15,8 @@ import picocli.CommandLine.Command;
     description = "Shows who holds a recipe and who waits, or the state of a queue.",
     customSynopsis = "ctl recipes show [options] <name>")
 final class RecipesShowCommand extends RecipesCommand {
-  RecipesShowCommand(Context context) {
-    super(context);
+  RecipesShowCommand(Context context, Clock clock) {
+    super(context, clock);
   }
 
   @Override

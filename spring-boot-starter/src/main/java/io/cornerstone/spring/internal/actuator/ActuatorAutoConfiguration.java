@@ -5,6 +5,7 @@ import io.cornerstone.spring.CornerstoneAutoConfiguration;
 import io.cornerstone.spring.internal.CornerstoneProperties;
 import io.cornerstone.spring.internal.EmbeddedMembers;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.time.Clock;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -46,7 +47,7 @@ final class ActuatorAutoConfiguration {
     @Bean
     @ConditionalOnAvailableEndpoint
     HoldsEndpoint cornerstoneEndpoint() {
-      return new HoldsEndpoint();
+      return new HoldsEndpoint(Clock.systemUTC());
     }
 
     /** A client of the application's own making is observed from the end of the start on. */

@@ -3,6 +3,7 @@ package io.cornerstone.spring.internal.actuator;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.observe.RecipeObserver;
 import io.cornerstone.spring.internal.Instrumentation;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ public final class HoldsEndpoint implements Instrumentation {
   private final Map<Recipe, List<Instant>> holds = new ConcurrentHashMap<>();
 
   private final Set<Client> observed = ConcurrentHashMap.newKeySet();
+  private final Clock clock;
 
   private record Recipe(String kind, String name) {}
 
@@ -41,13 +43,13 @@ public final class HoldsEndpoint implements Instrumentation {
     public void holdBegan(String kind, String name) {
       holds.merge(
           new Recipe(kind, name),
-          List.of(Instant.now()),
+          List.of(clock.instant()),
           (old, added) -> Stream.concat(old.stream(), added.stream()).toList());
     }
 
     @Override
     public void holdEnded(String kind, String name, Duration held, Optional<String> lossCause) {
-      Instant began = Instant.now().minus(held);
+      Instant began = clock.instant().minus(held);
       holds.computeIfPresent(
           new Recipe(kind, name),
           (recipe, times) -> {
@@ -60,7 +62,9 @@ public final class HoldsEndpoint implements Instrumentation {
     }
   }
 
-  HoldsEndpoint() {}
+  HoldsEndpoint(Clock clock) {
+    this.clock = clock;
+  }
 
   /** Does nothing for a client that it already observes. */
   @Override

@@ -27,7 +27,7 @@ final class Elections {
   synchronized LeaderGate gate(String election) {
     LeaderGate gate = gates.get(election);
     if (gate == null) {
-      gate = new LeaderGate();
+      gate = new LeaderGate(System::nanoTime);
       if (campaigner != null) {
         campaigns.add(campaigner.apply(election, gate));
       }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaderGate {
   private final Object lock = new Object();
+  private final LongSupplier nanos;
 
   @GuardedBy("lock")
   private final Set<Call> calls = new HashSet<>();
@@ -40,6 +42,10 @@ final class LeaderGate {
     Call(CoordinatedHold hold) {
       this.hold = hold;
     }
+  }
+
+  LeaderGate(LongSupplier nanos) {
+    this.nanos = nanos;
   }
 
   /** Campaigns. Closing the result lets running calls finish within the grace, and resigns. */
@@ -127,12 +133,12 @@ final class LeaderGate {
   }
 
   private void drain(Duration grace) {
-    long end = System.nanoTime() + grace.toNanos();
+    long end = nanos.getAsLong() + grace.toNanos();
     synchronized (lock) {
       isDraining = true;
       try {
-        while (!calls.isEmpty() && end - System.nanoTime() > 0) {
-          TimeUnit.NANOSECONDS.timedWait(lock, end - System.nanoTime());
+        while (!calls.isEmpty() && end - nanos.getAsLong() > 0) {
+          TimeUnit.NANOSECONDS.timedWait(lock, end - nanos.getAsLong());
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
