@@ -1,5 +1,7 @@
 package io.cornerstone.server.replica;
 
+import com.google.protobuf.ByteString;
+import io.cornerstone.protocol.Compare;
 import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.protocol.RequestOp;
 import io.cornerstone.protocol.TxnRequest;
@@ -8,35 +10,52 @@ import io.cornerstone.server.request.PendingRead.Place;
 import java.util.List;
 
 /**
- * Decides where a read runs. Reading single keys takes less time than a switch to another thread. A
- * range can visit all keys, even with a limit, since it counts them. A key whose value is not in
+ * Decides where a read runs. Reading a few keys takes less time than a switch to another thread. A
+ * range visits all its keys, even with a limit, since it counts them. A key whose value is not in
  * memory waits for the disk, which neither an event loop nor the apply thread may do.
  */
 public final class ReadPlaces {
-  private static final int SHORT_OPERATIONS_MAX = 16;
+  /** The keys that a short read visits, and one for each of its operations. */
+  static final int SHORT_KEYS_MAX = 160;
 
-  private ReadPlaces() {}
+  private final MvccStore store;
+  private int keysLeft = SHORT_KEYS_MAX;
+
+  private ReadPlaces(MvccStore store) {
+    this.store = store;
+  }
 
   public static Place of(RangeRequest request, MvccStore store) {
-    return request.getRangeEnd().isEmpty()
-            && store.isInMemory(request.getKey(), request.getRevision())
-        ? Place.ANY
-        : Place.READER;
+    return new ReadPlaces(store).fits(request) ? Place.ANY : Place.READER;
   }
 
   public static Place of(TxnRequest request, MvccStore store) {
-    final int operations =
-        request.getCompareCount() + Math.max(request.getSuccessCount(), request.getFailureCount());
-    return operations <= SHORT_OPERATIONS_MAX
-            && request.getCompareList().stream()
-                .allMatch(c -> c.getRangeEnd().isEmpty() && store.isInMemory(c.getKey(), 0))
-            && areShort(request.getSuccessList(), store)
-            && areShort(request.getFailureList(), store)
+    final ReadPlaces read = new ReadPlaces(store);
+    for (Compare compare : request.getCompareList()) {
+      if (!read.fits(compare.getKey(), compare.getRangeEnd(), 0)) {
+        return Place.READER;
+      }
+    }
+    return read.fit(request.getSuccessList()) && read.fit(request.getFailureList())
         ? Place.ANY
         : Place.READER;
   }
 
-  private static boolean areShort(List<RequestOp> operations, MvccStore store) {
-    return operations.stream().allMatch(op -> of(op.getRequestRange(), store) == Place.ANY);
+  private boolean fit(List<RequestOp> operations) {
+    for (RequestOp operation : operations) {
+      if (!fits(operation.getRequestRange())) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean fits(RangeRequest request) {
+    return fits(request.getKey(), request.getRangeEnd(), request.getRevision());
+  }
+
+  private boolean fits(ByteString key, ByteString rangeEnd, long revision) {
+    keysLeft -= 1 + store.keysInMemory(key, rangeEnd, revision, keysLeft);
+    return keysLeft >= 0;
   }
 }
