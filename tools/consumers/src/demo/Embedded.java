@@ -36,6 +36,7 @@ public final class Embedded {
         }
         try (Client client = Client.connect(config)) {
           Locking.lock(client);
+          Watching.fanOut(client);
         }
       }
       URI url = server.clientUrls().get(0);

@@ -1,5 +1,6 @@
 package io.cornerstone.server.http;
 
+import io.cornerstone.server.rpc.budget.BatchUnwrapper;
 import io.cornerstone.server.rpc.budget.ClientSocket;
 import io.grpc.Attributes;
 import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiationEvent;
@@ -8,7 +9,10 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 
-/** Adds the {@link ClientSocket} to the attributes of a gRPC connection, then removes itself. */
+/**
+ * Gives a gRPC connection its {@link ClientSocket} and its {@link BatchUnwrapper}, then removes
+ * itself.
+ */
 final class SocketAttribute extends ChannelInboundHandlerAdapter {
   private final ChannelHandler next;
 
@@ -33,6 +37,7 @@ final class SocketAttribute extends ChannelInboundHandlerAdapter {
             .build();
     context.fireUserEventTriggered(
         InternalProtocolNegotiationEvent.withAttributes(start, attributes));
+    context.pipeline().addLast(new BatchUnwrapper());
     context.pipeline().remove(this);
   }
 }

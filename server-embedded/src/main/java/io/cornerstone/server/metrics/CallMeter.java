@@ -1,6 +1,7 @@
 package io.cornerstone.server.metrics;
 
 import io.cornerstone.server.env.Clock;
+import io.cornerstone.server.rpc.budget.MessageBatch;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.ForwardingServerCall;
@@ -166,7 +167,7 @@ public final class CallMeter implements ServerInterceptor {
 
     @Override
     public void sendMessage(R message) {
-      method.sent.inc();
+      method.sent.inc(message instanceof MessageBatch batch ? batch.count() : 1);
       super.sendMessage(message);
     }
 

@@ -3,13 +3,10 @@ package io.cornerstone.server.rpc;
 import com.google.protobuf.CodedOutputStream;
 import io.cornerstone.protocol.WatchGrpc;
 import io.cornerstone.protocol.WatchResponse;
-import io.grpc.Drainable;
-import io.grpc.KnownLength;
+import io.cornerstone.server.rpc.budget.MessageBatch;
 import io.grpc.MethodDescriptor;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
@@ -41,14 +38,24 @@ final class WatchEncoder implements MethodDescriptor.Marshaller<WatchResponse> {
     if (!hasOnlyEvents(response) || response.getSerializedSize() > SHARED_BYTES_MAX) {
       return plain.stream(response);
     }
-    final int slot = slot(response);
-    final Encoded known = recent.get(slot);
-    if (known != null && known.isLike(response)) {
-      return new Bytes(known.withId(response.getWatchId(), response.getSerializedSize()));
+    final ByteBuffer bytes = ByteBuffer.allocate(response.getSerializedSize());
+    encode(response, bytes);
+    return MessageBatch.streamOf(bytes.array());
+  }
+
+  /** Appends the bytes of a response of at most {@link #SHARED_BYTES_MAX}. */
+  void encode(WatchResponse response, ByteBuffer target) {
+    if (!hasOnlyEvents(response)) {
+      target.put(response.toByteArray());
+      return;
     }
-    final Encoded first = new Encoded(response);
-    recent.lazySet(slot, first);
-    return new Bytes(first.bytes);
+    final int slot = slot(response);
+    Encoded known = recent.get(slot);
+    if (known == null || !known.isLike(response)) {
+      known = new Encoded(response);
+      recent.lazySet(slot, known);
+    }
+    known.copyWithId(response.getWatchId(), target);
   }
 
   private static boolean hasOnlyEvents(WatchResponse response) {
@@ -93,33 +100,15 @@ final class WatchEncoder implements MethodDescriptor.Marshaller<WatchResponse> {
       return isSame;
     }
 
-    byte[] withId(long id, int size) {
-      final byte[] copy = new byte[size];
-      System.arraycopy(bytes, 0, copy, 0, idStart);
-      int at = idStart;
+    void copyWithId(long id, ByteBuffer target) {
+      target.put(bytes, 0, idStart);
       if (id != 0) { // Protobuf omits a zero.
-        copy[at++] = WATCH_ID_TAG;
+        target.put(WATCH_ID_TAG);
         for (long rest = id; rest != 0; rest >>>= 7) {
-          copy[at++] = (byte) (rest >>> 7 == 0 ? rest : rest | 0x80);
+          target.put((byte) (rest >>> 7 == 0 ? rest : rest | 0x80));
         }
       }
-      System.arraycopy(bytes, idEnd, copy, at, bytes.length - idEnd);
-      return copy;
-    }
-  }
-
-  /** gRPC drains this stream into its buffers. */
-  private static final class Bytes extends ByteArrayInputStream implements Drainable, KnownLength {
-    Bytes(byte[] bytes) {
-      super(bytes);
-    }
-
-    @Override
-    public int drainTo(OutputStream target) throws IOException {
-      final int length = count - pos;
-      target.write(buf, pos, length);
-      pos = count;
-      return length;
+      target.put(bytes, idEnd, bytes.length - idEnd);
     }
   }
 }

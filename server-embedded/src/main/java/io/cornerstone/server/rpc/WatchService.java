@@ -9,7 +9,9 @@ import io.cornerstone.protocol.WatchResponse;
 import io.cornerstone.server.auth.AccessState;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.member.MemberApi;
+import io.cornerstone.server.rpc.budget.BatchUnwrapper;
 import io.cornerstone.server.rpc.budget.EventRoom;
+import io.cornerstone.server.rpc.budget.MessageBatch;
 import io.cornerstone.server.rpc.call.Statuses;
 import io.cornerstone.server.rpc.caller.Callers;
 import io.cornerstone.server.watch.RangeGuard;
@@ -42,6 +44,7 @@ final class WatchService implements BindableService {
   private static final int UNSENT_BYTES_MAX = 128 << 10;
 
   private final MemberApi member;
+  private final WatchEncoder encoder = new WatchEncoder();
   private volatile ResponseHeader lastHeader = ResponseHeader.getDefaultInstance();
 
   WatchService(MemberApi member) {
@@ -53,7 +56,10 @@ final class WatchService implements BindableService {
     MethodDescriptor<WatchRequest, WatchResponse> watch = WatchGrpc.getWatchMethod();
     return ServerServiceDefinition.builder(WatchGrpc.SERVICE_NAME)
         .addMethod(
-            watch.toBuilder().setResponseMarshaller(new WatchEncoder()).build(),
+            watch.toBuilder(
+                    watch.getRequestMarshaller(),
+                    MessageBatch.orSingle(WatchResponse.class, encoder))
+                .build(),
             ServerCalls.asyncBidiStreamingCall(this::watch))
         .build();
   }
@@ -68,9 +74,8 @@ final class WatchService implements BindableService {
     return header;
   }
 
-  private StreamObserver<WatchRequest> watch(StreamObserver<WatchResponse> observer) {
-    ServerCallStreamObserver<WatchResponse> client =
-        (ServerCallStreamObserver<WatchResponse>) observer;
+  private StreamObserver<WatchRequest> watch(StreamObserver<Object> observer) {
+    ServerCallStreamObserver<Object> client = (ServerCallStreamObserver<Object>) observer;
     Sink sink = new Sink(client);
     WatchStream stream = member.watches().open(sink);
     client.disableAutoRequest();
@@ -138,7 +143,7 @@ final class WatchService implements BindableService {
    * Sends responses to the client. Reads further requests only while the client reads responses.
    */
   private final class Sink implements WatchSink {
-    private final ServerCallStreamObserver<WatchResponse> client;
+    private final ServerCallStreamObserver<Object> client;
 
     /** The event loop of the connection; null if the call has none, as in a simulation. */
     private final @Nullable Executor eventLoop = ThreadExecutorMap.currentExecutor();
@@ -148,8 +153,16 @@ final class WatchService implements BindableService {
     /** Number of further requests to read once the client is ready again. */
     private final AtomicInteger held = new AtomicInteger();
 
-    Sink(ServerCallStreamObserver<WatchResponse> client) {
+    /** Null if the responses must be sent one by one. */
+    private final @Nullable WatchBatcher batcher;
+
+    Sink(ServerCallStreamObserver<Object> client) {
       this.client = client;
+      BatchUnwrapper unwrapper = eventLoop == null || room == null ? null : room.unwrapper();
+      this.batcher =
+          unwrapper == null
+              ? null
+              : new WatchBatcher(encoder, unwrapper::takesBatches, client::onNext);
     }
 
     @Override
@@ -159,7 +172,18 @@ final class WatchService implements BindableService {
 
     @Override
     public void send(WatchResponse response) {
-      client.onNext(response);
+      if (batcher == null) {
+        client.onNext(response);
+      } else {
+        batcher.add(response);
+      }
+    }
+
+    @Override
+    public void flush() {
+      if (batcher != null) {
+        batcher.flush();
+      }
     }
 
     @Override

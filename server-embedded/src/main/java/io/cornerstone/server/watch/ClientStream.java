@@ -39,6 +39,22 @@ final class ClientStream implements WatchStream {
     ENDED
   }
 
+  /** A response, and what it counts for the limit and the metrics. */
+  private record Queued(WatchResponse response, int events, long bytes) {
+    /** An event computes its size once for all its watchers. */
+    static Queued of(WatchResponse response, List<Event> events) {
+      long bytes = events.isEmpty() ? 0 : RESPONSE_BYTES;
+      for (int i = 0; i < events.size(); i++) {
+        bytes += events.get(i).getSerializedSize();
+      }
+      return new Queued(response, events.size(), bytes);
+    }
+
+    static Queued of(WatchResponse response) {
+      return of(response, response.getEventsList());
+    }
+  }
+
   private final WatchHub hub;
   private final WatchSink sink;
 
@@ -54,7 +70,7 @@ final class ClientStream implements WatchStream {
   private final Object lock = new Object();
 
   @GuardedBy("lock")
-  private final ArrayDeque<WatchResponse> queue = new ArrayDeque<>(2);
+  private final ArrayDeque<Queued> queue = new ArrayDeque<>(2);
 
   @GuardedBy("lock")
   private long queuedBytes; // Of responses with events.
@@ -148,7 +164,7 @@ final class ClientStream implements WatchStream {
       if (closed) {
         return;
       }
-      queue.add(response);
+      queue.add(Queued.of(response));
     }
     drain();
   }
@@ -167,7 +183,7 @@ final class ClientStream implements WatchStream {
       if (closed) {
         return true;
       }
-      queue.add(last);
+      queue.add(Queued.of(last));
     }
     drain();
     return true;
@@ -181,8 +197,8 @@ final class ClientStream implements WatchStream {
     if (!isWritable()) {
       return isLive(watcher) ? Offer.BLOCKED : Offer.ENDED;
     }
-    WatchResponse whole = Responses.events(watcher.id, header(revision), events);
-    long bytes = eventBytes(whole);
+    Queued whole = Queued.of(Responses.events(watcher.id, header(revision), events), events);
+    long bytes = whole.bytes();
     if (!sink.reserve(bytes, this)) {
       return isLive(watcher) ? Offer.BLOCKED : Offer.ENDED;
     }
@@ -193,21 +209,23 @@ final class ClientStream implements WatchStream {
     }
   }
 
-  private Offer enqueue(Watcher watcher, WatchResponse whole) {
-    List<WatchResponse> parts =
+  private Offer enqueue(Watcher watcher, Queued whole) {
+    List<Queued> parts =
         watcher.wantsFragments()
-            ? Responses.fragments(whole, hub.responseBytesMax())
+            ? Responses.fragments(whole.response(), hub.responseBytesMax()).stream()
+                .map(Queued::of)
+                .toList()
             : List.of(whole);
     synchronized (lock) {
       if (closed || watcher.ended) {
         return Offer.ENDED;
       }
-      for (WatchResponse part : parts) {
+      for (Queued part : parts) {
         queue.add(part);
-        queuedBytes += eventBytes(part);
+        queuedBytes += part.bytes();
       }
-      hub.counts().waitingEvents.add(whole.getEventsCount());
-      hub.counts().sentEvents.add(whole.getEventsCount());
+      hub.counts().waitingEvents.add(whole.events());
+      hub.counts().sentEvents.add(whole.events());
     }
     drain();
     return Offer.SENT;
@@ -243,17 +261,25 @@ final class ClientStream implements WatchStream {
   }
 
   private void sendQueued() {
-    for (WatchResponse response = next(); response != null; response = next()) {
-      send(response);
+    try {
+      for (Queued first = next(); first != null; first = next()) {
+        left(first);
+        sink.send(first.response());
+      }
+      sink.flush();
+    } catch (RuntimeException e) {
+      // Close only this stream; the calling thread also serves all others.
+      LOG.warn("closing a watch stream after a failure", e);
+      close();
     }
   }
 
-  private @Nullable WatchResponse next() {
-    WatchResponse response;
+  private @Nullable Queued next() {
+    Queued response;
     boolean acceptsAgain;
     synchronized (lock) {
       response = queue.poll();
-      queuedBytes -= response == null ? 0 : eventBytes(response);
+      queuedBytes -= response == null ? 0 : response.bytes();
       draining = response != null;
       acceptsAgain = !draining && rejectedEvents;
       rejectedEvents &= draining;
@@ -264,28 +290,8 @@ final class ClientStream implements WatchStream {
     return response;
   }
 
-  /** An event computes its size once for all its watchers. */
-  private static long eventBytes(WatchResponse response) {
-    long bytes = 0;
-    for (int i = 0; i < response.getEventsCount(); i++) {
-      bytes += response.getEvents(i).getSerializedSize();
-    }
-    return bytes == 0 ? 0 : bytes + RESPONSE_BYTES;
-  }
-
   /** Updates the metrics after a response was removed from the queue. */
-  private void left(WatchResponse response) {
-    hub.counts().waitingEvents.add(-response.getEventsCount());
-  }
-
-  private void send(WatchResponse response) {
-    left(response);
-    try {
-      sink.send(response);
-    } catch (RuntimeException e) {
-      // Close only this stream; the calling thread also serves all others.
-      LOG.warn("closing a watch stream after a failure", e);
-      close();
-    }
+  private void left(Queued response) {
+    hub.counts().waitingEvents.add(-response.events());
   }
 }

@@ -55,7 +55,9 @@ final class Responses {
   }
 
   static WatchResponse events(long watchId, ResponseHeader header, List<Event> events) {
-    return response(watchId, header).addAllEvents(events).build();
+    WatchResponse.Builder response = response(watchId, header);
+    return (events.size() == 1 ? response.addEvents(events.get(0)) : response.addAllEvents(events))
+        .build();
   }
 
   /**

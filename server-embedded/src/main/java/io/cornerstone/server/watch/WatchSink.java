@@ -13,6 +13,9 @@ public interface WatchSink {
   /** Sends a response. Must keep the order and must not block. */
   void send(WatchResponse response);
 
+  /** Follows the last {@link #send} of each sender, so that a sink may hold responses back. */
+  default void flush() {}
+
   /**
    * Runs a task that calls {@link #send}. A sink that encodes responses runs it on a thread of its
    * own, so that many watchers do not delay the apply thread.

@@ -30,7 +30,7 @@ public final class StreamRecorder<T> implements StreamObserver<T> {
     end.add(Status.OK);
   }
 
-  T next() throws InterruptedException {
+  public T next() throws InterruptedException {
     T response = responses.poll(DEADLINE_SECONDS, TimeUnit.SECONDS);
     assertThat(response).as("a response before the deadline; ended with %s", end).isNotNull();
     return response;

@@ -5,6 +5,7 @@ import io.grpc.Context;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Admits the large events of one watch stream to the {@link ResponseBudget}. One event for many
@@ -25,6 +26,11 @@ public final class EventRoom {
     this.budget = budget;
     this.socket = socket;
     this.call = call;
+  }
+
+  /** That of the stream's connection; null if it has none, like a connection of the gateway. */
+  public @Nullable BatchUnwrapper unwrapper() {
+    return socket.channel().pipeline().get(BatchUnwrapper.class);
   }
 
   /** Returns false if the events do not fit now, and tells the stream when they may. */

@@ -231,6 +231,9 @@ public final class LargeResponses implements ServerInterceptor {
       if (message instanceof byte[] encoded) {
         return encoded.length;
       }
+      if (message instanceof MessageBatch batch) {
+        return batch.size();
+      }
       return message instanceof Reply reply
           ? reply.size()
           : ((MessageLite) message).getSerializedSize();
