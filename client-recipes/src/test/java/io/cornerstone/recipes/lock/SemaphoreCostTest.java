@@ -17,30 +17,28 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class SemaphoreCostTest {
+  private interface Cost {
+    long bytes(World world, SimulatedCluster cluster, String name, int inUse);
+  }
+
   @Test
   void theBytesOfAnAcquireDoNotGrowWithThePermitsInUse() {
-    Simulation.run(
-        1,
-        world -> {
-          SimulatedCluster cluster = world.cluster(1);
-          cluster.awaitReady();
-          long few = bytesForTheLastPermit(world, cluster, "a", 10);
-          long many = bytesForTheLastPermit(world, cluster, "b", 100);
-
-          assertThat(few).isPositive();
-          assertThat(many).as("only the numbers are longer").isLessThan(few * 5 / 4);
-        });
+    assertFlat(SemaphoreCostTest::bytesForTheLastPermit);
   }
 
   @Test
   void theBytesOfAWaiterDoNotGrowWithThePermitsInUse() {
+    assertFlat(SemaphoreCostTest::bytesBehindAllPermits);
+  }
+
+  private static void assertFlat(Cost cost) {
     Simulation.run(
         1,
         world -> {
           SimulatedCluster cluster = world.cluster(1);
           cluster.awaitReady();
-          long few = bytesBehindAllPermits(world, cluster, "a", 20);
-          long many = bytesBehindAllPermits(world, cluster, "b", 200);
+          long few = cost.bytes(world, cluster, "a", 10);
+          long many = cost.bytes(world, cluster, "b", 100);
 
           assertThat(few).isPositive();
           assertThat(many).as("only the numbers are longer").isLessThan(few * 5 / 4);

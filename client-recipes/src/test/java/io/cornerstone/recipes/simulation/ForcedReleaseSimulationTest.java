@@ -47,6 +47,11 @@ class ForcedReleaseSimulationTest {
       return new Mutex(asker, "job").requestRelease("test", GRACE);
     }
 
+    Mutex heldByAnother(TappedClient tapped) {
+      acquire();
+      return new Mutex(world.await(Session.open(tapped.client())), "job");
+    }
+
     long count(String prefix) {
       return world.await(asker.client().kv().get(KeyRange.prefix(prefix))).count();
     }
@@ -167,9 +172,8 @@ class ForcedReleaseSimulationTest {
   void aWithdrawalIsRepeatedUntilTheRequestIsGone() {
     run(
         scene -> {
-          scene.acquire();
           TappedClient tapped = new TappedClient(scene.asker.client());
-          Mutex mutex = new Mutex(scene.world.await(Session.open(tapped.client())), "job");
+          Mutex mutex = scene.heldByAnother(tapped);
           CompletableFuture<Boolean> released = mutex.requestRelease("test", TTL);
           scene.world.advance(GRACE);
           assertThat(scene.count("job!release/")).isOne();
@@ -187,9 +191,8 @@ class ForcedReleaseSimulationTest {
   void aLateWithdrawalSparesTheNextRequestOfTheSession() {
     run(
         scene -> {
-          scene.acquire();
           TappedClient tapped = new TappedClient(scene.asker.client());
-          Mutex mutex = new Mutex(scene.world.await(Session.open(tapped.client())), "job");
+          Mutex mutex = scene.heldByAnother(tapped);
           CompletableFuture<Boolean> first = mutex.requestRelease("first", TTL);
           scene.world.advance(GRACE);
           CompletableFuture<Void> withdrawal = tapped.holdNext("commit");
