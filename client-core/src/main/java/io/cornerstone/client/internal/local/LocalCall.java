@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The client's end of a call to the member in this JVM. A call with one request and one response
- * costs one task of the loop in each direction.
+ * costs one task of the loop in each direction. The loop of a call is the serial executor that
+ * {@link LocalChannel} gives it.
  */
 final class LocalCall<Q, P> extends ClientCall<Q, P> {
   private static final Status NOT_SERVING =
@@ -103,7 +104,12 @@ final class LocalCall<Q, P> extends ClientCall<Q, P> {
 
   @Override
   public void cancel(@Nullable String message, @Nullable Throwable cause) {
-    loop.execute(() -> abort(Status.CANCELLED.withDescription(message).withCause(cause)));
+    abortLater(Status.CANCELLED.withDescription(message).withCause(cause));
+  }
+
+  /** Like {@link #abort}, on any thread. */
+  void abortLater(Status status) {
+    loop.execute(() -> abort(status));
   }
 
   boolean isAt(LocalPort other) {

@@ -1,14 +1,15 @@
 package io.cornerstone.client.internal.local;
 
+import io.cornerstone.client.internal.callback.SerialTasks;
+import io.cornerstone.protocol.KVGrpc;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** The channel to whichever member runs in this JVM. It has no thread and no connection. */
 public final class LocalChannel extends ManagedChannel {
   static final Status LOST = Status.UNAVAILABLE.withDescription("the local member has stopped");
+  private static final String GET = KVGrpc.getRangeMethod().getFullMethodName();
   private static final Status SHUT_DOWN =
       Status.UNAVAILABLE.withDescription("Channel shutdownNow invoked");
 
@@ -23,9 +25,9 @@ public final class LocalChannel extends ManagedChannel {
   private final Executor loop;
   private volatile boolean isShutdown;
 
-  // Owned by the loop.
-  private final Set<LocalCall<?, ?>> calls = new HashSet<>();
-  private final Set<LocalPort> ports = new HashSet<>();
+  // A call enters these before it checks for an end, and an end is set before it visits them.
+  private final Set<LocalCall<?, ?>> calls = ConcurrentHashMap.newKeySet();
+  private final Set<LocalPort> ports = ConcurrentHashMap.newKeySet();
 
   /**
    * @param loop runs one task at a time, and drops none
@@ -37,7 +39,27 @@ public final class LocalChannel extends ManagedChannel {
 
   @Override
   public <Q, P> ClientCall<Q, P> newCall(MethodDescriptor<Q, P> method, CallOptions options) {
-    return new LocalCall<>(this, loop, method, options);
+    boolean isGet = method.getFullMethodName().equals(GET);
+    return new LocalCall<>(
+        this, isGet ? new SerialTasks(new CallerFirst()) : loop, method, options);
+  }
+
+  /**
+   * Lets a get begin on the caller's thread, where most gets also end. Its handler changes no
+   * state, and leaves all that waits or takes long to the member's threads.
+   */
+  private final class CallerFirst implements Executor {
+    private boolean hasBegun; // One run follows the other.
+
+    @Override
+    public void execute(Runnable run) {
+      if (hasBegun) {
+        loop.execute(run);
+      } else {
+        hasBegun = true;
+        run.run();
+      }
+    }
   }
 
   /** Returns the port that accepts a new call; null if there is none. */
@@ -46,34 +68,32 @@ public final class LocalChannel extends ManagedChannel {
     return LocalPort.isOpen(port) ? port : null;
   }
 
-  /** Registers a call, or returns why it cannot begin. Runs on the loop. */
+  /** Registers a call until it has {@link #ended}. Returns why it cannot begin, if so. */
   @Nullable Status admit(LocalCall<?, ?> call, LocalPort port) {
-    if (isShutdown) {
-      return SHUT_DOWN;
-    }
-    if (ports.add(port)) {
-      port.attach(this);
-    }
-    if (port.isClosed()) {
-      portClosed(port);
-      return LOST;
-    }
     calls.add(call);
+    if (!ports.contains(port)) {
+      port.attach(this);
+      ports.add(port);
+    }
+    if (isShutdown || port.isClosed()) {
+      leave(port);
+      return isShutdown ? SHUT_DOWN : LOST;
+    }
     return null;
   }
 
-  /** Runs on the loop. */
   void ended(LocalCall<?, ?> call) {
     calls.remove(call);
   }
 
   void portClosed(LocalPort port) {
-    loop.execute(
-        () -> {
-          ports.remove(port);
-          port.detach(this);
-          List.copyOf(calls).stream().filter(c -> c.isAt(port)).forEach(c -> c.abort(LOST));
-        });
+    leave(port);
+    calls.stream().filter(call -> call.isAt(port)).forEach(call -> call.abortLater(LOST));
+  }
+
+  private void leave(LocalPort port) {
+    ports.remove(port);
+    port.detach(this);
   }
 
   /** A member without a leader accepts calls, but is not ready: a write could only time out. */
@@ -103,12 +123,8 @@ public final class LocalChannel extends ManagedChannel {
   @Override
   public ManagedChannel shutdownNow() {
     isShutdown = true;
-    loop.execute(
-        () -> {
-          ports.forEach(port -> port.detach(this));
-          ports.clear();
-          List.copyOf(calls).forEach(call -> call.abort(SHUT_DOWN));
-        });
+    ports.forEach(this::leave);
+    calls.forEach(call -> call.abortLater(SHUT_DOWN));
     return this;
   }
 
