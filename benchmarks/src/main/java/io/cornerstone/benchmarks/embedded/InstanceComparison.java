@@ -29,6 +29,9 @@ import java.util.concurrent.CompletableFuture;
 public final class InstanceComparison {
   private static final int INSTANCES = 3;
 
+  /** Three JVMs that share two cores need about a minute to compile their code. */
+  private static final int WARM_UP_FACTOR = 12;
+
   private record Contestant(String name, String jar, String mainClass) {}
 
   private static final List<Contestant> CONTESTANTS =
@@ -68,9 +71,10 @@ public final class InstanceComparison {
     Path directory = Files.createTempDirectory("instances-");
     try {
       start(directory);
-      rate("locks", 2 * seconds); // The warm-up.
-      add("lock hand-overs", Metric.PER_SECOND, rate("locks", seconds));
-      rate("increments", seconds / 2.0);
+      add("lock hand-overs, first seconds", Metric.PER_SECOND, rate("locks", 2 * seconds));
+      rate("locks", WARM_UP_FACTOR * seconds);
+      add("lock hand-overs, warm", Metric.PER_SECOND, rate("locks", seconds));
+      rate("increments", 2 * seconds);
       add("counter increments", Metric.PER_SECOND, rate("increments", seconds));
       double memory = 0;
       for (InstanceProcess instance : instances) {

@@ -1,11 +1,13 @@
 package io.cornerstone.benchmarks.recipes;
 
+import io.cornerstone.benchmarks.CommandLine;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * The arguments of {@link RecipeComparison}.
@@ -27,8 +29,8 @@ record RecipePlan(
                                 sharded-threads, queue, drain, election, cache (all)
         --contestants A,B       cornerstone, etcd, curator (all)
         --rounds N              the table shows the medians (3)
-        --warm-up SECONDS       for each line, before the first round (6)
-        --seconds SECONDS       for each line in each round (1.2)
+        --warm-up SECONDS       for each line, before the first round (10)
+        --seconds SECONDS       for each line in each round (2)
         --etcd PATH             the etcd to run on (target/etcd/etcd, from tools/etcd/build)\
       """;
 
@@ -58,36 +60,24 @@ record RecipePlan(
    *
    * @throws IllegalArgumentException with a single line that names the argument
    */
-  static RecipePlan parse(String... arguments) {
-    List<RecipeLine> lines = List.of(RecipeLine.values());
-    List<Contestant> contestants = List.of(Contestant.values());
-    int rounds = 3;
-    Duration warmUp = Duration.ofSeconds(6);
-    Duration duration = Duration.ofMillis(1_200);
-    String etcd = "target/etcd/etcd";
-    for (int i = 0; i < arguments.length; i += 2) {
-      String name = arguments[i];
-      if (i + 1 == arguments.length) {
-        throw new IllegalArgumentException(name + " is unknown or needs a value");
-      }
-      String value = arguments[i + 1];
-      switch (name) {
-        case "--lines" -> lines = select(name, value, RecipeLine.values(), RecipeLine::argument);
-        case "--contestants" ->
-            contestants = select(name, value, Contestant.values(), Contestant::argument);
-        case "--rounds" -> rounds = count(name, value);
-        case "--warm-up" -> warmUp = seconds(name, value);
-        case "--seconds" -> duration = seconds(name, value);
-        case "--etcd" -> etcd = value;
-        default -> throw new IllegalArgumentException("unknown argument " + name);
-      }
-    }
+  static RecipePlan parse(String... words) {
+    CommandLine arguments =
+        new CommandLine(
+            List.of("--lines", "--contestants", "--rounds", "--warm-up", "--seconds", "--etcd"),
+            words);
     return new RecipePlan(
-        lines, contestants, rounds, warmUp, duration, Path.of(etcd).toAbsolutePath());
+        select(arguments, "--lines", RecipeLine.values(), RecipeLine::argument),
+        select(arguments, "--contestants", Contestant.values(), Contestant::argument),
+        arguments.count("--rounds", 3),
+        seconds(arguments, "--warm-up", "10"),
+        seconds(arguments, "--seconds", "2"),
+        Path.of(arguments.text("--etcd", "target/etcd/etcd")).toAbsolutePath());
   }
 
   private static <T> List<T> select(
-      String name, String words, T[] all, Function<T, String> argument) {
+      CommandLine arguments, String name, T[] all, Function<T, String> argument) {
+    String words =
+        arguments.text(name, Arrays.stream(all).map(argument).collect(Collectors.joining(",")));
     return Arrays.stream(words.split(",", -1))
         .map(
             word ->
@@ -100,14 +90,8 @@ record RecipePlan(
         .toList();
   }
 
-  private static int count(String name, String value) {
-    if (!value.matches("[1-9][0-9]{0,3}")) {
-      throw new IllegalArgumentException(name + " must be from 1 to 9999, not " + value);
-    }
-    return Integer.parseInt(value);
-  }
-
-  private static Duration seconds(String name, String value) {
+  private static Duration seconds(CommandLine arguments, String name, String otherwise) {
+    String value = arguments.text(name, otherwise);
     if (!value.matches("[0-9]{1,4}(\\.[0-9]{1,3})?") || Double.parseDouble(value) == 0) {
       throw new IllegalArgumentException(name + " must be a positive number, not " + value);
     }

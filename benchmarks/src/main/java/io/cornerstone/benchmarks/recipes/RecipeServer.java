@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  */
 record RecipeServer(String endpoint, Runnable stop) {
   private static final Path SERVER_JAR = Path.of("cli/target/cornerstone-server.jar");
+  private static final Path LAUNCHER = Path.of("bin/cornerstone");
   private static final String SERVER_GC = "-XX:+UseSerialGC";
 
   /** Throws {@link IllegalArgumentException} if a program of the contestant is missing. */
@@ -42,8 +43,7 @@ record RecipeServer(String endpoint, Runnable stop) {
 
   static RecipeServer start(Contestant contestant, Path etcd) throws IOException {
     return switch (contestant) {
-      case CORNERSTONE ->
-          start("cornerstone", java(SERVER_GC, "-jar", SERVER_JAR.toAbsolutePath().toString()));
+      case CORNERSTONE -> start("cornerstone", List.of(LAUNCHER.toAbsolutePath().toString()));
       case ETCD -> start("etcd", List.of(etcd.toString()));
       case CURATOR -> startZooKeeper();
     };

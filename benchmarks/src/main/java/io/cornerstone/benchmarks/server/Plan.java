@@ -1,5 +1,6 @@
 package io.cornerstone.benchmarks.server;
 
+import io.cornerstone.benchmarks.CommandLine;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -45,33 +46,15 @@ record Plan(Set<Part> parts, int rounds, Duration duration, Pattern loads, Path 
    *
    * @throws IllegalArgumentException with a message that names the argument
    */
-  static Plan parse(String... arguments) {
-    Set<Part> parts = EnumSet.range(Part.LOAD, Part.LARGE);
-    int rounds = 3;
-    int seconds = 2;
-    String loads = "";
-    String etcd = "target/etcd/etcd";
-    for (int i = 0; i < arguments.length; i += 2) {
-      String name = arguments[i];
-      if (i + 1 == arguments.length) {
-        throw new IllegalArgumentException(name + " is unknown or needs a value");
-      }
-      String value = arguments[i + 1];
-      switch (name) {
-        case "--parts" -> parts = parts(value);
-        case "--rounds" -> rounds = positive(name, value);
-        case "--seconds" -> seconds = positive(name, value);
-        case "--loads" -> loads = value;
-        case "--etcd" -> etcd = value;
-        default -> throw new IllegalArgumentException("unknown argument " + name);
-      }
-    }
+  static Plan parse(String... words) {
+    CommandLine arguments =
+        new CommandLine(List.of("--parts", "--rounds", "--seconds", "--loads", "--etcd"), words);
     return new Plan(
-        parts,
-        rounds,
-        Duration.ofSeconds(seconds),
-        Pattern.compile(loads),
-        Path.of(etcd).toAbsolutePath());
+        parts(arguments.text("--parts", "load,cluster,security,client,start,memory,large")),
+        arguments.count("--rounds", 3),
+        Duration.ofSeconds(arguments.count("--seconds", 2)),
+        Pattern.compile(arguments.text("--loads", "")),
+        Path.of(arguments.text("--etcd", "target/etcd/etcd")).toAbsolutePath());
   }
 
   List<Load> select(List<Load> all) {
@@ -88,12 +71,5 @@ record Plan(Set<Part> parts, int rounds, Duration duration, Pattern loads, Path 
       }
     }
     return parts;
-  }
-
-  private static int positive(String name, String value) {
-    if (!value.matches("[1-9][0-9]{0,5}")) {
-      throw new IllegalArgumentException(name + " must be from 1 to 999999, not " + value);
-    }
-    return Integer.parseInt(value);
   }
 }

@@ -1,0 +1,42 @@
+package io.cornerstone.benchmarks;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A command line of names, each followed by its value. Each {@link IllegalArgumentException} has a
+ * single line that names the argument.
+ */
+public final class CommandLine {
+  private final Map<String, String> values = new HashMap<>();
+
+  /**
+   * @param names the arguments that the program knows
+   */
+  public CommandLine(List<String> names, String... words) {
+    for (int i = 0; i < words.length; i += 2) {
+      if (!names.contains(words[i])) {
+        throw new IllegalArgumentException("unknown argument " + words[i]);
+      }
+      if (i + 1 == words.length) {
+        throw new IllegalArgumentException(words[i] + " needs a value");
+      }
+      values.put(words[i], words[i + 1]);
+    }
+  }
+
+  /** Returns the value of an argument, or its default. */
+  public String text(String name, String otherwise) {
+    return values.getOrDefault(name, otherwise);
+  }
+
+  /** Returns a positive number. */
+  public int count(String name, int otherwise) {
+    String value = text(name, Integer.toString(otherwise));
+    if (!value.matches("[1-9][0-9]{0,5}")) {
+      throw new IllegalArgumentException(name + " must be from 1 to 999999, not " + value);
+    }
+    return Integer.parseInt(value);
+  }
+}
