@@ -87,6 +87,7 @@ public final class PeerTable {
       return "—";
     }
     double ratio = Median.of(first) / Median.of(second);
-    return String.format(Locale.ROOT, "%.1f", metric.isBetter(2, 1) ? ratio : 1 / ratio);
+    double advantage = metric.isBetter(2, 1) ? ratio : 1 / ratio;
+    return String.format(Locale.ROOT, advantage < 2 ? "%.2f" : "%.1f", advantage);
   }
 }

@@ -29,7 +29,7 @@ import java.util.concurrent.CompletableFuture;
 public final class InstanceComparison {
   private static final int INSTANCES = 3;
 
-  /** Three JVMs that share two cores need about a minute to compile their code. */
+  /** Three JVMs that share two cores need more than a minute to compile their code. */
   private static final int WARM_UP_FACTOR = 12;
 
   private record Contestant(String name, String jar, String mainClass) {}
@@ -73,7 +73,7 @@ public final class InstanceComparison {
       start(directory);
       add("lock hand-overs, first seconds", Metric.PER_SECOND, rate("locks", 2 * seconds));
       rate("locks", WARM_UP_FACTOR * seconds);
-      add("lock hand-overs, warm", Metric.PER_SECOND, rate("locks", seconds));
+      add("lock hand-overs, after a minute", Metric.PER_SECOND, rate("locks", seconds));
       rate("increments", 2 * seconds);
       add("counter increments", Metric.PER_SECOND, rate("increments", seconds));
       double memory = 0;
