@@ -25,10 +25,22 @@ final class HeldElements {
   private static final String SERVER = "io.cornerstone.server.";
   private static final String SIMULATOR = SERVER + "sim.";
 
+  /** Reflection and names would otherwise take half of a simulation's time. */
+  private static final ClassValue<Layout> LAYOUTS =
+      new ClassValue<>() {
+        @Override
+        protected Layout computeValue(Class<?> type) {
+          return new Layout(isOfServer(type), fieldsOf(type));
+        }
+      };
+
+  private record Layout(boolean isOfServer, List<NamedField> fields) {}
+
+  private record NamedField(String name, Field field) {}
+
   private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
   private final Deque<Object> open = new ArrayDeque<>();
-  private final Map<Class<?>, List<Field>> fields = new HashMap<>();
-  private final Map<String, Long> counts = new TreeMap<>();
+  private final Map<String, Long> counts = new HashMap<>();
 
   private HeldElements() {}
 
@@ -38,13 +50,13 @@ final class HeldElements {
     while (!held.open.isEmpty()) {
       held.visitFields(held.open.remove());
     }
-    return held.counts;
+    return new TreeMap<>(held.counts);
   }
 
   private void visitFields(Object object) {
-    for (Field field : fields.computeIfAbsent(object.getClass(), HeldElements::fieldsOf)) {
+    for (NamedField named : LAYOUTS.get(object.getClass()).fields()) {
       try {
-        visit(nameOf(field), field.get(object));
+        visit(named.name(), named.field().get(object));
       } catch (IllegalAccessException e) {
         throw new IllegalStateException(e);
       }
@@ -61,7 +73,7 @@ final class HeldElements {
       visitAll(holder, array, Arrays.asList(array));
     } else if (value instanceof AtomicReference<?> reference) {
       visit(holder, reference.get());
-    } else if (value != null && isOfServer(value.getClass()) && seen.add(value)) {
+    } else if (value != null && LAYOUTS.get(value.getClass()).isOfServer() && seen.add(value)) {
       open.add(value);
     }
   }
@@ -77,13 +89,13 @@ final class HeldElements {
     return type.getName().startsWith(SERVER) && !type.getName().startsWith(SIMULATOR);
   }
 
-  private static List<Field> fieldsOf(Class<?> type) {
-    final List<Field> found = new ArrayList<>();
+  private static List<NamedField> fieldsOf(Class<?> type) {
+    final List<NamedField> found = new ArrayList<>();
     for (Class<?> at = type; at != null && isOfServer(at); at = at.getSuperclass()) {
       for (Field field : at.getDeclaredFields()) {
         if (!Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive()) {
           field.setAccessible(true);
-          found.add(field);
+          found.add(new NamedField(nameOf(field), field));
         }
       }
     }
