@@ -6,6 +6,8 @@ import io.cornerstone.internal.input.GoDuration;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import picocli.CommandLine;
 
 /** Builds the tree of all commands for picocli. */
@@ -20,13 +22,24 @@ public final class CommandTree {
 
   /** Returns the root command with all others below it. */
   public static CommandLine of(Context context) {
-    return of(context, List.of("recipes"));
+    CommandTree tree = new CommandTree(context);
+    tree.addAll(name -> true, true);
+    return settings(tree.root);
   }
 
   /** As {@link #of(Context)}, but saves the time for commands that these arguments do not name. */
   public static CommandLine of(Context context, List<String> arguments) {
+    // Only an option with its value in the same word is sure not to take the next word.
+    String first =
+        arguments.stream()
+            .dropWhile(word -> word.startsWith("--") && word.contains("="))
+            .findFirst()
+            .orElse("");
     CommandTree tree = new CommandTree(context);
-    tree.addAll(arguments.contains("recipes"));
+    tree.addAll(first::equals, true);
+    if (tree.root.getSubcommands().isEmpty()) {
+      tree.addAll(name -> true, arguments.contains("recipes"));
+    }
     return settings(tree.root);
   }
 
@@ -39,36 +52,49 @@ public final class CommandTree {
         .setUsageHelpWidth(100);
   }
 
-  private void addAll(boolean needsRecipes) {
-    add(root, new GetCommand(context));
-    add(root, new PutCommand(context));
-    add(root, new DelCommand(context));
-    add(root, new TxnCommand(context));
-    add(root, new WatchCommand(context));
-    addLeases(group("lease", "Lease related commands."));
-    add(root, new CompactionCommand(context));
-    add(root, new LockCommand(context));
-    add(root, new ElectCommand(context));
-    CommandLine recipes = group("recipes", "Shows who holds locks, and looks after queues.");
-    if (needsRecipes) {
-      RecipesCommands.addTo(recipes, context, Clock.systemUTC());
-    }
-    addMembers(group("member", "Membership related commands."));
-    addEndpoints(group("endpoint", "Endpoint related commands."));
-    addAlarms(group("alarm", "Alarm related commands."));
-    add(root, new DefragCommand(context));
-    add(group("snapshot", "Manages etcd node snapshots."), new SnapshotSaveCommand(context));
-    add(root, new MoveLeaderCommand(context));
-    addDowngrade(group("downgrade", "Downgrade related commands."));
-    addAuth(group("auth", "Enable or disable authentication."));
-    addUsers(group("user", "User related commands."));
-    addRoles(group("role", "Role related commands."));
-    addChecks(group("check", "Commands for checking properties of the etcd cluster."));
-    add(root, new MakeMirrorCommand(context));
-    add(root, new ImportZooKeeperCommand(context));
-    add(root, new MigrateV2Command(context));
-    add(root, new CompletionCommand(context));
-    add(root, new VersionCommand(context));
+  private void addAll(Predicate<String> isWanted, boolean needsRecipes) {
+    add(isWanted, new GetCommand(context));
+    add(isWanted, new PutCommand(context));
+    add(isWanted, new DelCommand(context));
+    add(isWanted, new TxnCommand(context));
+    add(isWanted, new WatchCommand(context));
+    addGroup(isWanted, "lease", "Lease related commands.", this::addLeases);
+    add(isWanted, new CompactionCommand(context));
+    add(isWanted, new LockCommand(context));
+    add(isWanted, new ElectCommand(context));
+    addGroup(
+        isWanted,
+        "recipes",
+        "Shows who holds locks, and looks after queues.",
+        group -> {
+          if (needsRecipes) {
+            RecipesCommands.addTo(group, context, Clock.systemUTC());
+          }
+        });
+    addGroup(isWanted, "member", "Membership related commands.", this::addMembers);
+    addGroup(isWanted, "endpoint", "Endpoint related commands.", this::addEndpoints);
+    addGroup(isWanted, "alarm", "Alarm related commands.", this::addAlarms);
+    add(isWanted, new DefragCommand(context));
+    addGroup(
+        isWanted,
+        "snapshot",
+        "Manages etcd node snapshots.",
+        group -> add(group, new SnapshotSaveCommand(context)));
+    add(isWanted, new MoveLeaderCommand(context));
+    addGroup(isWanted, "downgrade", "Downgrade related commands.", this::addDowngrade);
+    addGroup(isWanted, "auth", "Enable or disable authentication.", this::addAuth);
+    addGroup(isWanted, "user", "User related commands.", this::addUsers);
+    addGroup(isWanted, "role", "Role related commands.", this::addRoles);
+    addGroup(
+        isWanted,
+        "check",
+        "Commands for checking properties of the etcd cluster.",
+        this::addChecks);
+    add(isWanted, new MakeMirrorCommand(context));
+    add(isWanted, new ImportZooKeeperCommand(context));
+    add(isWanted, new MigrateV2Command(context));
+    add(isWanted, new CompletionCommand(context));
+    add(isWanted, new VersionCommand(context));
   }
 
   private void addLeases(CommandLine group) {
@@ -138,8 +164,11 @@ public final class CommandTree {
    * Adds a command that only has subcommands. They inherit the global options only if it is in the
    * tree before them.
    */
-  private CommandLine group(String name, String description) {
-    return group(root, name, description);
+  private void addGroup(
+      Predicate<String> isWanted, String name, String description, Consumer<CommandLine> fill) {
+    if (isWanted.test(name)) {
+      fill.accept(group(root, name, description));
+    }
   }
 
   static CommandLine group(CommandLine parent, String name, String description) {
@@ -151,6 +180,12 @@ public final class CommandTree {
         .synopsisSubcommandLabel("command");
     parent.addSubcommand(name, group);
     return group;
+  }
+
+  private void add(Predicate<String> isWanted, CtlCommand command) {
+    if (isWanted.test(command.getClass().getAnnotation(CommandLine.Command.class).name())) {
+      add(root, command);
+    }
   }
 
   private static void add(CommandLine group, CtlCommand command) {
