@@ -203,6 +203,9 @@ class MembershipIT {
           last.set(result);
           if (result.exitCode() != 0) {
             assertThat(result.err()).contains(passing);
+            for (int i = 0; i < 10; i++) {
+              Until.pause(); // The reason lasts for seconds, and each attempt costs a process.
+            }
           }
           return result.exitCode() == 0;
         },
