@@ -363,6 +363,8 @@
             <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
             <systemPropertyVariables>
               <cornerstone.root>${maven.multiModuleProjectDirectory}</cornerstone.root>
+              <!-- Each TLS context puts its key into a key store in memory; encrypting it there takes longer than the handshakes. -->
+              <keystore.pkcs12.keyPbeIterationCount>1</keystore.pkcs12.keyPbeIterationCount>
               <org.slf4j.simpleLogger.defaultLogLevel>warn</org.slf4j.simpleLogger.defaultLogLevel>
               <org.slf4j.simpleLogger.showDateTime>true</org.slf4j.simpleLogger.showDateTime>
               <org.slf4j.simpleLogger.dateTimeFormat>HH:mm:ss.SSS</org.slf4j.simpleLogger.dateTimeFormat>
@@ -483,10 +485,10 @@
                   <include>src/test/java/**/*.java</include>
                   <include>src/simulation/java/**/*.java</include>
                 </includes>
+                <!-- It also removes unused imports. -->
                 <googleJavaFormat>
                   <version>${google-java-format.version}</version>
                 </googleJavaFormat>
-                <removeUnusedImports/>
               </java>
             </configuration>
             <executions>
