@@ -16,6 +16,8 @@
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- These tests run beside the integration tests. -->
+    <test.forks>1</test.forks>
   </properties>
 
   <dependencies>
@@ -81,4 +83,31 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!quickstart</name>
+        </property>
+      </activation>
+      <dependencies>
+        <!-- Tests start the executable jar, so it is built first. Nothing of it gets on the class path. -->
+        <dependency>
+          <groupId>io.cornerstone</groupId>
+          <artifactId>cornerstone-cli</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

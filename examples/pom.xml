@@ -40,6 +40,8 @@
   <properties>
     <!-- The example that -Dquickstart runs. -->
     <example>QuickStart</example>
+    <!-- These tests run beside the integration tests. -->
+    <test.forks>2</test.forks>
   </properties>
 
   <profiles>
