@@ -43,7 +43,7 @@ class PeerTableTest {
         .containsExactly(
             "| | | a | b | ratio |",
             "|---|---|---:|---:|---:|",
-            "| put | per second | **300** | 200 | 1.5 |",
+            "| put | per second | **300** | 200 | 1.50 |",
             "| wait | p50, ms | **1.00** | 4.00 | 4.0 |",
             "| other | p50, ms | — | **4.00** | — |");
   }
