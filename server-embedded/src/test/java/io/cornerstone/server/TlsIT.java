@@ -12,7 +12,11 @@ import io.grpc.ChannelCredentials;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.TlsChannelCredentials;
+import io.grpc.netty.shaded.io.netty.handler.ssl.JdkSslContext;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -23,14 +27,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.KeyStore.PrivateKeyEntry;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLServerSocket;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -214,6 +223,57 @@ class TlsIT {
         client.put("k", "v");
       }
     }
+  }
+
+  @Test
+  void aMemberCallsOthersWithItsClientCertificate() throws Exception {
+    final PrivateKeyEntry entry = authority.issue("other", "127.0.0.1");
+    final SslContextBuilder builder =
+        SslContextBuilder.forServer(entry.getPrivateKey(), (X509Certificate) entry.getCertificate())
+            .sslProvider(SslProvider.JDK)
+            .trustManager(authority.certificate());
+    final SSLContext other = ((JdkSslContext) builder.build()).context();
+    try (SSLServerSocket listener =
+        (SSLServerSocket)
+            other
+                .getServerSocketFactory()
+                .createServerSocket(0, 10, InetAddress.getByName("127.0.0.1"))) {
+      listener.setNeedClientAuth(true);
+      listener.setSoTimeout(60_000);
+      final Map<String, List<URI>> members =
+          Map.of(
+              "a",
+              List.of(url("https", FreePorts.one())),
+              "b",
+              List.of(url("https", listener.getLocalPort())));
+      final TlsConfig tls =
+          TlsConfig.DEFAULT
+              .withCertificate(authority.issue("listener", "127.0.0.1"))
+              .withClientIdentity(new TlsIdentity.InMemory(authority.issue("caller")))
+              .withTrustedCas(List.of(authority.certificate()));
+      final ServerConfig config =
+          ServerConfig.DEFAULT
+              .withCluster(ClusterConfig.DEFAULT.withInitialMembers(members))
+              .withPeerTls(tls);
+      final CompletableFuture<String> presented =
+          CompletableFuture.supplyAsync(() -> firstCaller(listener));
+      final EmbeddedServer member = EmbeddedServer.start(named(config, "a"));
+      try (member) {
+        assertThat(presented.get(60, TimeUnit.SECONDS)).contains("CN=caller");
+      }
+    }
+  }
+
+  /** Returns the subject of the first caller that completes its handshake. */
+  private static String firstCaller(SSLServerSocket listener) {
+    while (!listener.isClosed()) {
+      try (SSLSocket caller = (SSLSocket) listener.accept()) {
+        return caller.getSession().getPeerPrincipal().getName();
+      } catch (IOException e) {
+        // The member has given up this attempt, and calls again.
+      }
+    }
+    return "nobody";
   }
 
   /** After discovery, a restart finds the URLs of the other members only in the data. */

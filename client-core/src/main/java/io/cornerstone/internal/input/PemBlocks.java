@@ -69,6 +69,12 @@ final class PemBlocks {
     return BOUNDARY.matcher(BLOCK.matcher(text).replaceAll("")).find();
   }
 
+  /** Whether the file is cut off so early in a first line that no block is recognizable. */
+  boolean endsInBoundary() {
+    final String lastLine = text.substring(text.lastIndexOf('\n') + 1);
+    return !lastLine.isEmpty() && "-----BEGIN".startsWith(lastLine);
+  }
+
   /** The whole file, for formats other than PEM. */
   byte[] bytes() {
     return bytes;

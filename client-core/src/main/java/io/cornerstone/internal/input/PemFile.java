@@ -62,7 +62,7 @@ public final class PemFile {
       throws IOException, GeneralSecurityException {
     final PemBlocks blocks = PemBlocks.read(file);
     if (blocks.hasIncompleteBlock() && anyCertificates(blocks.bytes()).isEmpty()) {
-      throw new CertificateException("a PEM block in " + file + " is incomplete or damaged");
+      throw new CertificateException(incomplete(file));
     }
     return certificates(file, blocks, LoggerFactory.getLogger(PemFile.class)::warn);
   }
@@ -255,8 +255,10 @@ public final class PemFile {
   }
 
   /**
-   * Reads all revocation lists of a file, in PEM or DER. Logs a warning if it leaves out an
-   * incomplete block.
+   * Reads all revocation lists of a file, in PEM or DER.
+   *
+   * @throws GeneralSecurityException also for one incomplete block, since leaving out its list
+   *     would admit the certificates in it
    */
   public static List<X509CRL> revocationLists(Path file)
       throws IOException, GeneralSecurityException {
@@ -269,10 +271,14 @@ public final class PemFile {
     }
     if (found.isEmpty()) {
       found.add(revocationList(blocks.bytes(), "no revocation list in " + file + blocks.hint()));
-    } else if (blocks.hasIncompleteBlock()) {
-      LoggerFactory.getLogger(PemFile.class).warn("{}{}", INCOMPLETE, file);
+    } else if (blocks.hasIncompleteBlock() || blocks.endsInBoundary()) {
+      throw new GeneralSecurityException(incomplete(file));
     }
     return found;
+  }
+
+  private static String incomplete(Path file) {
+    return "a PEM block in " + file + " is incomplete or damaged";
   }
 
   private static X509CRL revocationList(byte[] encoded, String failure)

@@ -269,6 +269,11 @@ class TlsAcceptorIT {
 
     assertThat(ask(authority.client(authority.issue("c")))).endsWith("hello");
     revoked.forEach(client -> assertRefused(client, " revoked"));
+
+    Files.writeString(list, text.substring(0, text.length() - 40));
+    assertNoAnswer(authority.client(revoked.get(1))); // The old lists stay in use.
+    Files.writeString(list, text.substring(0, text.lastIndexOf("-----BEGIN")));
+    assertThat(ask(authority.client(revoked.get(1)))).endsWith("hello");
   }
 
   private TlsSettings.Rules revoking(Path list) {

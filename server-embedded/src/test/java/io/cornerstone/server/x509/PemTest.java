@@ -184,6 +184,18 @@ class PemTest {
         .isEqualTo(PemFile.revocationLists(write("plain", text)));
   }
 
+  @Test
+  void aRevocationListThatIsCutOffMakesItsFileUnusable() throws Exception {
+    String whole = Files.readString(Path.of(getClass().getResource("/keys/p256.crl.pem").toURI()));
+    assertThat(PemFile.revocationLists(write("crl", whole + whole + "# the end"))).hasSize(2);
+    for (int kept : List.of(1, 9, 12, 100, whole.stripTrailing().length() - 1)) {
+      Path file = write("crl", whole + whole.substring(0, kept));
+      assertThatThrownBy(() -> PemFile.revocationLists(file))
+          .isInstanceOf(GeneralSecurityException.class)
+          .hasMessageContainingAll(file.toString(), "incomplete");
+    }
+  }
+
   private static String stackTrace(Throwable failure) {
     StringWriter text = new StringWriter();
     failure.printStackTrace(new PrintWriter(text));
