@@ -4,6 +4,7 @@ import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.internal.input.HostChannels;
 import io.cornerstone.protocol.library.DialingCredentials;
 import io.cornerstone.protocol.library.LibraryCheck;
+import io.cornerstone.server.env.ServerLog;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ServerCredentials;
@@ -51,6 +52,7 @@ import java.util.function.Supplier;
 public final class EventLoops implements AutoCloseable {
   private static final int THREADS_MAX = 4;
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
+  private static final ServerLog log = ServerLog.of(EventLoops.class);
 
   private final boolean isNative;
   private final EventLoopGroup group;
@@ -219,12 +221,19 @@ public final class EventLoops implements AutoCloseable {
     }
   }
 
-  /** Closes all remaining sockets and ends the threads. */
+  /**
+   * Closes all remaining sockets and ends the threads. A thread that is stalled does so later, by
+   * itself.
+   */
   @Override
   public void close() {
+    close(CLOSE_TIMEOUT);
+  }
+
+  void close(Duration waitMax) {
     group.shutdownGracefully(0, 0, TimeUnit.MILLISECONDS);
-    if (!group.terminationFuture().awaitUninterruptibly(CLOSE_TIMEOUT.toMillis())) {
-      throw new IllegalStateException("event loops did not terminate in time");
+    if (!group.terminationFuture().awaitUninterruptibly(waitMax.toMillis())) {
+      log.warn("a network thread is still busy, and closes its sockets later: waited={}", waitMax);
     }
   }
 
