@@ -136,6 +136,14 @@ final class FaultyPeers implements PeerNetwork {
     return call(member, timeout, () -> network.version(member, mark, timeout));
   }
 
+  @Override
+  public void refuse(long member, List<Long> requestIds, Duration timeout) {
+    Pair pair = lanes.apply(member);
+    if (!pair.isCut()) {
+      pass(pair.there(), () -> network.refuse(member, requestIds, timeout));
+    }
+  }
+
   private <T> CompletableFuture<T> call(
       long to, Duration timeout, Supplier<CompletableFuture<T>> call) {
     Pair pair = lanes.apply(to);

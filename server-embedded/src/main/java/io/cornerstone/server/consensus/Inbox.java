@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * socket, or the disk thread after a sync.
  *
  * <p>{@link PendingCommands} limits the proposals and {@link OpenCalls} the reads. Messages of
- * peers beyond the limits below are dropped.
+ * peers beyond the limits below are dropped; the sender of commands is told.
  */
 final class Inbox {
   static final int MESSAGES_MAX = 4096;
@@ -50,8 +50,10 @@ final class Inbox {
   private volatile boolean hasInput;
 
   private final MemoryBudget memory;
+  private final Refusals refusals;
 
-  Inbox(SerialExecutor executor, Runnable turn, MemoryBudget memory) {
+  Inbox(SerialExecutor executor, Runnable turn, MemoryBudget memory, Refusals refusals) {
+    this.refusals = refusals;
     this.memory = memory;
     this.executor = executor;
     this.turn = turn;
@@ -75,6 +77,9 @@ final class Inbox {
       if ((bytes > SMALL_BYTES_MAX && total > bytes && total > memory.queueBytes()) || tooMany) {
         messageCount.decrementAndGet();
         messageBytes.addAndGet(-bytes);
+        if (message instanceof Message.ForwardedProposals forwarded) {
+          refusals.refuse(from, forwarded.commands(), memory.queueBytes());
+        }
         continue;
       }
       messages.add(new Received(from, message));

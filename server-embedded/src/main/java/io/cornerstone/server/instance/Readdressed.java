@@ -115,6 +115,11 @@ final class Readdressed implements PeerNetwork {
   }
 
   @Override
+  public void refuse(long member, List<Long> requestIds, Duration timeout) {
+    network.refuse(member, requestIds, timeout);
+  }
+
+  @Override
   public boolean isConnected(long member) {
     return network.isConnected(member);
   }

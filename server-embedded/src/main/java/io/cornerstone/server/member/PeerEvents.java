@@ -15,7 +15,7 @@ import io.cornerstone.server.peer.PeerHash;
 import io.cornerstone.server.raft.Message;
 import io.cornerstone.server.raft.SnapshotMeta;
 import io.cornerstone.server.replica.ApplyLoop;
-import io.cornerstone.server.request.OpenCalls;
+import io.cornerstone.server.request.OpenRequests;
 import io.cornerstone.server.snapshot.IncomingSnapshot;
 import io.cornerstone.server.upkeep.HashCalls;
 import java.util.List;
@@ -26,7 +26,7 @@ record PeerEvents(
     long clusterId,
     RaftLoop raft,
     ApplyLoop apply,
-    OpenCalls calls,
+    OpenRequests requests,
     SnapshotReceiver snapshots,
     LeaseCalls leases,
     HashCalls hashes,
@@ -43,6 +43,11 @@ record PeerEvents(
   @Override
   public long queuedBytesMax() {
     return memory.queueBytes();
+  }
+
+  @Override
+  public void refused(long requestId) {
+    requests.commands().refusedByLeader(requestId);
   }
 
   @Override
@@ -77,7 +82,7 @@ record PeerEvents(
    */
   @Override
   public CompletableFuture<ClusterIntroduction> introduce() {
-    final CompletableFuture<ClusterIntroduction> result = calls.begin();
+    final CompletableFuture<ClusterIntroduction> result = requests.calls().begin();
     apply.execute(
         () -> {
           final Applier applier = apply.replica().applier();

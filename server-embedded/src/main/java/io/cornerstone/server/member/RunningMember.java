@@ -175,7 +175,7 @@ public final class RunningMember implements MemberApi {
             identity.clusterId(),
             parts.raft(),
             parts.apply(),
-            requests.calls(),
+            requests,
             parts.snapshotReceiver(),
             leaseCalls,
             hashCalls,

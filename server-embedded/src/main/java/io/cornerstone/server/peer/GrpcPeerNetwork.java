@@ -19,6 +19,7 @@ import io.cornerstone.server.snapshot.SnapshotSource;
 import io.cornerstone.server.version.KnownVersions;
 import io.grpc.Channel;
 import io.grpc.Context;
+import io.grpc.MethodDescriptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
@@ -92,7 +93,11 @@ public final class GrpcPeerNetwork implements PeerNetwork {
   public void start(PeerHandler handler) {
     final PeerService started = new PeerService(handler, seams, this::streamOpened);
     service = started;
-    serve.accept(ServerInterceptors.intercept(VersionCall.addTo(started, handler), headers));
+    final ServerServiceDefinition.Builder calls =
+        ServerServiceDefinition.builder(PeerGrpc.SERVICE_NAME);
+    started.bindService().getMethods().forEach(calls::addMethod);
+    calls.addMethod(VersionCall.servedBy(handler)).addMethod(RefusalCall.servedBy(handler));
+    serve.accept(ServerInterceptors.intercept(calls.build(), headers));
     table.start(
         new PeerChannel.Surroundings(loops, timer, seams.random(), heartbeat, seams.meter()),
         handler,
@@ -223,15 +228,27 @@ public final class GrpcPeerNetwork implements PeerNetwork {
         this.<Int32Value, Integer>call(
             member,
             timeout,
-            (stub, answers) ->
-                // Not cancelled with the client's call that this thread may be handling.
-                Context.ROOT.run(
-                    () ->
-                        ClientCalls.asyncUnaryCall(
-                            stub.getChannel().newCall(VersionCall.METHOD, stub.getCallOptions()),
-                            Int32Value.of(mark),
-                            answers)),
+            detached(VersionCall.METHOD, Int32Value.of(mark)),
             Int32Value::getValue));
+  }
+
+  @Override
+  public void refuse(long member, List<Long> requestIds, Duration timeout) {
+    var unused =
+        call(
+            member,
+            timeout,
+            detached(RefusalCall.METHOD, RefusalCall.encode(requestIds)),
+            any -> any);
+  }
+
+  /** A call that is not cancelled with the client's call that this thread may be handling. */
+  private static <Q, W> UnaryCall<W> detached(MethodDescriptor<Q, W> method, Q request) {
+    return (stub, answers) ->
+        Context.ROOT.run(
+            () ->
+                ClientCalls.asyncUnaryCall(
+                    stub.getChannel().newCall(method, stub.getCallOptions()), request, answers));
   }
 
   @Override

@@ -24,6 +24,9 @@ public interface PeerHandler {
   /** Reports that messages to a member were lost. */
   void unreachable(long member);
 
+  /** Reports that the leader had no room for a forwarded command, and has dropped it. */
+  default void refused(long requestId) {}
+
   /** Starts to receive a snapshot. */
   IncomingSnapshot snapshot(long from, long term, SnapshotMeta meta);
 

@@ -82,6 +82,12 @@ public interface PeerNetwork extends AutoCloseable {
    */
   CompletableFuture<Integer> version(long member, int mark, Duration timeout);
 
+  /**
+   * Tells a member that commands which it has forwarded will never be appended. This may get lost,
+   * and an older program ignores it; their callers then wait until their timeout.
+   */
+  default void refuse(long member, List<Long> requestIds, Duration timeout) {}
+
   /** Returns whether there is currently a connection for messages to this member. */
   boolean isConnected(long member);
 

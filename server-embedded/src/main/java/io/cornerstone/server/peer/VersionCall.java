@@ -4,7 +4,7 @@ import com.google.protobuf.Int32Value;
 import io.cornerstone.server.peer.wire.PeerGrpc;
 import io.cornerstone.server.version.Program;
 import io.grpc.MethodDescriptor;
-import io.grpc.ServerServiceDefinition;
+import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ServerCalls;
@@ -26,15 +26,11 @@ final class VersionCall {
 
   private VersionCall() {}
 
-  /** Returns the peer service with this call added. */
-  static ServerServiceDefinition addTo(PeerService service, PeerHandler handler) {
+  static ServerMethodDefinition<Int32Value, Int32Value> servedBy(PeerHandler handler) {
     final ServerCalls.UnaryMethod<Int32Value, Int32Value> method =
         (mark, answers) ->
             PeerService.answer(handler.version(mark.getValue()), Int32Value::of, answers);
-    final ServerServiceDefinition.Builder all =
-        ServerServiceDefinition.builder(PeerGrpc.SERVICE_NAME);
-    service.bindService().getMethods().forEach(all::addMethod);
-    return all.addMethod(METHOD, ServerCalls.asyncUnaryCall(method)).build();
+    return ServerMethodDefinition.create(METHOD, ServerCalls.asyncUnaryCall(method));
   }
 
   /** A program that does not have the call is of the first version. */

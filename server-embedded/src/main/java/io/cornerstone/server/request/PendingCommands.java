@@ -159,6 +159,14 @@ public final class PendingCommands {
     }
   }
 
+  /** Refuses a command for which the leader had no room. Ignores those of other members. */
+  public void refusedByLeader(long requestId) {
+    final Proposal proposal = waiting.get(requestId);
+    if (proposal != null && take(requestId) != null) {
+      proposal.refuse(EtcdError.REQUEST_TOO_MANY_REQUESTS); // The leader logs its limit.
+    }
+  }
+
   private @Nullable Proposal take(long requestId) {
     final Proposal proposal = waiting.remove(requestId);
     if (proposal == null) {

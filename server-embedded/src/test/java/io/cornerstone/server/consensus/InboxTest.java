@@ -7,6 +7,7 @@ import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.server.env.ThreadScheduler;
 import io.cornerstone.server.raft.Message;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -14,9 +15,13 @@ class InboxTest {
   @Test
   void beyondTheBudgetOnlySmallMessagesAndASingleLargeOneAreKept() {
     MemoryBudget memory = new MemoryBudget(MemoryBudget.BYTES_MIN);
+    List<Long> refused = new ArrayList<>();
     try (SerialExecutor thread = new ThreadScheduler((name, failure) -> {}).serial("inbox")) {
-      check(new Inbox(thread, () -> {}, memory), memory);
+      check(
+          new Inbox(thread, () -> {}, memory, (from, commands, limit) -> refused.add(from)),
+          memory);
     }
+    assertThat(refused).containsExactly(2L, 2L);
   }
 
   private static void check(Inbox inbox, MemoryBudget memory) {

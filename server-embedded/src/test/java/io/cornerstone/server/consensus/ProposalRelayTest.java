@@ -15,7 +15,10 @@ import io.cornerstone.server.raft.RaftCore;
 import io.cornerstone.server.raft.SnapshotMeta;
 import io.cornerstone.server.raft.Tracer;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +33,7 @@ class ProposalRelayTest {
           0,
           new Random(1),
           Tracer.NONE);
+  private final Map<Long, List<ByteString>> refused = new HashMap<>();
   private final ProposalRelay relay =
       new ProposalRelay(
           new SystemClock(),
@@ -41,14 +45,13 @@ class ProposalRelayTest {
               true,
               true,
               new LogRetention(1, 1, 1),
-              MemoryBudget.ofHeap()));
+              MemoryBudget.ofHeap()),
+          (member, commands, limit) -> refused.put(member, commands));
 
   @Test
   void aProposalFromTheTurnInWhichTheTransferBeginsIsRelayedOnce() {
     final Message write = new Message.ForwardedProposals(List.of(ByteString.copyFromUtf8("put")));
-    core.campaign();
-    core.step(2, new Message.PreVoteResponse(1, true));
-    core.step(2, new Message.VoteResponse(1, true));
+    lead();
 
     assertThat(core.transferLeadership(2)).isTrue();
     relay.step(core, 3, write);
@@ -58,5 +61,28 @@ class ProposalRelayTest {
     relay.offerTo(core);
 
     assertThat(core.ready().messages()).containsOnlyOnce(new Envelope(2, write));
+  }
+
+  @Test
+  void aFullLeaderTellsTheSenderWhichCommandsItHasDropped() {
+    lead();
+    final ByteString mebibyte = ByteString.copyFrom(new byte[1 << 20]);
+    final long room = RaftConfig.defaults(1).unappliedBytesMax() / mebibyte.size();
+    relay.step(
+        core, 2, new Message.ForwardedProposals(Collections.nCopies((int) room - 1, mebibyte)));
+    assertThat(refused).isEmpty();
+    final long lastIndex = core.status().lastIndex();
+
+    relay.step(core, 3, new Message.ForwardedProposals(List.of(mebibyte, mebibyte)));
+
+    assertThat(refused).containsOnlyKeys(3L);
+    assertThat(refused.get(3L)).hasSize(2);
+    assertThat(core.status().lastIndex()).isEqualTo(lastIndex);
+  }
+
+  private void lead() {
+    core.campaign();
+    core.step(2, new Message.PreVoteResponse(1, true));
+    core.step(2, new Message.VoteResponse(1, true));
   }
 }
