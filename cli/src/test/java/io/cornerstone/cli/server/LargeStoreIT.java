@@ -21,7 +21,9 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -37,6 +39,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A server process with a small heap and much data. Takes minutes and up to 4 GB of disk, so it
@@ -166,13 +170,17 @@ class LargeStoreIT {
     }
   }
 
-  @Test
-  void twoGibibytesFitInAHeapOf256Mebibytes() throws Exception {
-    final int values = Integer.getInteger("cornerstone.large.values", 1 << 19);
+  /** Also with a tenth of the data, to show how time and memory grow. */
+  @ParameterizedTest
+  @ValueSource(ints = {10, 1})
+  void twoGibibytesFitInAHeapOf256Mebibytes(int divisor) throws Exception {
+    final int values = Integer.getInteger("cornerstone.large.values", 1 << 19) / divisor;
+    final ManagedChannel server = start("256m");
     final long began = CLOCK.monotonicNanos();
-    put(start("256m"), values, values, VALUE_BYTES);
-    report("load: %d s".formatted((CLOCK.monotonicNanos() - began) / 1_000_000_000));
+    put(server, values, values, VALUE_BYTES);
+    report("load of %d keys: %.1f s".formatted(values, (CLOCK.monotonicNanos() - began) / 1e9));
     checkSome(values);
+    reportMemory();
     kill();
     final long restarted = CLOCK.monotonicNanos();
     start("256m");
@@ -182,6 +190,20 @@ class LargeStoreIT {
     final StatusResponse status = status();
     report("store: %d MiB".formatted(status.getDbSize() >> 20));
     assertThat(status.getDbSizeInUse()).isGreaterThan((long) values * VALUE_BYTES);
+  }
+
+  private void reportMemory() throws IOException {
+    final String pid = Long.toString(java.util.Objects.requireNonNull(process).pid());
+    report("resident memory: %d MiB".formatted(lastNumber("ps", "-o", "rss=", "-p", pid) >> 10));
+    final String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+    report("live heap: %d MiB".formatted(lastNumber(jcmd, pid, "GC.class_histogram") >> 20));
+  }
+
+  private static long lastNumber(String... command) throws IOException {
+    try (InputStream output = new ProcessBuilder(command).start().getInputStream()) {
+      final String text = new String(output.readAllBytes(), StandardCharsets.UTF_8).strip();
+      return Long.parseLong(text.substring(text.lastIndexOf(' ') + 1));
+    }
   }
 
   private void checkSome(int values) {

@@ -8,6 +8,7 @@ import io.cornerstone.protocol.Compare;
 import io.cornerstone.protocol.DeleteRangeRequest;
 import io.cornerstone.protocol.DeleteRangeResponse;
 import io.cornerstone.protocol.LeaseGrantRequest;
+import io.cornerstone.protocol.LeaseRevokeRequest;
 import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.protocol.RequestOp;
 import io.cornerstone.protocol.TxnRequest;
@@ -109,6 +110,17 @@ final class ApplyMemoryTest {
     final List<Long> taken = new ArrayList<>();
     assertThat(applier.leases(Identity.SERVER, taken::add)).containsExactly(1L);
     assertThat(taken).containsExactly(64L);
+  }
+
+  @Test
+  void aLeaseWithoutKeysCountsInTheIndexUntilItIsRevoked() {
+    final HeapEngine engine = new HeapEngine();
+    final Applier applier = Applier.open(engine);
+    apply(applier, CommandKind.LEASE_GRANT, LeaseGrantRequest.newBuilder().setID(1).setTTL(9), -1);
+    applier.commit();
+    assertThat(applier.indexBytes()).isEqualTo(160).isEqualTo(Applier.open(engine).indexBytes());
+    apply(applier, CommandKind.LEASE_REVOKE, LeaseRevokeRequest.newBuilder().setID(1), -1);
+    assertThat(applier.indexBytes()).isZero();
   }
 
   private static boolean holds(Applier applier, Compare.Builder compare) {

@@ -15,6 +15,7 @@ import io.cornerstone.server.raft.LogPosition;
 import io.cornerstone.server.raft.SnapshotMeta;
 import io.cornerstone.server.replica.StateSnapshot;
 import io.cornerstone.server.store.SegmentEngine;
+import io.cornerstone.server.version.Program;
 import io.cornerstone.testkit.simulation.internal.env.SimDisk;
 import io.cornerstone.testkit.simulation.internal.env.SimFaults;
 import java.io.ByteArrayInputStream;
@@ -25,11 +26,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Crashes between any two changes of the disk while a data directory is made or replaced. */
 class DataDirectoryCrashTest {
@@ -168,6 +172,53 @@ class DataDirectoryCrashTest {
     assertThatThrownBy(() -> create(disk))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("damaged");
+  }
+
+  /** The first mark is a new directory; a later one replaces the file in it. */
+  @ParameterizedTest
+  @ValueSource(ints = {Program.FIRST, 2})
+  void aVersionMarkIsTheOldOrTheNewOne(int old) throws IOException {
+    final SimDisk before = new SimDisk();
+    create(before);
+    write(before, 5);
+    mark(before, old);
+    final long changes = changesOf(disk -> mark(disk, old + 1), before.kill());
+    final Set<Integer> seen = new HashSet<>();
+    for (int allowed = 0; allowed < changes; allowed++) {
+      final SimDisk broken = before.kill();
+      broken.faults().stopAfter(allowed);
+      assertThatThrownBy(() -> mark(broken, old + 1))
+          .isInstanceOfAny(IOException.class, UncheckedIOException.class);
+      for (int seed = 0; seed < 4; seed++) {
+        final Random random = new Random(100L * allowed + seed);
+        final SimDisk disk = seed == 0 ? broken.kill() : broken.crash(random);
+        seen.add(markedVersion(disk));
+        assertThat(openAndCheck(disk, 5)).isEqualTo(5);
+        mark(disk, old + 1);
+        assertThat(markedVersion(disk.crash(random))).isEqualTo(old + 1);
+      }
+    }
+    assertThat(seen).containsExactlyInAnyOrder(old, old + 1);
+  }
+
+  private static void mark(SimDisk disk, int version) throws IOException {
+    try (DataDirectory directory = DataDirectory.lock(disk, DATA, SIZES)) {
+      directory.versionMark().raise(version);
+    }
+  }
+
+  /** The version of the oldest program that may open the directory. */
+  private static int markedVersion(SimDisk disk) throws IOException {
+    try (DataDirectory directory = DataDirectory.lock(disk, DATA, SIZES)) {
+      for (int version = Program.FIRST; ; version++) {
+        try {
+          directory.versionMark().check(new Program(version, kind -> Program.FIRST), DATA);
+          return version;
+        } catch (IOException e) {
+          assertThat(e).hasMessageContaining("run a newer program");
+        }
+      }
+    }
   }
 
   /** Something done to a disk. */
