@@ -110,8 +110,7 @@ public final class GrpcProxy implements AutoCloseable {
     members = upstreams;
     OwnCalls calls = new OwnCalls(upstreams, settings.credentials);
     ProxyServices services = new ProxyServices(settings, upstreams, scheduler, new SystemClock());
-    ports.bind(
-        services.definitions(), new ProxyPages(services.metrics(), calls::checkHealth), scheduler);
+    ports.bind(services, new ProxyPages(services.metrics(), calls::checkHealth), scheduler);
     for (URI member : upstreams.urls()) {
       if (isOwnAddress(member)) {
         throw new IOException("endpoint " + member + " is the address of the proxy itself");

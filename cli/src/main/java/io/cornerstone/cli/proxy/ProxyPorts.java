@@ -6,6 +6,7 @@ import io.cornerstone.server.LimitConfig;
 import io.cornerstone.server.ServerStartException;
 import io.cornerstone.server.TlsConfig;
 import io.cornerstone.server.boot.LateServices;
+import io.cornerstone.server.env.ClientMemory.Use;
 import io.cornerstone.server.env.Scheduler;
 import io.cornerstone.server.http.SharedPort;
 import io.cornerstone.server.peer.AcceptGate;
@@ -44,8 +45,7 @@ final class ProxyPorts {
   }
 
   /** Binds the ports. Connections wait until {@link #open}. */
-  void bind(List<ServerServiceDefinition> services, ProxyPages pages, Scheduler scheduler)
-      throws IOException {
+  void bind(ProxyServices services, ProxyPages pages, Scheduler scheduler) throws IOException {
     TlsConfig tls = settings.clientTls;
     // Client certificate settings also enable TLS, so a missing server certificate is an error.
     boolean hasTls =
@@ -68,14 +68,15 @@ final class ProxyPorts {
     for (URI url : wanted) {
       SharedPort port =
           servers.isEmpty()
-              ? SharedPort.ofBoth(pages::newConnection)
-              : SharedPort.ofHttp(pages::newConnection);
+              ? SharedPort.ofBoth(pages::newConnection).within(services::clients, Use.CONNECTION)
+              : SharedPort.ofHttp(pages::newConnection)
+                  .within(services::clients, Use.SPARE_CONNECTION);
       bind(
           url,
           url.getScheme().equals("https")
               ? port.encrypted(acceptor.orElseThrow())
               : port.plaintext(),
-          services);
+          services.definitions());
     }
   }
 

@@ -24,9 +24,11 @@ import io.cornerstone.protocol.Member;
 import io.cornerstone.protocol.MemberListResponse;
 import io.cornerstone.protocol.RangeStreamResponse;
 import io.cornerstone.protocol.WatchGrpc;
+import io.cornerstone.server.env.ClientMemory;
 import io.cornerstone.server.env.Clock;
 import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.env.Scheduler;
+import io.cornerstone.server.rpc.budget.CallBudget;
 import io.cornerstone.server.rpc.budget.LargeResponses;
 import io.cornerstone.server.rpc.budget.RequestBudget;
 import io.grpc.CallOptions;
@@ -79,6 +81,8 @@ final class ProxyServices {
   private final Upstreams members;
   private final NewestRevision newest = new NewestRevision();
   private final ProxyMetrics metrics;
+  private final ClientMemory clients;
+  private final CallBudget calls;
   private final RequestBudget requests;
   private final LargeResponses responses;
   private final RangeCache cache;
@@ -93,6 +97,8 @@ final class ProxyServices {
       ProxyConfig.Settings settings, Upstreams members, Scheduler scheduler, Clock clock) {
     MemoryBudget memory = settings.memory();
     this.members = members;
+    this.clients = memory.clients();
+    this.calls = new CallBudget(memory);
     this.requests = new RequestBudget(memory);
     this.responses = new LargeResponses(memory);
     this.metrics = new ProxyMetrics(clock);
@@ -107,7 +113,8 @@ final class ProxyServices {
             new SharedWatches.Options(
                 settings.clientLimits.requestBytesMax() + MESSAGE_OVERHEAD_BYTES,
                 Math.min(settings.backlogBytesMax, memory.totalBytes() / 4),
-                settings.progressInterval));
+                settings.progressInterval,
+                clients));
     this.keepAlives = new KeepAlives(members, newest, scheduler.serial("proxy-lease"));
   }
 
@@ -135,6 +142,10 @@ final class ProxyServices {
         "cornerstone_proxy_watch_backlog_bytes", "Memory for recent events.", counts::backlogBytes);
   }
 
+  ClientMemory clients() {
+    return clients;
+  }
+
   ProxyMetrics metrics() {
     return metrics;
   }
@@ -157,7 +168,8 @@ final class ProxyServices {
                       : Wire.lenient(method))
           .forEach(method -> definition.addMethod(method, handler(method)));
       definitions.add(
-          ServerInterceptors.intercept(definition.build(), responses, requests, metrics.calls()));
+          ServerInterceptors.intercept(
+              definition.build(), responses, requests, calls, metrics.calls()));
     }
     return definitions;
   }

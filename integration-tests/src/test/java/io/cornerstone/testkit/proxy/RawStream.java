@@ -58,6 +58,10 @@ final class RawStream<Q, R> {
     return LiveTarget.await(end);
   }
 
+  boolean hasEnded() {
+    return end.isDone();
+  }
+
   void cancel() {
     call.cancel("cancelled by the test", null);
   }

@@ -4,6 +4,8 @@ import io.cornerstone.client.internal.local.LocalPort;
 import io.cornerstone.server.LimitConfig;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;
+import io.cornerstone.server.env.ClientMemory;
+import io.cornerstone.server.env.ClientMemory.Use;
 import io.cornerstone.server.env.Scheduler;
 import io.cornerstone.server.env.SystemClock;
 import io.cornerstone.server.http.HttpExtension;
@@ -17,6 +19,7 @@ import io.cornerstone.server.rpc.LoginOptions;
 import io.cornerstone.server.rpc.LongCalls;
 import io.cornerstone.server.rpc.RpcServices;
 import io.cornerstone.server.rpc.SlowCalls;
+import io.cornerstone.server.rpc.budget.RequestBudget;
 import io.cornerstone.server.tls.TlsAcceptor;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
@@ -44,6 +47,7 @@ final class ClientPorts {
   // Set before any connection is accepted.
   private final AtomicReference<HttpServices> http = new AtomicReference<>();
   private final AtomicReference<HttpServices> metricsHttp = new AtomicReference<>();
+  private final AtomicReference<ClientMemory> memory = new AtomicReference<>();
   private final Port clients;
   private final Port httpClients;
   private final Port metrics;
@@ -71,16 +75,30 @@ final class ClientPorts {
     final ListenerConfig listeners = config.listeners();
     this.clients =
         listeners.httpUrls().isEmpty()
-            ? bind(listeners.clientUrls(), SharedPort.ofBoth(() -> connection(http)), opened)
+            ? bind(
+                listeners.clientUrls(),
+                counted(SharedPort.ofBoth(() -> connection(http)), Use.CONNECTION),
+                opened)
             : bindForGrpc(listeners.clientUrls(), opened);
     this.httpClients =
-        bind(listeners.httpUrls(), SharedPort.ofHttp(() -> connection(http)), opened);
+        bind(
+            listeners.httpUrls(),
+            counted(SharedPort.ofHttp(() -> connection(http)), Use.CONNECTION),
+            opened);
     this.metrics =
-        bind(listeners.metricsUrls(), SharedPort.ofHttp(() -> connection(metricsHttp)), opened);
+        bind(
+            listeners.metricsUrls(),
+            counted(SharedPort.ofHttp(() -> connection(metricsHttp)), Use.SPARE_CONNECTION),
+            opened);
     this.local =
         new LocalPort(
             clients::methodOrRefusal,
+            RequestBudget.TRACERS,
             RpcServices.messageBytesMax(config.limits().requestBytesMax()));
+  }
+
+  private SharedPort counted(SharedPort port, Use use) {
+    return port.within(() -> Objects.requireNonNull(memory.get()), use);
   }
 
   private static ChannelHandler connection(AtomicReference<HttpServices> services) {
@@ -100,7 +118,8 @@ final class ClientPorts {
   }
 
   private Port bindForGrpc(List<URI> urls, CloseableStack opened) {
-    final PortSecurity security = new PortSecurity(SharedPort.ofGrpc(), tls);
+    final PortSecurity security =
+        new PortSecurity(counted(SharedPort.ofGrpc(), Use.CONNECTION), tls);
     final Port port = Port.bind(urls, loops, security::credentials, this::configure);
     opened.push(port::close);
     return port;
@@ -149,6 +168,7 @@ final class ClientPorts {
                 passwordThreads,
                 config.access().bcryptCost(),
                 config.clientTls().requiresCertificate()));
+    memory.set(member.limits().memory().clients());
     instruments.begin(services);
     final SlowCalls slow =
         new SlowCalls(

@@ -9,7 +9,8 @@ import java.util.function.LongSupplier;
  *
  * <p>The key index gets the rest, and borrows beyond it: as it grows, the other shares shrink in
  * proportion, down to a reserve that they keep together. A part must therefore ask for its share
- * each time. Only the cache does not lend.
+ * each time. Only the cache does not lend. The connections, calls and watchers of clients borrow
+ * too, up to a limit of their own, since they must not cause an alarm of the index.
  *
  * <p>The budget is local: it never changes the result of a committed command. Thread-safe.
  */
@@ -25,7 +26,11 @@ public final class MemoryBudget {
   /** The reserve is an eighth of the budget, and at least this. */
   private static final long RESERVE_BYTES_MIN = 11 * MIB;
 
+  /** Clients get a quarter of the budget; of a small one half, up to this. */
+  private static final long CLIENT_BYTES_MIN = 32 * MIB;
+
   private final long totalBytes;
+  private final ClientMemory clients;
   private final long lendableBytes; // The sum of the shares that lend, at their full size.
   private volatile LongSupplier indexUse = () -> 0;
 
@@ -38,6 +43,9 @@ public final class MemoryBudget {
           "a memory budget must be at least " + BYTES_MIN + " bytes, not " + totalBytes);
     }
     this.totalBytes = totalBytes;
+    this.clients =
+        new ClientMemory(
+            this, Math.max(totalBytes / 4, Math.min(totalBytes / 2, CLIENT_BYTES_MIN)));
     this.lendableBytes = Arrays.stream(Share.values()).mapToLong(s -> s.of(totalBytes)).sum();
   }
 
@@ -79,6 +87,11 @@ public final class MemoryBudget {
 
   public long totalBytes() {
     return totalBytes;
+  }
+
+  /** Connections, open calls and watchers. */
+  public ClientMemory clients() {
+    return clients;
   }
 
   /** Large requests, from their first bytes until they are answered. */
@@ -143,9 +156,9 @@ public final class MemoryBudget {
 
   private long share(Share share) {
     final long full = share.of(totalBytes);
-    final long free = totalBytes - cacheBytes() - indexUse.getAsLong();
-    return free >= lendableBytes
-        ? full
-        : (long) ((double) full * Math.max(free, reserveBytes()) / lendableBytes);
+    final long besideIndex =
+        Math.max(totalBytes - cacheBytes() - indexUse.getAsLong(), reserveBytes());
+    final long free = Math.max(besideIndex - clients.heldBytes(), RESERVE_BYTES_MIN);
+    return free >= lendableBytes ? full : (long) ((double) full * free / lendableBytes);
   }
 }

@@ -25,6 +25,7 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http.TooLongHttpLineException
 import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
 import io.grpc.netty.shaded.io.netty.util.concurrent.ScheduledFuture;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Queue;
@@ -80,10 +81,16 @@ public final class HttpConnection extends ChannelDuplexHandler {
                   () -> check(context), CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
     } else {
       isIgnoringRest = true;
-      context
-          .writeAndFlush(empty(HttpResponseStatus.SERVICE_UNAVAILABLE))
-          .addListener(ChannelFutureListener.CLOSE);
+      context.writeAndFlush(tooManyConnections()).addListener(ChannelFutureListener.CLOSE);
     }
+  }
+
+  private static DefaultFullHttpResponse tooManyConnections() {
+    String text = "too many HTTP connections: the limit is " + HttpLoad.CONNECTIONS_MAX + "\n";
+    return new DefaultFullHttpResponse(
+        HttpVersion.HTTP_1_1,
+        HttpResponseStatus.SERVICE_UNAVAILABLE,
+        Unpooled.copiedBuffer(text, StandardCharsets.UTF_8));
   }
 
   private void check(ChannelHandlerContext context) {
@@ -147,6 +154,11 @@ public final class HttpConnection extends ChannelDuplexHandler {
     body = RequestBody.IGNORED;
     bodyBytes = 0;
     checksWaited = 0;
+    String refusal = ConnectionBudget.refusal(context.channel());
+    if (refusal != null) {
+      refuse(begun, 503, refusal);
+      return;
+    }
     if (!rules.isHostAllowed(request.headers())) {
       refuse(begun, 421, "host " + rules.host(request.headers()) + " is not in host-whitelist");
       return;

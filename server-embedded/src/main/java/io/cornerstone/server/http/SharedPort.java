@@ -2,6 +2,7 @@ package io.cornerstone.server.http;
 
 import io.cornerstone.protocol.batch.BatchingHandler;
 import io.cornerstone.protocol.library.FrameLog;
+import io.cornerstone.server.env.ClientMemory;
 import io.cornerstone.server.tls.TlsAcceptor;
 import io.grpc.ServerCredentials;
 import io.grpc.internal.ObjectPool;
@@ -31,8 +32,13 @@ public final class SharedPort {
 
   private final @Nullable Supplier<ChannelHandler> http; // null on ports without HTTP/1.1.
   private final boolean hasGrpc;
+  private final @Nullable Budget budget; // null if connections are not counted.
 
-  private SharedPort(@Nullable Supplier<ChannelHandler> http, boolean hasGrpc) {
+  private record Budget(Supplier<ClientMemory> clients, ClientMemory.Use use) {}
+
+  private SharedPort(
+      @Nullable Supplier<ChannelHandler> http, boolean hasGrpc, @Nullable Budget budget) {
+    this.budget = budget;
     this.http = http;
     this.hasGrpc = hasGrpc;
   }
@@ -44,17 +50,26 @@ public final class SharedPort {
    *     in front of it
    */
   public static SharedPort ofBoth(Supplier<ChannelHandler> http) {
-    return new SharedPort(http, true);
+    return new SharedPort(http, true, null);
   }
 
   /** A port with HTTP/1.1 only. HTTP/2 connections are closed. */
   public static SharedPort ofHttp(Supplier<ChannelHandler> http) {
-    return new SharedPort(http, false);
+    return new SharedPort(http, false, null);
   }
 
   /** A port with gRPC only. */
   public static SharedPort ofGrpc() {
-    return new SharedPort(null, true);
+    return new SharedPort(null, true, null);
+  }
+
+  /**
+   * Returns this port with a limit for its connections.
+   *
+   * @param clients is not called before the first connection
+   */
+  public SharedPort within(Supplier<ClientMemory> clients, ClientMemory.Use use) {
+    return new SharedPort(http, hasGrpc, new Budget(clients, use));
   }
 
   /**
@@ -67,17 +82,20 @@ public final class SharedPort {
 
   /** Returns credentials for connections without encryption. */
   public ServerCredentials plaintext() {
-    return credentials(grpc -> protocol(plaintextGrpc(grpc)));
+    return credentials(ConnectionBudget.PLAIN_BYTES, grpc -> protocol(plaintextGrpc(grpc)));
   }
 
   /** Returns credentials for encrypted connections. Others are closed. */
   public ServerCredentials encrypted(TlsAcceptor tls) {
-    return credentials(grpc -> tls.newHandler(() -> protocol(encryptedGrpc(grpc)), null));
+    return credentials(
+        ConnectionBudget.ENCRYPTED_BYTES,
+        grpc -> tls.newHandler(() -> protocol(encryptedGrpc(grpc)), null));
   }
 
   /** Returns credentials for a port that accepts both encrypted and plain connections. */
   public ServerCredentials either(TlsAcceptor tls) {
     return credentials(
+        ConnectionBudget.ENCRYPTED_BYTES,
         grpc ->
             tls.newHandler(
                 () -> protocol(encryptedGrpc(grpc)), () -> protocol(plaintextGrpc(grpc))));
@@ -96,6 +114,17 @@ public final class SharedPort {
   private ChannelHandler protocol(Supplier<ChannelHandler> grpc) {
     Supplier<ChannelHandler> batching = () -> new BatchingHandler(grpc.get());
     return http == null ? batching.get() : new FirstBytes(hasGrpc ? batching : null, http);
+  }
+
+  private ServerCredentials credentials(
+      int connectionBytes, Function<GrpcHttp2ConnectionHandler, ChannelHandler> start) {
+    final Budget limit = budget;
+    return credentials(
+        limit == null
+            ? start
+            : grpc ->
+                new ConnectionBudget(
+                    limit.clients().get(), limit.use(), connectionBytes, () -> start.apply(grpc)));
   }
 
   /**

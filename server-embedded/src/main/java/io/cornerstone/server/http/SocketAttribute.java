@@ -1,6 +1,7 @@
 package io.cornerstone.server.http;
 
 import io.cornerstone.server.rpc.budget.BatchUnwrapper;
+import io.cornerstone.server.rpc.budget.CallBudget;
 import io.cornerstone.server.rpc.budget.ClientSocket;
 import io.grpc.Attributes;
 import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiationEvent;
@@ -31,12 +32,15 @@ final class SocketAttribute extends ChannelInboundHandlerAdapter {
       context.fireUserEventTriggered(event);
       return;
     }
-    final Attributes attributes =
+    final Attributes.Builder attributes =
         InternalProtocolNegotiationEvent.getAttributes(start).toBuilder()
-            .set(ClientSocket.KEY, new ClientSocket(context.channel(), 1))
-            .build();
+            .set(ClientSocket.KEY, new ClientSocket(context.channel(), 1));
+    final String refusal = ConnectionBudget.refusal(context.channel());
+    if (refusal != null) {
+      attributes.set(CallBudget.REFUSAL, refusal);
+    }
     context.fireUserEventTriggered(
-        InternalProtocolNegotiationEvent.withAttributes(start, attributes));
+        InternalProtocolNegotiationEvent.withAttributes(start, attributes.build()));
     context.pipeline().addLast(new BatchUnwrapper());
     context.pipeline().remove(this);
   }

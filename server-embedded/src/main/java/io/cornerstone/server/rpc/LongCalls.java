@@ -1,23 +1,19 @@
 package io.cornerstone.server.rpc;
 
-import io.cornerstone.protocol.ElectionGrpc;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.LockGrpc;
+import io.cornerstone.server.rpc.budget.CallBudget;
 import io.cornerstone.server.rpc.call.EndableCall;
 import io.cornerstone.server.rpc.call.Statuses;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
-import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
@@ -30,11 +26,6 @@ import java.util.concurrent.ConcurrentMap;
  * as final. Thread-safe.
  */
 public final class LongCalls {
-  private static final Set<String> WAITING =
-      Set.of(
-          LockGrpc.getLockMethod().getFullMethodName(),
-          ElectionGrpc.getCampaignMethod().getFullMethodName());
-
   private final ConcurrentMap<EndableCall<?, ?>, Context.CancellableContext> open =
       new ConcurrentHashMap<>();
   private volatile boolean isStopping;
@@ -49,7 +40,7 @@ public final class LongCalls {
 
   private <Q, R> ServerMethodDefinition<Q, R> track(ServerMethodDefinition<Q, R> method) {
     ServerCallHandler<Q, R> next = method.getServerCallHandler();
-    return lasts(method.getMethodDescriptor())
+    return CallBudget.lasts(method.getMethodDescriptor())
         ? method.withServerCallHandler((call, headers) -> start(call, headers, next))
         : method;
   }
@@ -76,10 +67,6 @@ public final class LongCalls {
         super.onComplete();
       }
     };
-  }
-
-  private static boolean lasts(MethodDescriptor<?, ?> method) {
-    return method.getType() != MethodType.UNARY || WAITING.contains(method.getFullMethodName());
   }
 
   /** Ends all active long-running calls, and every later one as soon as it starts. */

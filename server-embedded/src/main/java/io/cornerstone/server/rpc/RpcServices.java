@@ -4,6 +4,7 @@ import io.cornerstone.protocol.KVGrpc;
 import io.cornerstone.protocol.TxnRequest;
 import io.cornerstone.protocol.TxnResponse;
 import io.cornerstone.server.member.MemberApi;
+import io.cornerstone.server.rpc.budget.CallBudget;
 import io.cornerstone.server.rpc.budget.LargeResponses;
 import io.cornerstone.server.rpc.budget.Reply;
 import io.cornerstone.server.rpc.budget.RequestBudget;
@@ -61,12 +62,13 @@ public final class RpcServices {
     RoleGuard roles = new RoleGuard(member);
     LargeResponses large = new LargeResponses(member.limits().memory());
     RequestBudget requests = new RequestBudget(member.limits().memory());
+    CallBudget calls = new CallBudget(member.limits().memory());
     return services
         .map(service -> ServerInterceptors.intercept(service, large))
         .map(
             service ->
                 longCalls.track(ServerInterceptors.interceptForward(service, roles, callers)))
-        .map(service -> ServerInterceptors.intercept(service, requests, observer))
+        .map(service -> ServerInterceptors.intercept(service, requests, calls, observer))
         .toList();
   }
 

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides whether a client may watch a range. */
 public interface RangeGuard {
-  /** Permits everything. */
+  /** Permits everything. For the server's own watchers, which are not refused for memory either. */
   RangeGuard NONE = (key, rangeEnd) -> null;
 
   /**

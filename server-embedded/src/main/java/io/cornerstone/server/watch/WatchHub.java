@@ -6,6 +6,8 @@ import io.cornerstone.protocol.Event;
 import io.cornerstone.protocol.WatchCreateRequest;
 import io.cornerstone.protocol.WatchRequest;
 import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.server.env.ClientMemory;
+import io.cornerstone.server.env.ClientMemory.Use;
 import io.cornerstone.server.env.Invariant;
 import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.env.SerialExecutor;
@@ -52,7 +54,7 @@ public final class WatchHub implements AutoCloseable {
    * @param requestBytesMax etcd's max-request-bytes. For watchers that allow fragments, a response
    *     that exceeds it by more than 512 KiB is split
    * @param progressInterval interval between progress notifications; 10 minutes in etcd
-   * @param memory limits the events of one revision
+   * @param memory limits the watchers, and the events of one revision
    */
   public record Options(int requestBytesMax, Duration progressInterval, MemoryBudget memory) {
     public static final Options DEFAULT = new Options(1_572_864, Duration.ofMinutes(10));
@@ -67,6 +69,7 @@ public final class WatchHub implements AutoCloseable {
   private final SerialExecutor catchUpExecutor;
   private final Options options;
   private final EventLimit limit;
+  private final ClientMemory clients;
   private final CatchUp catchUp;
   private final WatchCounts counts = new WatchCounts();
 
@@ -87,6 +90,7 @@ public final class WatchHub implements AutoCloseable {
     this.apply = apply;
     this.catchUpExecutor = catchUp;
     this.options = options;
+    this.clients = options.memory().clients();
     this.limit = EventLimit.of(options.memory(), responseBytesMax());
     this.catchUp = new CatchUp(catchUp, store, limit, new FromCatchUp());
   }
@@ -212,6 +216,9 @@ public final class WatchHub implements AutoCloseable {
   private void create(ClientStream stream, WatchCreateRequest request, RangeGuard guard) {
     String forbidden = guard.refusal(Watcher.keyOf(request), request.getRangeEnd());
     String refusal = forbidden == null ? refusal(stream, request) : forbidden;
+    if (refusal == null && !reserve(request, guard)) {
+      refusal = clients.refusal(Use.WATCHER);
+    }
     if (refusal != null) {
       stream.answer(Responses.rejected(refusal, stream.header(published)));
       return;
@@ -226,6 +233,15 @@ public final class WatchHub implements AutoCloseable {
     }
     stream.answer(Responses.created(id, stream.header(published)));
     start(watcher, request.getStartRevision());
+  }
+
+  private boolean reserve(WatchCreateRequest request, RangeGuard guard) {
+    long bytes = Watcher.heapBytes(Watcher.keyOf(request), Watcher.rangeEndOf(request));
+    if (guard != RangeGuard.NONE) {
+      return clients.tryReserve(Use.WATCHER, bytes);
+    }
+    clients.reserve(bytes);
+    return true;
   }
 
   private static @Nullable String refusal(ClientStream stream, WatchCreateRequest request) {
@@ -273,6 +289,7 @@ public final class WatchHub implements AutoCloseable {
   private void remove(Watcher watcher) {
     if (watcher.stream.watchers.remove(watcher.id, watcher)) {
       counts.watchers.decrement();
+      clients.release(Watcher.heapBytes(watcher.key, watcher.rangeEnd));
     }
     progressWatchers.remove(watcher);
     if (watcher.synced) {

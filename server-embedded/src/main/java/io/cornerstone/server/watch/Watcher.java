@@ -17,6 +17,11 @@ import org.jspecify.annotations.Nullable;
 final class Watcher {
   private static final ByteString ZERO = ByteString.copyFrom(new byte[] {0});
 
+  /** The measured heap of a watcher, without the bytes of its keys. */
+  private static final int KEY_WATCHER_BYTES = 256;
+
+  private static final int RANGE_WATCHER_BYTES = 352;
+
   private static final int NO_PUT = 1;
   private static final int NO_DELETE = 2;
   private static final int PREV_KV = 4;
@@ -61,6 +66,12 @@ final class Watcher {
     this.key = keyOf(request);
     this.rangeEnd = rangeEndOf(request);
     this.options = optionsOf(request);
+  }
+
+  /** What a watcher of this range counts in the budget. */
+  static long heapBytes(ByteString key, @Nullable ByteString rangeEnd) {
+    return (long) key.size()
+        + (rangeEnd == null ? KEY_WATCHER_BYTES : RANGE_WATCHER_BYTES + rangeEnd.size());
   }
 
   /** The start of the range. An empty key means the first possible key. */

@@ -31,6 +31,18 @@ class MemoryBudgetTest {
     assertThat(others(memory)).isBetween((13L << 20) - 8, 13L << 20);
   }
 
+  @Test
+  void clientsBorrowFromTheOtherSharesButNotFromTheIndex() {
+    final MemoryBudget memory = new MemoryBudget(1L << 30);
+    final long index = memory.indexBytes();
+    final long clients = memory.clients().bytesMax(ClientMemory.Use.CALL);
+    assertThat(clients).isEqualTo(256L << 20);
+    memory.lendTo(() -> index);
+    memory.clients().reserve(clients / 4);
+    assertThat(index + clients / 4 + others(memory)).isLessThanOrEqualTo(memory.totalBytes());
+    assertThat(memory.indexBytes()).isEqualTo(index);
+  }
+
   private static long others(MemoryBudget memory) {
     return memory.responseBytes()
         + memory.requestBytes()

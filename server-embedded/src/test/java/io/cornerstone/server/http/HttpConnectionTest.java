@@ -222,7 +222,9 @@ class HttpConnectionTest {
       assertThat(load.enter()).isTrue();
     }
     EmbeddedChannel late = connect();
-    assertThat(received(late)).startsWith("HTTP/1.1 503 Service Unavailable");
+    assertThat(received(late))
+        .startsWith("HTTP/1.1 503 Service Unavailable")
+        .contains("the limit is 4096");
     assertThat(late.isOpen()).isFalse();
     for (int i = 1; i < HttpLoad.CONNECTIONS_MAX; i++) {
       load.leave();

@@ -12,6 +12,8 @@ import io.cornerstone.protocol.ResponseHeader;
 import io.cornerstone.protocol.WatchCreateRequest;
 import io.cornerstone.protocol.WatchRequest;
 import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.server.env.ClientMemory;
+import io.cornerstone.server.env.ClientMemory.Use;
 import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.server.watch.EventLimit;
 import io.grpc.Metadata;
@@ -23,6 +25,7 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The Watch service of the proxy. All state of this package belongs to one serial executor.
@@ -61,8 +64,10 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
    * @param fragmentBytes size at which responses are split for watchers that allow it
    * @param backlogBytesMax memory for the recent events of all feeds
    * @param progressInterval interval of the proxy's own progress notifications
+   * @param clients limits the watchers
    */
-  public record Options(int fragmentBytes, long backlogBytesMax, Duration progressInterval) {}
+  public record Options(
+      int fragmentBytes, long backlogBytesMax, Duration progressInterval, ClientMemory clients) {}
 
   private final Upstreams members;
   private final NewestRevision newest;
@@ -184,13 +189,14 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
   private void create(ClientStream stream, Feed pendingFeed, WatchResponse answer) {
     WatchCreateRequest request = requireNonNull(stream.creating);
     long wanted = request.getWatchId();
-    if (answer.getCanceled() || (wanted != 0 && stream.watchers.containsKey(wanted))) {
+    String refusal = answer.getCanceled() ? answer.getCancelReason() : admit(stream, request);
+    if (refusal != null) {
       feeds.close(pendingFeed);
       stream.send(
           answer.toBuilder()
               .setWatchId(Link.NO_WATCHER)
               .setCanceled(true)
-              .setCancelReason(answer.getCanceled() ? answer.getCancelReason() : DUPLICATE_ID));
+              .setCancelReason(refusal));
       return;
     }
     long id = wanted == 0 ? stream.pickId() : wanted;
@@ -203,6 +209,16 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
     delivery.begin(watcher, pendingFeed);
   }
 
+  /** Reserves the memory of a watcher, or returns why it is refused. */
+  private @Nullable String admit(ClientStream stream, WatchCreateRequest request) {
+    if (request.getWatchId() != 0 && stream.watchers.containsKey(request.getWatchId())) {
+      return DUPLICATE_ID;
+    }
+    return options.clients.tryReserve(Use.WATCHER, Watcher.heapBytes(Span.of(request)))
+        ? null
+        : options.clients.refusal(Use.WATCHER);
+  }
+
   private void cancel(Watcher watcher, WatchResponse.Builder last) {
     remove(watcher);
     watcher.stream.send(last.setWatchId(watcher.id).setCanceled(true));
@@ -212,8 +228,10 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
     feeds.detach(watcher);
     orphans.remove(watcher);
     watcher.stream.blocked.remove(watcher);
-    watcher.stream.watchers.remove(watcher.id);
-    counts.watchers.decrement();
+    if (watcher.stream.watchers.remove(watcher.id, watcher)) {
+      counts.watchers.decrement();
+      options.clients.release(Watcher.heapBytes(watcher.selection.span()));
+    }
   }
 
   private void end(ClientStream stream, Status status) {

@@ -1,5 +1,6 @@
 package io.cornerstone.cli.proxy.watch;
 
+import io.cornerstone.cli.proxy.upstream.Span;
 import io.cornerstone.protocol.WatchCreateRequest;
 import io.cornerstone.protocol.WatchResponse;
 import java.nio.ByteBuffer;
@@ -7,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A watcher of a client. It has no queue of events, only a position. */
 final class Watcher {
+  /** The measured heap of a watcher that has a feed of its own, without the bytes of its keys. */
+  private static final int HEAP_BYTES = 1536;
+
   final ClientStream stream;
   final long id;
   final Selection selection;
@@ -55,6 +59,11 @@ final class Watcher {
     this.encodedId = WatchResponse.newBuilder().setWatchId(id).build().toByteArray();
     this.next = start == 0 ? revision + 1 : Math.min(start, revision + 1);
     this.floor = Math.min(next, revision);
+  }
+
+  /** What a watcher of this range counts in the budget. */
+  static long heapBytes(Span span) {
+    return HEAP_BYTES + 2L * (span.key().size() + span.rangeEnd().size());
   }
 
   @Nullable Feed feed() {

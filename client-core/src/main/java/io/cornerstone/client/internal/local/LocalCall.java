@@ -112,6 +112,10 @@ final class LocalCall<Q, P> extends ClientCall<Q, P> {
     loop.execute(() -> abort(status));
   }
 
+  boolean isUnary() {
+    return isUnary;
+  }
+
   boolean isAt(LocalPort other) {
     return port == other;
   }
@@ -126,9 +130,14 @@ final class LocalCall<Q, P> extends ClientCall<Q, P> {
       abort(refusal);
     } else if (at != null) {
       ServedCall<?, ?> call =
-          new ServedCall<>(this, loop, at, at.method(method.getFullMethodName()), isUnary);
+          new ServedCall<>(
+              this,
+              loop,
+              at,
+              at.method(method.getFullMethodName()),
+              Objects.requireNonNull(headers));
       served = call;
-      call.start(Objects.requireNonNull(headers));
+      call.start();
     }
   }
 

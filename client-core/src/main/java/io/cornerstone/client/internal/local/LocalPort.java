@@ -1,6 +1,7 @@
 package io.cornerstone.client.internal.local;
 
 import io.grpc.ServerMethodDefinition;
+import io.grpc.ServerStreamTracer;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicReference;
@@ -21,6 +22,7 @@ public final class LocalPort {
   }
 
   private final Function<String, ServerMethodDefinition<?, ?>> methods;
+  private final ServerStreamTracer.Factory tracers;
   private final int messageBytesMax;
   private final AtomicReference<State> state = new AtomicReference<>(State.NEW);
   private final Set<LocalChannel> channels = new CopyOnWriteArraySet<>();
@@ -28,9 +30,14 @@ public final class LocalPort {
 
   /**
    * @param methods finds a method by its full name, once the port is open
+   * @param tracers learn the size of each request, as they do on a socket
    * @param messageBytesMax the size of the largest request
    */
-  public LocalPort(Function<String, ServerMethodDefinition<?, ?>> methods, int messageBytesMax) {
+  public LocalPort(
+      Function<String, ServerMethodDefinition<?, ?>> methods,
+      ServerStreamTracer.Factory tracers,
+      int messageBytesMax) {
+    this.tracers = tracers;
     this.methods = methods;
     this.messageBytesMax = messageBytesMax;
   }
@@ -76,6 +83,10 @@ public final class LocalPort {
 
   ServerMethodDefinition<?, ?> method(String fullName) {
     return methods.apply(fullName);
+  }
+
+  ServerStreamTracer.Factory tracers() {
+    return tracers;
   }
 
   int messageBytesMax() {

@@ -5,6 +5,7 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
+import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,7 +41,9 @@ final class ServedCall<Q, P> extends ServerCall<Q, P> {
   private final LocalPort port;
   private final ServerMethodDefinition<Q, P> method;
   private final boolean isUnary;
-  private final Context.CancellableContext context = Context.ROOT.withCancellation();
+  private final Metadata headers;
+  private final ServerStreamTracer tracer;
+  private final Context.CancellableContext context;
   private final AtomicInteger demand = new AtomicInteger();
   private final AtomicLong untakenBytes = new AtomicLong();
   private volatile @Nullable P onlyResponse;
@@ -57,15 +60,20 @@ final class ServedCall<Q, P> extends ServerCall<Q, P> {
       Executor loop,
       LocalPort port,
       ServerMethodDefinition<Q, P> method,
-      boolean isUnary) {
+      Metadata headers) {
     this.client = client;
     this.loop = loop;
     this.port = port;
     this.method = method;
-    this.isUnary = isUnary;
+    this.isUnary = client.isUnary();
+    this.headers = headers;
+    this.tracer =
+        port.tracers()
+            .newServerStreamTracer(method.getMethodDescriptor().getFullMethodName(), headers);
+    this.context = tracer.filterContext(Context.ROOT).withCancellation();
   }
 
-  void start(Metadata headers) {
+  void start() {
     inContext(
         () -> {
           Listener<Q> started = method.getServerCallHandler().startCall(this, headers);
@@ -105,7 +113,9 @@ final class ServedCall<Q, P> extends ServerCall<Q, P> {
         isWaitingForDemand = false;
       }
       demand.decrementAndGet();
-      listener.onMessage(getMethodDescriptor().parseRequest(requests.remove()));
+      InputStream request = requests.remove();
+      tracer.inboundWireSize(size(request)); // Until now, it was memory of the caller.
+      listener.onMessage(getMethodDescriptor().parseRequest(request));
     }
     if (listener != null && isHalfCloseDue) {
       isHalfCloseDue = false;
@@ -167,9 +177,9 @@ final class ServedCall<Q, P> extends ServerCall<Q, P> {
   }
 
   @Override
-  public void sendHeaders(Metadata headers) {
+  public void sendHeaders(Metadata responseHeaders) {
     if (!isUnary) {
-      toClient(() -> client.accepted(headers));
+      toClient(() -> client.accepted(responseHeaders));
     }
   }
 

@@ -76,6 +76,11 @@ public record Failure(FailureKind kind, StatusCode code, @Nullable EtcdError err
 
   private static final String SERVER_RECEIVE_LIMIT = "grpc: received message larger than max";
 
+  // Refusals of a Cornerstone server before a call begins. The limit follows.
+  private static final String NO_ROOM_FOR_CALL = "etcdserver: too many requests: ";
+  private static final String NO_ROOM_FOR_STREAM = "etcdserver: too many streams: ";
+  private static final String NO_ROOM_FOR_CONNECTION = "etcdserver: too many connections: ";
+
   /**
    * Classifies a failed attempt.
    *
@@ -83,13 +88,16 @@ public record Failure(FailureKind kind, StatusCode code, @Nullable EtcdError err
    *     server
    */
   public static Failure of(boolean sent, StatusCode code, String text) {
-    EtcdError error = EtcdError.fromMessage(text).orElse(null);
+    EtcdError error =
+        text.startsWith(NO_ROOM_FOR_CALL)
+            ? EtcdError.REQUEST_TOO_MANY_REQUESTS
+            : EtcdError.fromMessage(text).orElse(null);
     return new Failure(kind(sent, code, error, text), code, error, text);
   }
 
   private static FailureKind kind(
       boolean sent, StatusCode code, @Nullable EtcdError error, String text) {
-    if (!sent) {
+    if (!sent || text.startsWith(NO_ROOM_FOR_CONNECTION) || text.startsWith(NO_ROOM_FOR_STREAM)) {
       return FailureKind.NOT_APPLIED;
     }
     if (error != null) {

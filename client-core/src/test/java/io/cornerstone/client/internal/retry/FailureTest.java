@@ -43,6 +43,21 @@ class FailureTest {
 
   @ParameterizedTest
   @CsvSource({
+    "RESOURCE_EXHAUSTED, requests, REFUSED",
+    "UNAVAILABLE, streams, NOT_APPLIED",
+    "UNAVAILABLE, connections, NOT_APPLIED"
+  })
+  void knowsThatACallWithoutRoomHadNoEffect(StatusCode code, String use, FailureKind kind) {
+    String text = "etcdserver: too many " + use + ": clients have reached the 1 bytes";
+    Failure failure = Failure.of(true, code, text);
+    assertThat(failure.kind()).isEqualTo(kind);
+    assertThat(failure.toException(true, 0, "Put"))
+        .isExactlyInstanceOf(EtcdException.class)
+        .hasMessageContaining(text);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "REQUEST_TOO_MANY_REQUESTS, true",
     "NO_LEADER, true",
     "LEADER_CHANGED, true",

@@ -1,6 +1,8 @@
 package io.cornerstone.server.rpc.budget;
 
 import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.server.env.ClientMemory;
+import io.cornerstone.server.env.ClientMemory.Use;
 import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.env.RefusalLog;
 import io.cornerstone.server.rpc.call.EndableCall;
@@ -21,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Limits the total size of large gRPC requests. gRPC buffers a message until it is complete, for
  * any number of calls, so a request counts from its first bytes: a single one until its call ends,
- * a message of a stream until it is delivered. Small requests touch no shared state.
+ * a message of a stream until it is delivered. A small request counts in the {@link ClientMemory}
+ * instead, so that large ones cannot keep it out; a tiny one is part of the cost of its call.
  *
  * <p>A call whose bytes do not fit is refused before its request is handled, which leaves room for
  * the others to complete. One request alone always fits. A request that arrives so slowly that
@@ -40,6 +43,7 @@ public final class RequestBudget implements ServerInterceptor {
         }
       };
 
+  static final int TINY_BYTES_MAX = 512;
   static final int SMALL_BYTES_MAX = 8 << 10;
 
   /** A response is overdue after this many periods of grace. */
@@ -61,7 +65,7 @@ public final class RequestBudget implements ServerInterceptor {
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
     final Tracer tracer = TRACER.get();
     if (tracer == null) {
-      return next.startCall(call, headers); // A call from this process.
+      return next.startCall(call, headers); // HTTP limits the size of its bodies itself.
     }
     // The handler of a stream may be sending when a message is refused.
     final boolean isStream = !call.getMethodDescriptor().getType().clientSendsOneMessage();
@@ -136,6 +140,7 @@ public final class RequestBudget implements ServerInterceptor {
     private long wireBytes;
     private long plainBytes;
     private long heldBytes;
+    private long smallBytes; // Held in the memory of the clients.
     private boolean isHandled; // The request may have an effect, so it cannot be refused.
     private boolean isRefused;
     private boolean hasEnded;
@@ -152,9 +157,14 @@ public final class RequestBudget implements ServerInterceptor {
       wireBytes += wire;
       plainBytes += plain;
       final long bytes = Math.max(wireBytes, plainBytes);
-      if (bytes <= SMALL_BYTES_MAX || bytes == heldBytes || isRefused || hasEnded) {
+      if (bytes <= TINY_BYTES_MAX || bytes == heldBytes || isRefused || hasEnded) {
         return;
       }
+      if (bytes <= SMALL_BYTES_MAX) {
+        growSmall(bytes);
+        return;
+      }
+      releaseSmall();
       final long total = totalBytes.addAndGet(bytes - heldBytes);
       heldBytes = bytes;
       if (total > memory.requestBytes() && total > bytes) {
@@ -162,6 +172,15 @@ public final class RequestBudget implements ServerInterceptor {
         refuse();
       } else if (check == null) {
         checkLater();
+      }
+    }
+
+    private void growSmall(long bytes) {
+      final ClientMemory clients = memory.clients();
+      if (bytes == smallBytes || clients.tryReserve(Use.CALL, bytes - smallBytes)) {
+        smallBytes = bytes;
+      } else {
+        refuse(Status.RESOURCE_EXHAUSTED.withDescription(clients.refusal(Use.CALL)));
       }
     }
 
@@ -193,12 +212,15 @@ public final class RequestBudget implements ServerInterceptor {
     }
 
     private void refuse() {
+      refuse(Statuses.of(EtcdError.REQUEST_TOO_MANY_REQUESTS));
+    }
+
+    private void refuse(Status status) {
       if (isHandled) {
         return;
       }
       isRefused = true;
       release();
-      final Status status = Statuses.of(EtcdError.REQUEST_TOO_MANY_REQUESTS);
       try {
         call.close(status, new Metadata());
       } catch (IllegalStateException e) {
@@ -217,7 +239,15 @@ public final class RequestBudget implements ServerInterceptor {
       release();
     }
 
+    private void releaseSmall() {
+      if (smallBytes > 0) {
+        memory.clients().release(smallBytes);
+        smallBytes = 0;
+      }
+    }
+
     private void release() {
+      releaseSmall();
       if (heldBytes > 0) {
         totalBytes.addAndGet(-heldBytes);
       }

@@ -47,6 +47,19 @@ class RequestBudgetTest {
   }
 
   @Test
+  void aSmallRequestCountsInTheMemoryOfTheClients() {
+    Arriving<PutRequest, ?> small = put(1000);
+    assertThat(memory.clients().heldBytes()).isEqualTo(1000);
+    memory.clients().reserve(memory.totalBytes());
+    assertThat(put(1000).call.status).asString().contains("too many requests: ");
+    memory.clients().release(memory.totalBytes());
+
+    put(1000).tracer.inboundWireSize(RequestBudget.SMALL_BYTES_MAX);
+    small.listener.onCancel();
+    assertThat(memory.clients().heldBytes()).isZero();
+  }
+
+  @Test
   void aSingleRequestCountsUntilItsCallEnds() {
     Arriving<PutRequest, ?> first = put(all);
     first.complete(PUT);
