@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -21,10 +22,15 @@ final class ReadMemory {
       new ReadAllowance.ExceededException("the read is too large for this thread");
 
   private final MemoryBudget memory;
+  private final LongSupplier revision;
   private final long keyValueBytesMax; // A single key never waits.
   private final Semaphore largeTurn = new Semaphore(1, true);
 
-  ReadMemory(MemberLimits limits) {
+  /**
+   * @param revision the current one of the store
+   */
+  ReadMemory(MemberLimits limits, LongSupplier revision) {
+    this.revision = revision;
     this.memory = limits.memory();
     this.keyValueBytesMax = 2L * limits.requestBytesMax();
   }
@@ -32,22 +38,32 @@ final class ReadMemory {
   /**
    * Starts a read, which waits for its turn once it has become large. It keeps the turn until its
    * caller has taken the result, which gRPC copies out of the heap. Only a reader thread may wait,
-   * so a read that becomes large on another thread starts again on one.
+   * so a read that outgrows a single key-value on another thread starts again on one.
    *
+   * @param place is asked again if the store changes before a short read runs
    * @param dispatcher runs a computation, and returns its result
    */
   <T> CompletableFuture<T> start(
-      Place place,
+      Supplier<Place> place,
       BiFunction<Place, Supplier<T>, CompletableFuture<T>> dispatcher,
       Function<ReadAllowance, T> read) {
-    if (place == Place.READER) {
+    final long placedAt = revision.getAsLong();
+    if (place.get() == Place.READER) {
       final AtomicReference<CompletableFuture<T>> started = new AtomicReference<>();
-      final CompletableFuture<T> result = dispatcher.apply(place, () -> run(read, started));
+      final CompletableFuture<T> result = dispatcher.apply(Place.READER, () -> run(read, started));
       started.set(result);
       return result;
     }
     final CompletableFuture<T> first =
-        dispatcher.apply(place, () -> read.apply(new Allowance(false)));
+        dispatcher.apply(
+            Place.ANY,
+            () -> {
+              // A member that lags may have applied any number of keys while the read waited.
+              if (revision.getAsLong() != placedAt && place.get() == Place.READER) {
+                throw NEEDS_READER;
+              }
+              return read.apply(new Allowance(false));
+            });
     if (first.isDone() && !first.isCompletedExceptionally()) {
       return first;
     }
@@ -57,7 +73,8 @@ final class ReadMemory {
         result,
         failure -> {
           if (NEEDS_READER.equals(failure)) {
-            follow(start(Place.READER, dispatcher, read), result, result::completeExceptionally);
+            follow(
+                start(() -> Place.READER, dispatcher, read), result, result::completeExceptionally);
           } else {
             result.completeExceptionally(failure);
           }
@@ -115,13 +132,14 @@ final class ReadMemory {
 
   private final class Allowance implements ReadAllowance {
     private final long bytesMax = bytesMax();
-    private final long smallBytesMax = Math.max(bytesMax / 8, keyValueBytesMax);
+    private final long smallBytesMax;
     private final boolean mayWait;
     private long takenBytes;
     private boolean hasTurn;
 
     Allowance(boolean mayWait) {
       this.mayWait = mayWait;
+      this.smallBytesMax = mayWait ? Math.max(bytesMax / 8, keyValueBytesMax) : keyValueBytesMax;
     }
 
     @Override

@@ -109,7 +109,7 @@ public final class RunningMember implements MemberApi {
     this.proposer =
         new Proposer(
             raft, replica, requests, new VersionGate(parts.versions().known(), gated), clock);
-    this.readMemory = new ReadMemory(options.limits());
+    this.readMemory = new ReadMemory(options.limits(), () -> replica.store().currentRevision());
     this.index = new IndexGuard(this, replica, reads, options.limits().memory());
     this.local = new LocalMember(identity, options.name(), raft, replica, proposer, reads);
     final LeaderCalls leader =
@@ -267,7 +267,7 @@ public final class RunningMember implements MemberApi {
   private CompletableFuture<RangeResult> range(
       RangeRequest request, boolean countsAll, Identity caller) {
     return readMemory.start(
-        ReadPlaces.of(request, replica.store()),
+        () -> ReadPlaces.of(request, replica.store()),
         (where, read) -> reads.read(!request.getSerializable(), where, read),
         limit -> timed(() -> replica.applier().range(request, countsAll, caller, limit)));
   }
@@ -287,7 +287,7 @@ public final class RunningMember implements MemberApi {
   public CompletableFuture<Outcome> readTxn(
       TxnRequest request, boolean linearizable, Identity identity) {
     return readMemory.start(
-        ReadPlaces.of(request, replica.store()),
+        () -> ReadPlaces.of(request, replica.store()),
         (where, read) -> reads.read(linearizable, where, read),
         limit -> ran(successful(replica.applier().readTxn(request, identity, limit))));
   }

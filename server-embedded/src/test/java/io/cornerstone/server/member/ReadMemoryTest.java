@@ -14,12 +14,14 @@ class ReadMemoryTest {
   private static final MemberLimits LIMITS = new MemberLimits(1024, 128, 1 << 20);
   private static final long LARGE = LIMITS.memory().responseBytes() / 2;
 
-  private final ReadMemory memory = new ReadMemory(LIMITS);
+  private long revision = 1;
+  private Place place = Place.ANY;
+  private final ReadMemory memory = new ReadMemory(LIMITS, () -> revision);
   private final Queue<PendingRead<Long>> waiting = new ArrayDeque<>();
 
   private CompletableFuture<Long> start(long bytes) {
     return memory.start(
-        Place.ANY,
+        () -> place,
         this::dispatch,
         allowance -> {
           allowance.take(bytes);
@@ -27,9 +29,9 @@ class ReadMemoryTest {
         });
   }
 
-  private CompletableFuture<Long> dispatch(Place place, Supplier<Long> computation) {
+  private CompletableFuture<Long> dispatch(Place where, Supplier<Long> computation) {
     final PendingRead<Long> read =
-        new PendingRead<>(place, computation, 0, new CompletableFuture<>());
+        new PendingRead<>(where, computation, 0, new CompletableFuture<>());
     waiting.add(read);
     return read.result();
   }
@@ -46,6 +48,7 @@ class ReadMemoryTest {
   @Test
   void aSmallReadRunsOnce() {
     final CompletableFuture<Long> result = start(10);
+    revision++;
 
     assertThat(runNext()).isEqualTo(Place.ANY);
     assertThat(result).isCompletedWithValue(10L);
@@ -59,6 +62,30 @@ class ReadMemoryTest {
     assertThat(result).isNotDone();
     assertThat(runNext()).isEqualTo(Place.READER);
     assertThat(result).isCompletedWithValue(LARGE);
+  }
+
+  @Test
+  void aShortReadTakesNoMoreThanTheLargestKeyValue() {
+    final CompletableFuture<Long> result = start(2L * LIMITS.requestBytesMax() + 1);
+
+    runNext();
+
+    assertThat(result).isNotDone();
+    assertThat(runNext()).isEqualTo(Place.READER);
+    assertThat(result).isCompleted();
+  }
+
+  @Test
+  void aReadThatHasBecomeLongWhileItWaitedMovesToAReaderThread() {
+    final CompletableFuture<Long> result = start(0); // A count takes no memory.
+    revision++;
+    place = Place.READER;
+
+    runNext();
+
+    assertThat(result).isNotDone();
+    assertThat(runNext()).isEqualTo(Place.READER);
+    assertThat(result).isCompleted();
   }
 
   @Test
