@@ -15,6 +15,7 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.TlsFiles;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.lease.LeaseId;
+import io.cornerstone.client.txn.Op;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestClusterConfig;
@@ -119,8 +120,9 @@ class LocalClientIT {
 
       cluster.faults().slowDisk(cluster.member(0), Duration.ofMillis(500));
       CompletableFuture<?> write = client.kv().put("k", "v");
-      // Calls start in order. A write that was not sent yet would wait for the member's return.
-      await(client.kv().get("k", GetOptions.DEFAULT.withSerializable()));
+      // Calls other than gets start in order. An unsent write would wait for the member's return.
+      Op read = Op.get(Bytes.of("k"), GetOptions.DEFAULT.withSerializable());
+      await(client.txn().then(read).commit());
       cluster.member(0).kill();
       assertThat(write.handle((put, failed) -> failed).join())
           .satisfiesAnyOf(
@@ -165,6 +167,23 @@ class LocalClientIT {
       cluster.await("all events", () -> revisions.size() == 12);
       assertThat(revisions).isSorted().doesNotHaveDuplicates();
     }
+  }
+
+  @Test
+  void aChainOfGetsOnADirectExecutorDoesNotGrowTheStack() {
+    int gets = 300;
+    try (TestCluster cluster = TestCluster.start(1);
+        Client client =
+            cluster.member(0).server().newClient(PATIENT.withCallbackExecutor(Runnable::run))) {
+      await(client.kv().put("k", "v"));
+      assertThat(await(stackDepthAfter(gets, client))).isLessThan(gets);
+    }
+  }
+
+  private static CompletableFuture<Integer> stackDepthAfter(int gets, Client client) {
+    return gets == 0
+        ? CompletableFuture.completedFuture(Thread.currentThread().getStackTrace().length)
+        : client.kv().get("k").thenCompose(found -> stackDepthAfter(gets - 1, client));
   }
 
   private static LeaseId lease(Client client) {

@@ -23,6 +23,7 @@ public final class LocalChannel extends ManagedChannel {
 
   private final LocalMember member;
   private final Executor loop;
+  private final boolean mayUseCaller;
   private volatile boolean isShutdown;
 
   // A call enters these before it checks for an end, and an end is set before it visits them.
@@ -31,17 +32,20 @@ public final class LocalChannel extends ManagedChannel {
 
   /**
    * @param loop runs one task at a time, and drops none
+   * @param mayUseCaller whether a get may end on the caller's thread. With a callback executor that
+   *     runs tasks directly, a chain of such gets would overflow the stack.
    */
-  public LocalChannel(LocalMember member, Executor loop) {
+  public LocalChannel(LocalMember member, Executor loop, boolean mayUseCaller) {
     this.member = member;
     this.loop = loop;
+    this.mayUseCaller = mayUseCaller;
   }
 
   @Override
   public <Q, P> ClientCall<Q, P> newCall(MethodDescriptor<Q, P> method, CallOptions options) {
-    boolean isGet = method.getFullMethodName().equals(GET);
+    boolean usesCaller = mayUseCaller && method.getFullMethodName().equals(GET);
     return new LocalCall<>(
-        this, isGet ? new SerialTasks(new CallerFirst()) : loop, method, options);
+        this, usesCaller ? new SerialTasks(new CallerFirst()) : loop, method, options);
   }
 
   /**

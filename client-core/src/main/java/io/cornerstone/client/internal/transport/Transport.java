@@ -64,7 +64,7 @@ public final class Transport {
                 .map(text -> EndpointSpec.parse(text, config.tls()))
                 .toList();
     if (local != null) {
-      pool.setLocal(new LocalChannel(local, env.loop()));
+      pool.setLocal(new LocalChannel(local, env.loop(), config.callbackExecutor().isEmpty()));
     }
     this.localSync = local == null ? null : new LocalSync(this, local);
     this.discovery = new Discovery(env, backoff, pool, specs, new DnsNames());
