@@ -2,13 +2,17 @@ package io.cornerstone.recipes.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionExpiredException;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.lang.invoke.MethodHandles;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +24,7 @@ public abstract class SessionControl {
 
   private static volatile @Nullable Keepers keepers;
 
+  private final Map<Bytes, Object> lastWriters = new ConcurrentHashMap<>();
   private volatile @Nullable Describer describer;
 
   /** Starts a keeper that prepares each session before anybody else sees it. */
@@ -56,6 +61,19 @@ public abstract class SessionControl {
   /** The control of a session. */
   public static SessionControl of(Session session) {
     return requireNonNull(accessor).apply(session);
+  }
+
+  /**
+   * Records who writes a key that several requests of the session share, until {@link #endWriting}.
+   */
+  public final void beginWriting(Bytes key, Object writer) {
+    lastWriters.put(key, writer);
+  }
+
+  /** Returns false if a later writer has taken over the key, and with it its deletion. */
+  @CanIgnoreReturnValue
+  public final boolean endWriting(Bytes key, Object writer) {
+    return lastWriters.remove(key, writer);
   }
 
   /**

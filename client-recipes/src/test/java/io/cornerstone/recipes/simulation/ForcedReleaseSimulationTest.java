@@ -18,6 +18,7 @@ import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.TappedClient;
 import io.cornerstone.recipes.election.Election;
 import io.cornerstone.recipes.election.Leadership;
+import io.cornerstone.recipes.internal.contention.ReleaseRequests;
 import io.cornerstone.recipes.lock.Mutex;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
@@ -207,6 +208,60 @@ class ForcedReleaseSimulationTest {
           assertThat(second).isNotDone();
           assertThat(scene.count("job!release/")).isOne();
         });
+  }
+
+  @Test
+  void aLateWithdrawalOfARequestInDoubtSparesTheNextOne() {
+    run(
+        scene -> {
+          scene.acquire();
+          TappedClient tapped = new TappedClient(scene.asker.client());
+          Mutex mutex = new Mutex(scene.world.await(Session.open(tapped.client())), "job");
+          CompletableFuture<Void> withdrawal = cancelInDoubt(scene, tapped, mutex);
+          CompletableFuture<Boolean> second = mutex.requestRelease("test", TTL);
+          scene.world.advance(GRACE);
+
+          withdrawal.complete(null);
+
+          scene.world.advance(GRACE);
+          assertThat(scene.count("job!release/")).isOne();
+          second.cancel(true);
+          scene.world.advance(GRACE);
+          assertThat(scene.count("job!release/")).isZero();
+        });
+  }
+
+  @Test
+  void aRequestInDoubtIsWithdrawn() {
+    run(
+        scene -> {
+          Bytes request = ReleaseRequests.requestKey(scene.acquire().key());
+          TappedClient tapped = new TappedClient(scene.asker.client());
+          Session session = scene.world.await(Session.open(tapped.client()));
+          CompletableFuture<Void> withdrawal =
+              cancelInDoubt(scene, tapped, new Mutex(session, "job"));
+          PutOptions attached = PutOptions.DEFAULT.withLease(session.leaseId());
+          scene.world.await(scene.asker.client().kv().put(request, Bytes.of("1 late"), attached));
+
+          withdrawal.complete(null);
+
+          scene.world.advance(GRACE);
+          assertThat(scene.count("job!release/")).isZero();
+        });
+  }
+
+  /** Cancels a request whose write has no response. Completing the result sends the withdrawal. */
+  private static CompletableFuture<Void> cancelInDoubt(
+      Scene scene, TappedClient tapped, Mutex mutex) {
+    for (int attempt = 0; attempt < 3; attempt++) {
+      tapped.failNext("commit", CONNECTION_LOST);
+    }
+    CompletableFuture<Boolean> released = mutex.requestRelease("test", TTL);
+    scene.world.advance(ofMillis(300)); // Between the third attempt and the fourth.
+    CompletableFuture<Void> withdrawal = tapped.holdNext("commit");
+    released.cancel(true);
+    scene.world.advance(GRACE);
+    return withdrawal;
   }
 
   @Test

@@ -47,6 +47,7 @@ import org.slf4j.LoggerFactory;
 final class ReleaseRequester {
   private static final Logger LOG = LoggerFactory.getLogger(ReleaseRequester.class);
   private static final Duration TTL_READ_PAUSE = Duration.ofSeconds(1);
+  private static final long ANY_REVISION = Long.MAX_VALUE - 1;
 
   private enum State {
     ASKING,
@@ -106,6 +107,7 @@ final class ReleaseRequester {
     holderWatch.put(() -> gone.cancel(true));
     steps.whenDone(gone, done -> holderGone(), this::fail);
     Txn put = whileHeld().then(Op.put(requestKey, ReleaseRequests.encode(request), attached));
+    SessionControl.of(session).beginWriting(requestKey, this);
     write(put, this::asked);
   }
 
@@ -233,13 +235,35 @@ final class ReleaseRequester {
     timer.close();
     holderWatch.close();
     sessionEnd.close();
-    steps.whenDone(lastWrite, this::deleteOwnKeys, failure -> deleteOwnKeys(Long.MAX_VALUE - 1));
+    steps.whenDone(lastWrite, this::deleteOwnKeys, failure -> deleteKeysInDoubt());
   }
 
   private void deleteOwnKeys(long writtenUpTo) {
+    SessionControl.of(session).endWriting(requestKey, this);
     deleteIfOwn(requestKey, writtenUpTo);
     if (hasMarked) {
       deleteIfOwn(markerKey, writtenUpTo);
+    }
+  }
+
+  /**
+   * The last write has no known revision, so a read supplies one. The marker needs none: a later
+   * requester that misses it marks again.
+   */
+  private void deleteKeysInDoubt() {
+    Txn read = client.txn().then(Op.get(requestKey));
+    steps.whenDone(
+        Retry.untilAnswered(client, read::commit, failure -> session.state().isFinal()),
+        seen -> deleteRequestIfLast(seen.revision()),
+        failure -> deleteRequestIfLast(ANY_REVISION));
+    if (hasMarked) {
+      deleteIfOwn(markerKey, ANY_REVISION);
+    }
+  }
+
+  private void deleteRequestIfLast(long writtenUpTo) {
+    if (SessionControl.of(session).endWriting(requestKey, this)) {
+      deleteIfOwn(requestKey, writtenUpTo);
     }
   }
 
