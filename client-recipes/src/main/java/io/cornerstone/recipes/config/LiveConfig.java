@@ -213,13 +213,13 @@ public final class LiveConfig<T> implements AutoCloseable {
     boolean isNew = !decoded.equals(value);
     value = decoded;
     if (isNew) {
-      listeners.forEach(listener -> tell(listener, decoded));
+      listeners.forEach(listener -> notifyListener(listener, decoded));
     }
     ready.complete(
         this); // Last, so that listeners that are added afterwards do not receive this value.
   }
 
-  private static <T> void tell(Consumer<? super T> listener, T value) {
+  private static <T> void notifyListener(Consumer<? super T> listener, T value) {
     try {
       listener.accept(value);
     } catch (Throwable e) {

@@ -119,7 +119,7 @@ public final class ServiceView<T> implements AutoCloseable {
       now.forEach((key, decoded) -> decoded.instance().ifPresent(one -> valid.put(key, one)));
       instances = new Instances<>(valid);
       if (!instances.equals(before)) {
-        listeners.forEach(this::tell);
+        listeners.forEach(this::notifyListener);
       }
       ready.complete(ServiceView.this);
     }
@@ -134,7 +134,7 @@ public final class ServiceView<T> implements AutoCloseable {
       return new Decoded<>(kv.value(), instance);
     }
 
-    private void tell(Consumer<? super List<T>> listener) {
+    private void notifyListener(Consumer<? super List<T>> listener) {
       try {
         listener.accept(instances);
       } catch (Throwable e) {

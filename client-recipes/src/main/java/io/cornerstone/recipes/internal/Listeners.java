@@ -27,7 +27,7 @@ public final class Listeners<T> implements Registration {
   private final Set<Listener> waiting = new LinkedHashSet<>();
 
   @GuardedBy("this")
-  private @Nullable T told;
+  private @Nullable T outcome;
 
   @GuardedBy("this")
   private boolean isClosed;
@@ -44,13 +44,13 @@ public final class Listeners<T> implements Registration {
     Listener added = new Listener(consumer);
     T value;
     synchronized (this) {
-      value = told;
+      value = outcome;
       if (value != null || !isClosed) {
         waiting.add(added);
       }
     }
     if (value != null) { // The earlier listeners may have been called already.
-      executor.execute(() -> added.tell(value));
+      executor.execute(() -> added.notifyListener(value));
     }
     return added;
   }
@@ -58,16 +58,16 @@ public final class Listeners<T> implements Registration {
   /**
    * Calls all listeners, in the order in which they were added. Only the first call has an effect.
    */
-  public void tell(T value) {
+  public void notifyListeners(T value) {
     List<Listener> due;
     synchronized (this) {
-      if (told != null) {
+      if (outcome != null) {
         return;
       }
-      told = value;
+      outcome = value;
       due = List.copyOf(waiting);
     }
-    due.forEach(listener -> executor.execute(() -> listener.tell(value)));
+    due.forEach(listener -> executor.execute(() -> listener.notifyListener(value)));
   }
 
   /** How many listeners have not been called. */
@@ -94,7 +94,7 @@ public final class Listeners<T> implements Registration {
       this.consumer = consumer;
     }
 
-    void tell(T value) {
+    void notifyListener(T value) {
       if (!remove(this)) {
         return;
       }

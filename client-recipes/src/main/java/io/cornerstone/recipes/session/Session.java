@@ -213,7 +213,7 @@ public final class Session implements AutoCloseable {
       return;
     }
     log.ended(last, lossDetail());
-    endListeners.tell(last);
+    endListeners.notifyListeners(last);
     if (last.equals(new LeaseState.Lost(LeaseState.LostCause.NOT_CONFIRMED_IN_TIME))) {
       lostLease.revoke();
     } else {

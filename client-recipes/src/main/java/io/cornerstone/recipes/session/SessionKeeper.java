@@ -214,7 +214,7 @@ public final class SessionKeeper implements AutoCloseable {
   private void end() {
     state = State.ENDED;
     listeners.clear();
-    steps.deliver(() -> endListeners.tell(true));
+    steps.deliver(() -> endListeners.notifyListeners(true));
   }
 
   /**

@@ -92,7 +92,7 @@ final class CohortHold implements Hold {
   public Registration onLost(Consumer<? super LossCause> listener) {
     Registration added = lossListeners.add(listener);
     if (!releaseBegun.isDone() && followsLoss.compareAndSet(false, true)) {
-      keyLoss.put(key.onLost(lossListeners::tell));
+      keyLoss.put(key.onLost(lossListeners::notifyListeners));
     }
     return added;
   }

@@ -98,13 +98,13 @@ final class Contender<T> {
    * @param whenBlocked the result of a try that finds no room; null for a contender that waits
    */
   Contender(List<Part> parts, LongFunction<T> whenAdmitted, @Nullable T whenBlocked) {
-    this.keys = parts.stream().map(Part::place).toList();
+    this.keys = parts.stream().map(Part::key).toList();
     this.sessions = keys.stream().map(ContenderKey::session).distinct().toList();
     this.client = sessions.get(0).client();
     this.steps = Steps.withoutHandOff(client);
     this.whenAdmitted = whenAdmitted;
     this.whenBlocked = whenBlocked;
-    parts.forEach(part -> queues.putIfAbsent(part.rule(), part.place()));
+    parts.forEach(part -> queues.putIfAbsent(part.rule(), part.key()));
   }
 
   /**

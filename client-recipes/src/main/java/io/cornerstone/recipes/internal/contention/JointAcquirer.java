@@ -41,7 +41,7 @@ public final class JointAcquirer implements Contention<Hold> {
   }
 
   /** One key, and the queue that it joins. */
-  public record Part(QueueRule rule, ContenderKey place) {}
+  public record Part(QueueRule rule, ContenderKey key) {}
 
   /**
    * @param entries makes the entry of each request
@@ -129,7 +129,7 @@ public final class JointAcquirer implements Contention<Hold> {
 
     private void contend(Entry entry, List<Part> parts) {
       if (result.isDone()) {
-        parts.forEach(part -> part.place().abandon());
+        parts.forEach(part -> part.key().abandon());
         end(entry, null);
         return;
       }
@@ -150,7 +150,7 @@ public final class JointAcquirer implements Contention<Hold> {
 
     private void admit(Entry entry, List<Part> parts, long revision) {
       if (result.isDone()) {
-        parts.forEach(part -> part.place().abandon());
+        parts.forEach(part -> part.key().abandon());
         end(entry, null);
         return;
       }
@@ -159,7 +159,7 @@ public final class JointAcquirer implements Contention<Hold> {
           () -> {
             Hold hold =
                 entry.admitted(
-                    parts.stream().map(part -> new OwnedKey(part.place(), revision)).toList());
+                    parts.stream().map(part -> new OwnedKey(part.key(), revision)).toList());
             if (!result.complete(whenAdmitted.apply(hold))) {
               hold.release();
             }
@@ -170,7 +170,7 @@ public final class JointAcquirer implements Contention<Hold> {
       boolean isEntryLost =
           failure instanceof HoldLostException
               || (failure instanceof SessionExpiredException
-                  && !parts.get(0).place().session().state().isFinal());
+                  && !parts.get(0).key().session().state().isFinal());
       if (isEntryLost && !result.isDone()) {
         entry.withdrawn();
         open();

@@ -382,7 +382,8 @@ public class OwnedKey implements Hold {
     if (state == State.WATCHED && !releaseBegun.isDone()) {
       lost.complete(cause);
       state = State.LOST;
-      notifyUser(() -> lossListeners.tell(cause)); // Separate tasks, since each may block.
+      // Separate tasks, since each may block.
+      notifyUser(() -> lossListeners.notifyListeners(cause));
       notifyUser(() -> lossReport.complete(cause));
       notifyUser(() -> over.complete(null));
     }
