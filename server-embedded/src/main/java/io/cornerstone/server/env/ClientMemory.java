@@ -30,19 +30,20 @@ public final class ClientMemory {
   }
 
   private final MemoryBudget memory;
-  private final long bytesMax;
+  private final long shareBytes; // Clients may always hold this much.
   private final AtomicLong heldBytes = new AtomicLong();
   private final RefusalLog refusals;
 
-  ClientMemory(MemoryBudget memory, long bytesMax) {
+  ClientMemory(MemoryBudget memory, long shareBytes) {
     this.memory = memory;
-    this.bytesMax = bytesMax;
+    this.shareBytes = shareBytes;
     this.refusals = new RefusalLog(memory, "connections, open calls and watchers");
   }
 
   /** Returns false, and reserves nothing, if the bytes do not fit. */
   public boolean tryReserve(Use use, long bytes) {
-    if (heldBytes.addAndGet(bytes) <= bytesMax(use)) {
+    final long held = heldBytes.addAndGet(bytes);
+    if (held <= shareBytes / SIXTEENTHS * use.level || held <= bytesMax(use)) {
       return true;
     }
     heldBytes.addAndGet(-bytes);
@@ -65,7 +66,7 @@ public final class ClientMemory {
 
   /** The total of all uses up to which this one is admitted. */
   public long bytesMax(Use use) {
-    return bytesMax / SIXTEENTHS * use.level;
+    return memory.clientBytes() / SIXTEENTHS * use.level;
   }
 
   /** The message for a client. Our client recognizes the part before the second colon. */

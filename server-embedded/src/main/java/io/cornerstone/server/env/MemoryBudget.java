@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  * <p>The key index gets the rest, and borrows beyond it: as it grows, the other shares shrink in
  * proportion, down to a reserve that they keep together. A part must therefore ask for its share
  * each time. Only the cache does not lend. The connections, calls and watchers of clients borrow
- * too, up to a limit of their own, since they must not cause an alarm of the index.
+ * too: always up to a share of their own, and more while the index is small.
  *
  * <p>The budget is local: it never changes the result of a committed command. Thread-safe.
  */
@@ -30,6 +30,7 @@ public final class MemoryBudget {
   private static final long CLIENT_BYTES_MIN = 32 * MIB;
 
   private final long totalBytes;
+  private final long clientShareBytes;
   private final ClientMemory clients;
   private final long lendableBytes; // The sum of the shares that lend, at their full size.
   private volatile LongSupplier indexUse = () -> 0;
@@ -43,9 +44,8 @@ public final class MemoryBudget {
           "a memory budget must be at least " + BYTES_MIN + " bytes, not " + totalBytes);
     }
     this.totalBytes = totalBytes;
-    this.clients =
-        new ClientMemory(
-            this, Math.max(totalBytes / 4, Math.min(totalBytes / 2, CLIENT_BYTES_MIN)));
+    this.clientShareBytes = Math.max(totalBytes / 4, Math.min(totalBytes / 2, CLIENT_BYTES_MIN));
+    this.clients = new ClientMemory(this, clientShareBytes);
     this.lendableBytes = Arrays.stream(Share.values()).mapToLong(s -> s.of(totalBytes)).sum();
   }
 
@@ -94,6 +94,13 @@ public final class MemoryBudget {
     return clients;
   }
 
+  /** The most that clients may hold now. Beyond their share, they let the index double. */
+  long clientBytes() {
+    final long spare = indexShareBytes() - 2 * indexUse.getAsLong();
+    return Math.max(
+        clientShareBytes, Math.min((totalBytes - BYTES_MIN) / 8 * 5, clientShareBytes + spare));
+  }
+
   /** Large requests, from their first bytes until they are answered. */
   public long requestBytes() {
     return share(Share.REQUESTS);
@@ -137,8 +144,12 @@ public final class MemoryBudget {
     return Math.min(totalBytes / 32, 32 * MIB);
   }
 
-  /** The most that the key index with its revisions, and the leases, may use. */
+  /** The most that the key index with its revisions, and the leases, may use now. */
   public long indexBytes() {
+    return indexShareBytes() - Math.max(0, clients.heldBytes() - clientShareBytes);
+  }
+
+  private long indexShareBytes() {
     return totalBytes - cacheBytes() - reserveBytes();
   }
 

@@ -32,15 +32,39 @@ class MemoryBudgetTest {
   }
 
   @Test
-  void clientsBorrowFromTheOtherSharesButNotFromTheIndex() {
+  void besideAFullIndexClientsBorrowFromTheOtherShares() {
     final MemoryBudget memory = new MemoryBudget(1L << 30);
     final long index = memory.indexBytes();
+    memory.lendTo(() -> index);
     final long clients = memory.clients().bytesMax(ClientMemory.Use.CALL);
     assertThat(clients).isEqualTo(256L << 20);
-    memory.lendTo(() -> index);
     memory.clients().reserve(clients / 4);
     assertThat(index + clients / 4 + others(memory)).isLessThanOrEqualTo(memory.totalBytes());
     assertThat(memory.indexBytes()).isEqualTo(index);
+  }
+
+  /**
+   * The budget of the program with 512 MB of heap, and clients of a proxy with one watcher each.
+   */
+  @Test
+  void tenThousandClientsFitWhileTheIndexIsSmall() {
+    final MemoryBudget memory = new MemoryBudget(352L << 20);
+    memory.lendTo(() -> 20L << 20);
+    assertThat(memory.clients().tryReserve(ClientMemory.Use.WATCHER, 10_000 * 16_000L)).isTrue();
+  }
+
+  @Test
+  void clientsThatTakeAllTheyMayLetTheIndexDouble() {
+    for (long used = 0; used < 400L << 20; used += 10L << 20) {
+      final MemoryBudget memory = new MemoryBudget(1L << 30);
+      final long index = used;
+      memory.lendTo(() -> index);
+      final long clients = memory.clients().bytesMax(ClientMemory.Use.CALL);
+      assertThat(memory.clients().tryReserve(ClientMemory.Use.CALL, clients)).isTrue();
+      assertThat(memory.clients().tryReserve(ClientMemory.Use.CALL, 1)).isFalse();
+      assertThat(memory.indexBytes()).isGreaterThanOrEqualTo(2 * index);
+      assertThat(memory.indexBytes() + clients).isLessThan(memory.totalBytes() / 8 * 9);
+    }
   }
 
   private static long others(MemoryBudget memory) {
