@@ -73,7 +73,7 @@ public final class InstanceComparison {
       start(directory);
       add("lock hand-overs, first seconds", Metric.PER_SECOND, rate("locks", 2 * seconds));
       rate("locks", WARM_UP_FACTOR * seconds);
-      add("lock hand-overs, after a minute", Metric.PER_SECOND, rate("locks", seconds));
+      add("lock hand-overs, after the warm-up", Metric.PER_SECOND, rate("locks", seconds));
       rate("increments", 2 * seconds);
       add("counter increments", Metric.PER_SECOND, rate("increments", seconds));
       double memory = 0;
