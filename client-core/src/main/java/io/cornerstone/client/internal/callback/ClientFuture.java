@@ -32,6 +32,9 @@ public final class ClientFuture<T> extends CompletableFuture<T> {
    */
   private volatile @Nullable CompletableFuture<Runnable> waiter;
 
+  /** The completion that the callback executor has got. A thread that waits later may run it. */
+  private volatile @Nullable Runnable dispatched;
+
   private volatile @Nullable Runnable onAbandoned;
   private volatile @Nullable Mapping<T, ?> mapping;
 
@@ -112,6 +115,7 @@ public final class ClientFuture<T> extends CompletableFuture<T> {
     CompletableFuture<Runnable> waiting = waiter;
     // The waiter has added one stage of its own.
     if (waiting == null || getNumberOfDependents() > 1 || !waiting.complete(completion)) {
+      dispatched = completion;
       callbacks.execute(completion);
     }
   }
@@ -167,6 +171,10 @@ public final class ClientFuture<T> extends CompletableFuture<T> {
     CompletableFuture<Runnable> waiting = new CompletableFuture<>();
     CompletableFuture<Boolean> unused = handle((value, failure) -> waiting.complete(NOTHING));
     waiter = waiting;
+    Runnable completion = dispatched;
+    if (completion != null && getNumberOfDependents() == 1) {
+      waiting.complete(completion);
+    }
     return waiting;
   }
 

@@ -41,6 +41,21 @@ class ClientFutureTest {
   }
 
   @Test
+  void aThreadThatWaitsAfterTheAnswerDoesNotNeedItEither() throws Exception {
+    future.succeed("answer");
+    assertThat(future.get(0, TimeUnit.SECONDS)).isEqualTo("answer");
+  }
+
+  @Test
+  void aLateWaiterLeavesTheStagesToTheCallbackExecutor() {
+    CompletableFuture<Integer> stage = future.thenApply(String::length);
+    future.succeed("answer");
+    assertThatThrownBy(() -> future.get(0, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
+    callbacks.remove().run();
+    assertThat(stage).isCompletedWithValue(6);
+  }
+
+  @Test
   void aFutureWithAStageCompletesOnTheCallbackExecutor() throws Exception {
     CompletableFuture<Integer> stage = future.thenApply(String::length);
     Future<String> waiter = waiting(future::join);
