@@ -24,7 +24,7 @@ final class BlockCache {
    */
   BlockCache(long bytesMax) {
     long places = Math.min(bytesMax / BLOCK_BYTES_MAX, 1 << 24);
-    this.entries = new AtomicReferenceArray<>((int) Long.highestOneBit(places));
+    this.entries = new AtomicReferenceArray<>((int) places);
   }
 
   byte @Nullable [] find(long segmentSerial, int block) {
@@ -47,6 +47,6 @@ final class BlockCache {
    */
   private int place(long segmentSerial, int block) {
     int first = (int) (segmentSerial * 0x9E3779B97F4A7C15L >>> 36);
-    return (first + block) & (entries.length() - 1);
+    return Math.floorMod(first + block, entries.length());
   }
 }
