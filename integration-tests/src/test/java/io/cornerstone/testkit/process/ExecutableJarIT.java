@@ -47,6 +47,8 @@ class ExecutableJarIT {
       put(server, "b", "2");
       assertThat(readAll(server)).isEqualTo(Map.of("a", "1", "b", "2"));
       assertThat(server.output().split("ready to serve client requests", -1)).hasSize(3);
+      assertThat(server.output())
+          .containsPattern("memory budget allows about [1-9]\\d{4,} keys of 64 bytes");
     }
   }
 

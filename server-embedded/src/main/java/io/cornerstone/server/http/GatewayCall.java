@@ -12,6 +12,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import io.grpc.netty.shaded.io.netty.channel.WriteBufferWaterMark;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Objects;
@@ -49,6 +50,7 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> implements RequestBody {
   private boolean hasEnded;
   private @Nullable ByteBuf unaryResponse;
   private volatile boolean isCancelled;
+  private volatile long queuedCharsMax = QUEUED_CHARS_MAX;
 
   private GatewayCall(
       MethodDescriptor<Q, R> method, Exchange exchange, Context.CancellableContext context) {
@@ -252,8 +254,14 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> implements RequestBody {
   }
 
   @Override
+  public void setOnReadyThreshold(int bytes) {
+    queuedCharsMax = bytes;
+    exchange.channel().config().setWriteBufferWaterMark(new WriteBufferWaterMark(bytes, 2 * bytes));
+  }
+
+  @Override
   public boolean isReady() {
-    return queuedChars.get() < QUEUED_CHARS_MAX && exchange.isWritable();
+    return queuedChars.get() < queuedCharsMax && exchange.isWritable();
   }
 
   @Override

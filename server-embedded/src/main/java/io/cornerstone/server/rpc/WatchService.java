@@ -202,13 +202,13 @@ final class WatchService implements BindableService {
 
     @Override
     public boolean reserve(long eventBytes, WatchStream stream) {
-      return room == null || room.reserve(eventBytes, stream);
+      return room == null || room.reserve(eventBytes, stream::ready);
     }
 
     @Override
     public void queued(long eventBytes) {
       if (room != null) {
-        room.queued(eventBytes);
+        room.queued();
       }
     }
 

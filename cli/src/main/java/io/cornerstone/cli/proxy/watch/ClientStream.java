@@ -4,13 +4,16 @@ import io.cornerstone.cli.proxy.upstream.Caller;
 import io.cornerstone.protocol.ResponseHeader;
 import io.cornerstone.protocol.WatchCreateRequest;
 import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.server.rpc.budget.EventRoom;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,11 +48,17 @@ final class ClientStream {
   long limit = NO_LIMIT;
 
   private final ServerCall<byte[], byte[]> call;
+  private final @Nullable EventRoom room = EventRoom.KEY.get();
+  private final Runnable onRoom;
   private long nextId;
   private boolean wantsRequest;
   private boolean hasEnded;
 
-  ClientStream(ServerCall<byte[], byte[]> call, Caller caller) {
+  /**
+   * @param onRoom is called on any thread when events that did not fit may be sent
+   */
+  ClientStream(ServerCall<byte[], byte[]> call, Caller caller, Consumer<ClientStream> onRoom) {
+    this.onRoom = () -> onRoom.accept(this);
     this.call = call;
     this.caller = caller;
   }
@@ -76,6 +85,25 @@ final class ClientStream {
   void send(byte[] response) {
     if (!hasEnded) {
       call.sendMessage(response);
+    }
+  }
+
+  /** Sends the fragments of a response, unless the memory for unsent responses is used up. */
+  boolean offer(Watcher watcher, List<byte[]> fragments) {
+    long bytes = 0;
+    for (byte[] fragment : fragments) {
+      bytes += fragment.length;
+    }
+    if (room != null && !room.reserve(bytes, onRoom)) {
+      return false;
+    }
+    try {
+      fragments.forEach(fragment -> send(watcher.addressed(fragment)));
+      return true;
+    } finally {
+      if (room != null) {
+        room.queued();
+      }
     }
   }
 

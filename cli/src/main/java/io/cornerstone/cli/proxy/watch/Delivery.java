@@ -216,16 +216,16 @@ final class Delivery {
     }
     watcher.next = Math.max(watcher.next, Math.min(watcher.start, feed.backlog.next()));
     while (watcher.next < feed.backlog.next()) {
-      if (watcher.next >= stream.limit || !stream.isReady()) {
+      if (watcher.next >= stream.limit || !stream.isReady() || !sendSlice(watcher, feed)) {
         stream.blocked.add(watcher);
         return;
       }
-      sendSlice(watcher, feed);
     }
     watcher.isBehind = false;
   }
 
-  private void sendSlice(Watcher watcher, Feed feed) {
+  /** Returns false if there is no room for it now. */
+  private boolean sendSlice(Watcher watcher, Feed feed) {
     ClientStream stream = watcher.stream;
     Backlog.Query query =
         new Backlog.Query(
@@ -237,11 +237,14 @@ final class Delivery {
       last = new Cached(feed, query, feed.backlog.read(query));
     }
     Backlog.Slice slice = last.slice;
+    if (!stream.offer(watcher, slice.fragments())) {
+      return false;
+    }
     counts.sharedEvents.add(feed.size() > 1 ? slice.events() : 0);
-    slice.fragments().forEach(fragment -> stream.send(watcher.addressed(fragment)));
     stream.reported = Math.max(stream.reported, slice.lastRevision());
     watcher.next = slice.next();
     watcher.isActive |= slice.events() > 0;
+    return true;
   }
 
   /**

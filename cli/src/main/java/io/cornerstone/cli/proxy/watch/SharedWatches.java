@@ -113,7 +113,7 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
 
   @Override
   public ServerCall.Listener<byte[]> startCall(ServerCall<byte[], byte[]> call, Metadata headers) {
-    ClientStream stream = new ClientStream(call, Caller.of(headers));
+    ClientStream stream = new ClientStream(call, Caller.of(headers), this::resume);
     call.setOnReadyThreshold(UNSENT_BYTES_MAX);
     call.sendHeaders(new Metadata());
     call.request(1);
@@ -130,11 +130,7 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
 
       @Override
       public void onReady() {
-        executor.execute(
-            () -> {
-              stream.resumeRequests();
-              delivery.resume(stream);
-            });
+        resume(stream);
       }
 
       @Override
@@ -147,6 +143,14 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
         onCancel(); // gRPC itself closes a call after an exception on its event loop.
       }
     };
+  }
+
+  private void resume(ClientStream stream) {
+    executor.execute(
+        () -> {
+          stream.resumeRequests();
+          delivery.resume(stream);
+        });
   }
 
   private void serve(ClientStream stream, WatchRequest request) {

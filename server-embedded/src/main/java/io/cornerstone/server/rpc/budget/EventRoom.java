@@ -1,15 +1,16 @@
 package io.cornerstone.server.rpc.budget;
 
-import io.cornerstone.server.watch.WatchStream;
 import io.grpc.Context;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Admits the large events of one watch stream to the {@link ResponseBudget}. One event for many
- * streams would otherwise exceed it before any client could read. Thread-safe.
+ * Admits the events of one watch stream: small ones to its {@link StreamBacklog} if they fit, and
+ * all others to the {@link ResponseBudget}. One event for many streams would otherwise exceed that
+ * before any client could read. Thread-safe.
  */
 public final class EventRoom {
   /** Set while a stream with a {@link ClientSocket} starts. */
@@ -18,11 +19,14 @@ public final class EventRoom {
   private static final long RETRY_MILLIS = 50;
 
   private final ResponseBudget budget;
+  private final StreamBacklog backlog;
   private final ClientSocket socket;
   private final Context call;
   private final AtomicBoolean isWaiting = new AtomicBoolean();
+  private final AtomicLong reservedBytes = new AtomicLong();
 
-  EventRoom(ResponseBudget budget, ClientSocket socket, Context call) {
+  EventRoom(ResponseBudget budget, StreamBacklog backlog, ClientSocket socket, Context call) {
+    this.backlog = backlog;
     this.budget = budget;
     this.socket = socket;
     this.call = call;
@@ -33,14 +37,18 @@ public final class EventRoom {
     return socket.channel().pipeline().get(BatchUnwrapper.class);
   }
 
-  /** Returns false if the events do not fit now, and tells the stream when they may. */
-  public boolean reserve(long bytes, WatchStream stream) {
-    if (bytes <= LargeResponses.SMALL_BYTES_MAX
-        || budget.reserveEvents(bytes * socket.expansion())) {
+  /** Returns false if the events do not fit now, and runs {@code onRoom} when they may. */
+  public boolean reserve(long bytes, Runnable onRoom) {
+    final long expanded = bytes * socket.expansion();
+    if (bytes <= LargeResponses.SMALL_BYTES_MAX && backlog.offer(expanded)) {
+      return true;
+    }
+    if (budget.reserveEvents(expanded)) {
+      reservedBytes.addAndGet(expanded);
       return true;
     }
     if (!isWaiting.getAndSet(true)) {
-      checkLater(stream);
+      checkLater(onRoom);
     }
     return false;
   }
@@ -48,21 +56,22 @@ public final class EventRoom {
   /**
    * Ends a reservation after the sender, which is ahead on the event loop, has claimed the room.
    */
-  public void queued(long bytes) {
-    if (bytes > LargeResponses.SMALL_BYTES_MAX) {
-      schedule(0, () -> budget.releaseEvents(bytes * socket.expansion()));
+  public void queued() {
+    if (reservedBytes.get() > 0) {
+      final long bytes = reservedBytes.getAndSet(0);
+      schedule(0, () -> budget.releaseEvents(bytes));
     }
   }
 
-  private void checkLater(WatchStream stream) {
+  private void checkLater(Runnable onRoom) {
     schedule(
         RETRY_MILLIS,
         () -> {
           if (budget.hasRoomForEvents()) {
             isWaiting.set(false);
-            stream.ready();
+            onRoom.run();
           } else if (!call.isCancelled()) {
-            checkLater(stream);
+            checkLater(onRoom);
           }
         });
   }

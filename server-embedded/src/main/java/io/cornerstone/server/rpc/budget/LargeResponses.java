@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps large responses within a {@link ResponseBudget}, so that clients that do not read cannot
  * exhaust the memory. Small unary responses count as large if their connection has a backlog, and
- * all such backlogs together exceed a quarter of the budget.
+ * all such backlogs together exceed a quarter of the budget. Small responses of a stream count as
+ * large if its {@link StreamBacklog} has no room for them.
  *
  * <p>The size of a response is known only after it is built. If the response of a read does not
  * fit, it is discarded, and the read runs a second time when there is room. This must be the
@@ -51,6 +52,7 @@ public final class LargeResponses implements ServerInterceptor {
   private final ResponseBudget budget;
   private final MemoryBudget memory;
   private final AtomicLong backlogBytes = new AtomicLong();
+  private final AtomicLong streamBytes = new AtomicLong();
   private final Object conversion = new Object(); // Large responses are converted one at a time.
 
   public LargeResponses(MemoryBudget memory) {
@@ -76,7 +78,9 @@ public final class LargeResponses implements ServerInterceptor {
       @Override
       public void onReady() {
         attempt.releaseIfSent();
-        super.onReady();
+        if (attempt.backlog == null || attempt.backlog.takeAwaited()) {
+          super.onReady();
+        }
       }
 
       @Override
@@ -115,6 +119,7 @@ public final class LargeResponses implements ServerInterceptor {
     private final ServerCallHandler<Q, R> handler;
     // The bytes of a small response, negated if they are part of a backlog; ENDED after the call.
     private final AtomicLong smallBytes = new AtomicLong();
+    private final @Nullable StreamBacklog backlog; // Null unless it is a stream on a socket.
     private @Nullable Q request;
     private long reservedBytes; // Positive in the second attempt of a read.
     private boolean isDiscarded; // Nothing may follow a discarded response.
@@ -124,16 +129,30 @@ public final class LargeResponses implements ServerInterceptor {
       super(call);
       this.headers = headers;
       this.handler = handler;
+      this.backlog =
+          isUnary() || call.getAttributes().get(ClientSocket.KEY) == null
+              ? null
+              : new StreamBacklog(streamBytes, budget, call::isReady);
     }
 
     ServerCall.Listener<Q> start() {
-      final ClientSocket socket = isUnary() ? null : getAttributes().get(ClientSocket.KEY);
-      if (socket == null) {
+      if (backlog == null) {
         return handler.startCall(this, headers);
       }
-      final EventRoom room = new EventRoom(budget, socket, context);
+      super.setOnReadyThreshold(StreamBacklog.DRAINED_BYTES);
+      final ClientSocket socket = Objects.requireNonNull(getAttributes().get(ClientSocket.KEY));
+      final EventRoom room = new EventRoom(budget, backlog, socket, context);
       return Callers.in(
           context.withValue(EventRoom.KEY, room), () -> handler.startCall(this, headers));
+    }
+
+    @Override
+    public void setOnReadyThreshold(int bytes) {
+      if (backlog == null) {
+        super.setOnReadyThreshold(bytes);
+      } else {
+        backlog.setThreshold(bytes);
+      }
     }
 
     @Override
@@ -150,8 +169,9 @@ public final class LargeResponses implements ServerInterceptor {
       }
       final int size = size(message);
       final ClientSocket socket = getAttributes().get(ClientSocket.KEY);
-      if (socket == null || (size <= SMALL_BYTES_MAX && admitSmall(socket, size))) {
+      if (socket == null || admitSmall(socket, size)) {
         super.sendMessage(message);
+        releaseIfSent();
       } else if (socket.expansion() > 1 && size > convertedBytesMax()) {
         refuseConversion();
       } else if (!reserve(socket, size)) {
@@ -167,10 +187,13 @@ public final class LargeResponses implements ServerInterceptor {
       }
     }
 
-    /** Flow control limits the small responses of a stream, but nothing limits unary calls. */
+    /** Returns false if the response needs a claim. */
     private boolean admitSmall(ClientSocket socket, int size) {
-      if (!isUnary() || reservedBytes > 0) {
-        return true;
+      if (backlog != null) {
+        return backlog.write(size, socket.expansion());
+      }
+      if (size > SMALL_BYTES_MAX || reservedBytes > 0) {
+        return size <= SMALL_BYTES_MAX;
       }
       final boolean isBacklog = socket.unsentBytes().get() > SMALL_BYTES_MAX;
       if (isBacklog && backlogBytes.get() > budget.bytesMax() / 4) {
@@ -184,6 +207,9 @@ public final class LargeResponses implements ServerInterceptor {
     }
 
     void releaseSmall() {
+      if (backlog != null) {
+        backlog.end();
+      }
       final long counted = smallBytes.getAndSet(ENDED);
       final ClientSocket socket = counted == 0 ? null : getAttributes().get(ClientSocket.KEY);
       if (socket != null && counted != ENDED) {
@@ -214,7 +240,7 @@ public final class LargeResponses implements ServerInterceptor {
 
     @Override
     public boolean isReady() {
-      return !isDiscarded && super.isReady();
+      return !isDiscarded && (backlog == null ? super.isReady() : backlog.isReady());
     }
 
     @Override
@@ -240,7 +266,8 @@ public final class LargeResponses implements ServerInterceptor {
     }
 
     private boolean reserve(ClientSocket socket, long size) {
-      final long bytes = Math.max(size * socket.expansion(), ResponseBudget.CALL_BYTES);
+      final int bytesMin = isUnary() ? ResponseBudget.CALL_BYTES : StreamBacklog.MESSAGE_BYTES;
+      final long bytes = Math.max(size * socket.expansion(), bytesMin);
       final ResponseBudget.Claim own = Objects.requireNonNullElseGet(claim, () -> open(socket));
       if (reservedBytes == 0
           && isUnary()
@@ -272,8 +299,12 @@ public final class LargeResponses implements ServerInterceptor {
     }
 
     private void releaseIfSent() {
+      if (backlog == null || !super.isReady()) {
+        return;
+      }
+      backlog.drained();
       final ResponseBudget.Claim own = claim;
-      if (own != null && !isUnary() && super.isReady()) {
+      if (own != null && own.holdsBytes()) {
         own.release();
       }
     }

@@ -207,6 +207,7 @@ public final class ResponseBudget {
     private final Connection connection;
     private final boolean usesShare;
     private long bytes;
+    private volatile boolean holdsBytes;
     private long sentSeconds;
     private long backlogBytes; // The most that has competed for the connection since then.
 
@@ -254,6 +255,11 @@ public final class ResponseBudget {
       return false;
     }
 
+    /** Needs no lock. */
+    boolean holdsBytes() {
+      return holdsBytes;
+    }
+
     /** Called when a read that has waited is answered. */
     void startClock() {
       synchronized (lock) {
@@ -299,6 +305,7 @@ public final class ResponseBudget {
       connection.bytes += usesShare ? unsent - bytes : 0;
       connection.allBytes += unsent - bytes;
       bytes = unsent;
+      holdsBytes = unsent > 0;
       sentSeconds = connection.seconds;
       backlogBytes = Math.max(bytes, connection.bytes);
     }

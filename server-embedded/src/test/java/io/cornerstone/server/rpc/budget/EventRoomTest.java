@@ -4,11 +4,9 @@ import static io.cornerstone.server.rpc.budget.ResponseBudgetTest.advanceSeconds
 import static io.cornerstone.server.rpc.budget.ResponseBudgetTest.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.protocol.WatchRequest;
-import io.cornerstone.server.watch.RangeGuard;
-import io.cornerstone.server.watch.WatchStream;
 import io.grpc.Context;
 import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class EventRoomTest {
@@ -17,7 +15,12 @@ class EventRoomTest {
   private final ResponseBudget budget = new ResponseBudget(() -> ALL);
   private final EmbeddedChannel client = connect();
   private final Context.CancellableContext call = Context.ROOT.withCancellation();
-  private final EventRoom room = new EventRoom(budget, new ClientSocket(client, 1), call);
+  private final EventRoom room =
+      new EventRoom(
+          budget,
+          new StreamBacklog(new AtomicLong(), budget, () -> true),
+          new ClientSocket(client, 1),
+          call);
   private final Stream stream = new Stream();
 
   @Test
@@ -30,7 +33,7 @@ class EventRoomTest {
     advanceSeconds(client, 2);
     assertThat(stream.wakeUps).isZero();
 
-    room.queued(ALL);
+    room.queued();
     advanceSeconds(client, 2);
 
     assertThat(stream.wakeUps).isEqualTo(1);
@@ -48,18 +51,12 @@ class EventRoomTest {
     assertThat(client.runScheduledPendingTasks()).isEqualTo(-1);
   }
 
-  private static final class Stream implements WatchStream {
+  private static final class Stream implements Runnable {
     private int wakeUps;
 
     @Override
-    public void request(WatchRequest request, RangeGuard guard) {}
-
-    @Override
-    public void ready() {
+    public void run() {
       wakeUps++;
     }
-
-    @Override
-    public void close() {}
   }
 }

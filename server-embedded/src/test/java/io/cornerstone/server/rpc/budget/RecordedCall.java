@@ -1,5 +1,6 @@
 package io.cornerstone.server.rpc.budget;
 
+import com.google.protobuf.MessageLite;
 import io.grpc.Attributes;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -12,6 +13,8 @@ final class RecordedCall<Q, R> extends ServerCall<Q, R> {
   private final MethodDescriptor<Q, R> method;
   private final ClientSocket socket;
   int responses;
+  long unsentBytes;
+  private int readyThreshold = 32 << 10;
   @Nullable Status status;
 
   RecordedCall(MethodDescriptor<Q, R> method, ClientSocket socket) {
@@ -28,6 +31,17 @@ final class RecordedCall<Q, R> extends ServerCall<Q, R> {
   @Override
   public void sendMessage(R message) {
     responses++;
+    unsentBytes += message instanceof MessageLite encoded ? encoded.getSerializedSize() : 0;
+  }
+
+  @Override
+  public void setOnReadyThreshold(int bytes) {
+    readyThreshold = bytes;
+  }
+
+  @Override
+  public boolean isReady() {
+    return unsentBytes < readyThreshold;
   }
 
   @Override
