@@ -43,12 +43,12 @@ public final class EventRoom {
     if (bytes <= LargeResponses.SMALL_BYTES_MAX && backlog.offer(expanded)) {
       return true;
     }
-    if (budget.reserveEvents(expanded)) {
+    if (budget.reserveEvents(socket.channel(), expanded)) {
       reservedBytes.addAndGet(expanded);
       return true;
     }
     if (!isWaiting.getAndSet(true)) {
-      checkLater(onRoom);
+      checkLater(expanded, onRoom);
     }
     return false;
   }
@@ -59,19 +59,19 @@ public final class EventRoom {
   public void queued() {
     if (reservedBytes.get() > 0) {
       final long bytes = reservedBytes.getAndSet(0);
-      schedule(0, () -> budget.releaseEvents(bytes));
+      schedule(0, () -> budget.releaseEvents(socket.channel(), bytes));
     }
   }
 
-  private void checkLater(Runnable onRoom) {
+  private void checkLater(long bytes, Runnable onRoom) {
     schedule(
         RETRY_MILLIS,
         () -> {
-          if (budget.hasRoomForEvents()) {
+          if (budget.hasRoomForEvents(socket.channel(), bytes)) {
             isWaiting.set(false);
             onRoom.run();
           } else if (!call.isCancelled()) {
-            checkLater(onRoom);
+            checkLater(bytes, onRoom);
           }
         });
   }

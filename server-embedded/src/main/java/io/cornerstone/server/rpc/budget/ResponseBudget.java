@@ -20,7 +20,8 @@ import java.util.function.LongSupplier;
  *
  * <ul>
  *   <li>A read waits while the budget is full, or while its connection has used up its share.
- *   <li>Watch events wait while the total is at least 1.5 times the budget.
+ *   <li>Watch events wait while the total is at least 1.5 times the budget. Those of a connection
+ *       with nothing unsent may fill it up to 1.75 times, so that stalled ones do not hold it up.
  *   <li>Other responses cannot wait. They are sent until the total reaches twice the budget; after
  *       that, their connection is closed instead.
  *   <li>While the budget is full, connections with an overdue response are closed.
@@ -58,6 +59,9 @@ public final class ResponseBudget {
   @GuardedBy("lock")
   private long queuedEventBytes; // Admitted, but not yet part of a claim.
 
+  @GuardedBy("lock")
+  private final Map<Channel, Long> queuedEvents = new HashMap<>(); // The same, by connection.
+
   /**
    * @param share the size of the budget, which may change
    */
@@ -94,24 +98,42 @@ public final class ResponseBudget {
   }
 
   /** The limit is above that of reads, so that these do not starve the watchers. */
-  boolean hasRoomForEvents() {
+  boolean hasRoomForEvents(Channel channel, long bytes) {
     synchronized (lock) {
-      return totalBytes + queuedEventBytes < bytesMax() + bytesMax() / 2;
+      final long used = totalBytes + queuedEventBytes;
+      final long bytesMax = bytesMax();
+      if (used < bytesMax + bytesMax / 2) {
+        return true;
+      }
+      final Connection connection = connections.get(channel);
+      return used + bytes <= 2 * bytesMax - bytesMax / 4
+          && (connection == null || connection.allBytes == 0)
+          && !queuedEvents.containsKey(channel);
     }
   }
 
   /** Keeps room for events until {@link #releaseEvents}. Returns false if there is none. */
-  boolean reserveEvents(long bytes) {
+  boolean reserveEvents(Channel channel, long bytes) {
     synchronized (lock) {
-      final boolean hasRoom = hasRoomForEvents();
-      queuedEventBytes += hasRoom ? bytes : 0;
+      final boolean hasRoom = hasRoomForEvents(channel, bytes);
+      if (hasRoom) {
+        countEvents(channel, bytes);
+      }
       return hasRoom;
     }
   }
 
-  void releaseEvents(long bytes) {
+  void releaseEvents(Channel channel, long bytes) {
     synchronized (lock) {
-      queuedEventBytes -= bytes;
+      countEvents(channel, -bytes);
+    }
+  }
+
+  @GuardedBy("lock")
+  private void countEvents(Channel channel, long bytes) {
+    queuedEventBytes += bytes;
+    if (queuedEvents.merge(channel, bytes, Long::sum) == 0) {
+      queuedEvents.remove(channel);
     }
   }
 

@@ -40,7 +40,7 @@ class StreamBacklogTest {
     assertThat(stalled.isOpen()).isTrue();
     Watch reader = new Watch(connect());
     for (int i = 0; i < 100; i++) {
-      assertThat(reader.offer(1000)).isTrue();
+      assertThat(reader.offer(i % 2 == 0 ? 1000 : 30_000)).isTrue();
       reader.read();
     }
   }
