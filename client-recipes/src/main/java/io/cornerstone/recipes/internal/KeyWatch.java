@@ -70,7 +70,7 @@ public final class KeyWatch implements Registration {
    * saves it.
    */
   public void start(Bytes key, long from, long calmRevisions) {
-    Watcher started = client.watch().key(key).listen(new Events(from));
+    Watcher started = client.watch().key(key).listen(new WatchRetry(client, new Events(from)));
     watcher.put(started::close);
     var unused =
         started

@@ -161,7 +161,7 @@ public final class RangeFollower implements Registration {
     }
     Slot own = new Slot(); // First: the watcher may be replaced at once.
     watcher.put(own);
-    Watcher started = client.watch().range(range).listen(events);
+    Watcher started = client.watch().range(range).listen(new WatchRetry(client, events));
     own.put(started::close);
     // If the watcher is refused, the read names the cause more exactly.
     var unused =

@@ -8,6 +8,7 @@ import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.KeyWatch;
 import io.cornerstone.recipes.internal.SerialExecutor;
+import io.cornerstone.recipes.internal.WatchRetry;
 import io.cornerstone.recipes.internal.contention.Acquirer;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
 import io.cornerstone.recipes.session.Session;
@@ -69,7 +70,7 @@ final class RoomWait {
             .range(layout.backlog())
             .withoutPuts()
             .from(revision + 1)
-            .listen(wait);
+            .listen(new WatchRetry(session.client(), wait));
     wait.parts.add(watcher::close);
   }
 

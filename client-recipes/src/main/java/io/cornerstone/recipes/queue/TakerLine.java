@@ -14,6 +14,7 @@ import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.internal.SerialExecutor;
+import io.cornerstone.recipes.internal.WatchRetry;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
@@ -103,7 +104,7 @@ final class TakerLine {
             .watch()
             .range(spec.layout().takeable())
             .from(entered.revision() + 1)
-            .listen(new Changes());
+            .listen(new WatchRetry(session.client(), new Changes()));
     listener.onTurn();
   }
 

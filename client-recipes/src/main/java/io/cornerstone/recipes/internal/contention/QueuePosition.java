@@ -16,6 +16,7 @@ import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.recipes.internal.KeyWatch;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
+import io.cornerstone.recipes.internal.WatchRetry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -335,7 +336,7 @@ final class QueuePosition {
 
     void start() {
       Watch watch = client.watch().range(rule.rivals()).withoutPuts();
-      watcher = (hasPrevKvs ? watch.withPrevKv() : watch).listen(this);
+      watcher = (hasPrevKvs ? watch.withPrevKv() : watch).listen(new WatchRetry(client, this));
       steps.whenDone(
           watcher.created(),
           revision -> {

@@ -1,0 +1,67 @@
+package io.cornerstone.recipes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.codec.Codec;
+import io.cornerstone.recipes.lock.Mutex;
+import io.cornerstone.recipes.queue.Delivery;
+import io.cornerstone.recipes.queue.WorkQueue;
+import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.session.SessionKeeper;
+import io.cornerstone.server.EmbeddedServer;
+import io.cornerstone.server.LimitConfig;
+import io.cornerstone.server.ServerConfig;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Another client has taken all the memory that the server has for watchers. */
+@Timeout(120)
+class RefusedWatchersTest {
+  private static final Duration TTL = Duration.ofMinutes(5);
+
+  @Test
+  void holdsStayAndWaitsEnd() throws Exception {
+    LimitConfig limits = LimitConfig.DEFAULT.withMemoryBudgetBytes(16 << 20);
+    try (EmbeddedServer server = EmbeddedServer.start(ServerConfig.DEFAULT.withLimits(limits));
+        Client client = server.newClient()) {
+      server.ready().get();
+      fillWatchers(client);
+      try (Session session = Session.open(client, TTL).get();
+          SessionKeeper keeper = SessionKeeper.start(client, TTL);
+          WorkQueue<Bytes> queue = new WorkQueue<>(keeper, "queue", Codec.BYTES)) {
+        CompletableFuture<Delivery<Bytes>> item = queue.take();
+        Hold first = new Mutex(session, "lock").acquire().get();
+        CompletableFuture<LossCause> lost = first.lost();
+        CompletableFuture<Hold> second = new Mutex(session, "lock").acquire();
+
+        Hold other = new Mutex(session, "other").acquire().get();
+        CompletableFuture<LossCause> deleted = other.lost();
+        client.kv().delete(other.key()).get();
+        assertThat(deleted.get()).isEqualTo(LossCause.KEY_DELETED);
+
+        assertThat(lost).isNotDone();
+        assertThat(first.release().get()).isEqualTo(ReleaseOutcome.RELEASED);
+        queue.put(Bytes.of("item")).get();
+        assertThat(second.get().isHeld()).isTrue();
+        assertThat(item.get().payload()).isEqualTo(Bytes.of("item"));
+      }
+    }
+  }
+
+  /** A watcher counts with its key, so a few long keys fill the share. */
+  private static void fillWatchers(Client client) throws InterruptedException {
+    for (int bytes = 1 << 18; bytes > 0; ) {
+      try {
+        client.watch().key("x".repeat(bytes)).listen(event -> {}).created().get();
+      } catch (ExecutionException refused) {
+        assertThat(refused.getCause()).hasMessageContaining("too many watchers");
+        bytes /= 4;
+      }
+    }
+  }
+}
