@@ -42,6 +42,14 @@ export function recipePage(context, section) {
   /** @param {Participant} one */
   const heldFor = (one) => (one.heldSince ? since(one.heldSince, context.now()) : timeline.heldAtLeast(one, context.now()));
 
+  /**
+   * Holders of a semaphore and readers hold side by side, so their tokens cannot fence.
+   * @param {string} kind
+   */
+  const tokenColumn = (kind) => (kind === 'lock' || kind === 'election'
+    ? { title: 'Fencing token', hint: 'Greater for each later holder' }
+    : { title: 'Token', hint: 'The position in the line; only that of a writer is a fencing token' });
+
   function participants() {
     const { participants: rows = [], kind = 'lock' } = recipe ?? {};
     return table(rows, ({ key, token }) => `${token} ${key}`, [
@@ -51,7 +59,7 @@ export function recipePage(context, section) {
       rows.some((one) => valueOf(one, kind)) && { title: words.value, cell: (one) => valueOf(one, kind) },
       { title: words.asked, hint: 'By the clock of its host', cell: ({ requestedAt }) => since(requestedAt, context.now(), ' ago') },
       hasHolders && { title: words.held, cell: (one) => one.role === 'holder' && heldFor(one) },
-      hasHolders && { title: 'Fencing token', hint: 'Greater for each later holder', cell: ({ token }) => h('span.mono', {}, token) },
+      hasHolders && { ...tokenColumn(kind), cell: ({ token }) => h('span.mono', {}, token) },
       hasHolders && { title: '', isRight: true, cell: action },
     ], words.none);
   }
