@@ -179,7 +179,8 @@ class ConsumerCostTest {
           }
           assertThat(bench.meter.walked).isLessThan(50 * 300);
           assertThat(bench.meter.bytes).isLessThan(50 * 300);
-          assertThat(bench.meter.requests).isEqualTo(50 * 3);
+          // A delivery that lasts 100 ms, as in a pause of the simulation, also reads its key.
+          assertThat(bench.meter.requests).isBetween(50L * 3, 50L * 3 + 2);
         });
   }
 
