@@ -18,6 +18,14 @@ const WORDS = {
 };
 
 /**
+ * Holders of a semaphore and readers hold side by side, so their tokens cannot fence.
+ * @param {string} kind
+ */
+const tokenColumn = (kind) => (kind === 'lock' || kind === 'election'
+  ? { title: 'Fencing token', hint: 'Greater for each later holder' }
+  : { title: 'Token', hint: 'The position in the line; only that of a writer is a fencing token' });
+
+/**
  * @param {import('../lib/live.js').Context} context
  * @param {keyof typeof WORDS} section
  * @returns {import('../lib/live.js').Page}
@@ -41,14 +49,6 @@ export function recipePage(context, section) {
 
   /** @param {Participant} one */
   const heldFor = (one) => (one.heldSince ? since(one.heldSince, context.now()) : timeline.heldAtLeast(one, context.now()));
-
-  /**
-   * Holders of a semaphore and readers hold side by side, so their tokens cannot fence.
-   * @param {string} kind
-   */
-  const tokenColumn = (kind) => (kind === 'lock' || kind === 'election'
-    ? { title: 'Fencing token', hint: 'Greater for each later holder' }
-    : { title: 'Token', hint: 'The position in the line; only that of a writer is a fencing token' });
 
   function participants() {
     const { participants: rows = [], kind = 'lock' } = recipe ?? {};
