@@ -34,6 +34,12 @@ public final class ClientMemory {
   private final AtomicLong heldBytes = new AtomicLong();
   private final RefusalLog refusals;
 
+  /**
+   * The highest limit under which clients have borrowed what they still hold. A growing index
+   * cannot take that back, so the uses above the watchers keep their levels of it.
+   */
+  private final AtomicLong grantedBytes = new AtomicLong();
+
   ClientMemory(MemoryBudget memory, long shareBytes) {
     this.memory = memory;
     this.shareBytes = shareBytes;
@@ -43,7 +49,11 @@ public final class ClientMemory {
   /** Returns false, and reserves nothing, if the bytes do not fit. */
   public boolean tryReserve(Use use, long bytes) {
     final long held = heldBytes.addAndGet(bytes);
-    if (held <= shareBytes / SIXTEENTHS * use.level || held <= bytesMax(use)) {
+    if (held <= shareBytes / SIXTEENTHS * use.level) {
+      return true;
+    }
+    if (held <= bytesMax(use)) {
+      grantedBytes.accumulateAndGet(memory.clientBytes(), Math::max);
       return true;
     }
     heldBytes.addAndGet(-bytes);
@@ -57,7 +67,10 @@ public final class ClientMemory {
   }
 
   public void release(long bytes) {
-    heldBytes.addAndGet(-bytes);
+    final long held = heldBytes.addAndGet(-bytes);
+    if (grantedBytes.get() > 0 && held <= shareBytes / SIXTEENTHS * Use.WATCHER.level) {
+      grantedBytes.set(0);
+    }
   }
 
   public long heldBytes() {
@@ -66,7 +79,8 @@ public final class ClientMemory {
 
   /** The total of all uses up to which this one is admitted. */
   public long bytesMax(Use use) {
-    return memory.clientBytes() / SIXTEENTHS * use.level;
+    final long granted = use == Use.WATCHER ? 0 : grantedBytes.get();
+    return Math.max(memory.clientBytes(), granted) / SIXTEENTHS * use.level;
   }
 
   /** The message for a client. Our client recognizes the part before the second colon. */

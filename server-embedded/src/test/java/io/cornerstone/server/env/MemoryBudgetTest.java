@@ -67,6 +67,19 @@ class MemoryBudgetTest {
     }
   }
 
+  @Test
+  void aGrowingIndexLeavesCallsTheirRoomAboveTheWatchers() {
+    final MemoryBudget memory = new MemoryBudget(512L << 20);
+    final ClientMemory clients = memory.clients();
+    final long watchers = clients.bytesMax(ClientMemory.Use.WATCHER);
+    assertThat(clients.tryReserve(ClientMemory.Use.WATCHER, watchers)).isTrue();
+    memory.lendTo(() -> 250L << 20);
+    assertThat(clients.tryReserve(ClientMemory.Use.STREAM, 4096)).isTrue();
+    assertThat(clients.tryReserve(ClientMemory.Use.CALL, 4096)).isTrue();
+    clients.release(watchers);
+    assertThat(clients.bytesMax(ClientMemory.Use.CALL)).isEqualTo(128L << 20);
+  }
+
   private static long others(MemoryBudget memory) {
     return memory.responseBytes()
         + memory.requestBytes()
