@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.watch.Watch;
 import io.cornerstone.recipes.lock.Mutex;
 import io.cornerstone.recipes.queue.Delivery;
+import io.cornerstone.recipes.queue.ItemOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionKeeper;
@@ -14,8 +16,10 @@ import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.LimitConfig;
 import io.cornerstone.server.ServerConfig;
 import java.time.Duration;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -23,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class RefusedWatchersTest {
   private static final Duration TTL = Duration.ofMinutes(5);
+  private static final String LINE = "queue/waiting/takers/";
 
   @Test
   void holdsStayAndWaitsEnd() throws Exception {
@@ -49,6 +54,31 @@ class RefusedWatchersTest {
         queue.put(Bytes.of("item")).get();
         assertThat(second.get().isHeld()).isTrue();
         assertThat(item.get().payload()).isEqualTo(Bytes.of("item"));
+      }
+    }
+  }
+
+  @Test
+  void aWaitingConsumerJoinsTheLineOnce() throws Exception {
+    LimitConfig limits = LimitConfig.DEFAULT.withMemoryBudgetBytes(16 << 20);
+    try (EmbeddedServer server = EmbeddedServer.start(ServerConfig.DEFAULT.withLimits(limits));
+        Client client = server.newClient()) {
+      server.ready().get();
+      BlockingQueue<String> written = new LinkedBlockingQueue<>();
+      Watch line = client.watch().prefix(LINE).withoutDeletes();
+      line.listen(event -> written.add(event.key().utf8())).created().get();
+      fillWatchers(client);
+      try (SessionKeeper keeper = SessionKeeper.start(client, TTL);
+          WorkQueue<Bytes> queue = new WorkQueue<>(keeper, "queue", Codec.BYTES)) {
+        CompletableFuture<Delivery<Bytes>> item = queue.take();
+        assertThat(written.take()).startsWith(LINE);
+
+        // The item is due only after the consumer has polled.
+        queue.put(Bytes.of("item"), ItemOptions.DEFAULT.withDelay(Duration.ofMillis(1500))).get();
+        assertThat(item.get().payload()).isEqualTo(Bytes.of("item"));
+
+        client.kv().put(LINE + "end", "").get();
+        assertThat(written.take()).isEqualTo(LINE + "end");
       }
     }
   }

@@ -114,7 +114,7 @@ public final class RangeFollower implements Registration {
    * is closed. Completing the future otherwise, for example by a timeout, ends the wait.
    *
    * <p>The condition is checked for the initial keys and then after each revision. A state can only
-   * be missed because of a compaction.
+   * be missed because of a compaction, or while the server has no room for the watcher.
    */
   public static CompletableFuture<Void> await(
       Client client, KeyRange range, Predicate<? super Map<Bytes, KeyValue>> condition) {

@@ -7,13 +7,20 @@ import io.cornerstone.client.watch.WatchListener;
 import java.time.Duration;
 
 /**
- * Makes a recipe poll while a server has no room for its watcher. The refusal reaches the recipe
- * after a pause, as a gap in the events, so that it reads and watches again. Other clients could
- * otherwise end its holds and waits by opening many watchers.
+ * Makes a recipe poll while a server has no room for its watcher. Other clients could otherwise end
+ * its holds and waits by opening many watchers.
+ *
+ * @param poll reads and watches again; runs on the callback executor, a pause after the refusal
  */
-public record WatchRetry(Client client, WatchListener recipe) implements WatchListener {
+public record WatchRetry(Client client, WatchListener recipe, Runnable poll)
+    implements WatchListener {
   private static final String NO_ROOM = "etcdserver: too many watchers";
   private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  /** Reports the refusal as a gap in the events, after which the recipe reads and watches again. */
+  public WatchRetry(Client client, WatchListener recipe) {
+    this(client, recipe, () -> recipe.onClosed(new WatchEnd.Compacted(0, 0)));
+  }
 
   @Override
   public void onEvents(WatchBatch batch) {
@@ -33,8 +40,7 @@ public record WatchRetry(Client client, WatchListener recipe) implements WatchLi
   @Override
   public void onClosed(WatchEnd end) {
     if (end instanceof WatchEnd.Refused refused && refused.reason().startsWith(NO_ROOM)) {
-      Delays.after(PAUSE, client.callbackExecutor())
-          .execute(() -> recipe.onClosed(new WatchEnd.Compacted(0, 0)));
+      Delays.after(PAUSE, client.callbackExecutor()).execute(poll);
     } else {
       recipe.onClosed(end);
     }

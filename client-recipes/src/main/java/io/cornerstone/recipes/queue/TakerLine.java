@@ -1,7 +1,7 @@
 package io.cornerstone.recipes.queue;
 
 import io.cornerstone.client.Bytes;
-import io.cornerstone.client.EtcdException;
+import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.GetOptions;
@@ -12,7 +12,7 @@ import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
-import io.cornerstone.protocol.StatusCode;
+import io.cornerstone.recipes.internal.KeyWatch;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.WatchRetry;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
@@ -49,6 +49,7 @@ final class TakerLine {
 
   private State state = State.JOINING;
   private Arrivals arrivals;
+  private long seenRevision; // All events up to this revision have arrived.
   private @Nullable Watcher watcher;
   private @Nullable Registration sessionEnd;
   private @Nullable Registration timer;
@@ -98,14 +99,29 @@ final class TakerLine {
     state = State.TAKING;
     arrivals = new Arrivals(spec.layout(), entered.succeeded() ? entered.get(0).count() : 0);
     sessionEnd = session.onEnded(last -> owner.execute(() -> broken(null)));
+    seenRevision = entered.revision();
+    watch();
+    listener.onTurn();
+  }
+
+  private void watch() {
+    Client client = session.client();
     watcher =
-        session
-            .client()
+        client
             .watch()
             .range(spec.layout().takeable())
-            .from(entered.revision() + 1)
-            .listen(new WatchRetry(session.client(), new Changes()));
-    listener.onTurn();
+            .from(seenRevision + 1)
+            .listen(new WatchRetry(client, new Changes(), () -> owner.execute(this::poll)));
+  }
+
+  /** The watcher was refused. The consumer keeps its key, so that polling writes nothing. */
+  private void poll() {
+    if (state != State.LEFT) {
+      watch();
+    }
+    if (state == State.WAITING) {
+      listener.onTurn();
+    }
   }
 
   /** The consumer is about to read the queue, and will see all changes that have arrived. */
@@ -126,6 +142,9 @@ final class TakerLine {
   }
 
   private void changed(List<WatchEvent> events) {
+    if (!events.isEmpty()) {
+      seenRevision = events.get(events.size() - 1).modRevision();
+    }
     arrivals.lineChanged(events);
     if (state == State.TAKING) {
       unseen.addAll(events);
@@ -190,12 +209,7 @@ final class TakerLine {
 
     @Override
     public void onClosed(WatchEnd end) {
-      EtcdException failure =
-          end instanceof WatchEnd.Refused refused && !refused.isHistoryChange()
-              ? new EtcdException(
-                  StatusCode.FAILED_PRECONDITION, refused.error().orElse(null), refused.reason())
-              : null;
-      owner.execute(() -> broken(failure));
+      owner.execute(() -> broken(KeyWatch.refusal(end).orElse(null)));
     }
   }
 }
