@@ -146,7 +146,24 @@ public final class MemoryBudget {
 
   /** The most that the key index with its revisions, and the leases, may use now. */
   public long indexBytes() {
-    return indexShareBytes() - Math.max(0, clients.heldBytes() - clientShareBytes);
+    return indexShareBytes() - lentToClientsBytes();
+  }
+
+  /** Names the limit that the index has reached, and the remedies, for a message. */
+  public String describeFullIndex() {
+    final long lent = lentToClientsBytes();
+    final String limit =
+        "keys, revisions and leases have reached " + describe(indexShareBytes() - lent, "them");
+    return lent == 0
+        ? limit + "; delete and compact, or raise the budget"
+        : limit
+            + ", since watchers, calls and connections have borrowed "
+            + lent
+            + " bytes; close some of those, delete and compact, or raise the budget";
+  }
+
+  private long lentToClientsBytes() {
+    return Math.max(0, clients.heldBytes() - clientShareBytes);
   }
 
   private long indexShareBytes() {

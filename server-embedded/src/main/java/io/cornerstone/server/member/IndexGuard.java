@@ -85,9 +85,7 @@ final class IndexGuard {
   }
 
   private CompletableFuture<Void> raise() {
-    log.warn(
-        "raising NOSPACE: keys, revisions and leases have reached {}; delete and compact, or raise the budget",
-        memory.describe(memory.indexBytes(), "them"));
+    log.warn("raising NOSPACE: {}", memory.describeFullIndex());
     final AlarmRequest request =
         AlarmRequest.newBuilder()
             .setAction(AlarmRequest.AlarmAction.ACTIVATE)

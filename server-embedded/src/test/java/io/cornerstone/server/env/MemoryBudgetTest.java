@@ -80,6 +80,20 @@ class MemoryBudgetTest {
     assertThat(clients.bytesMax(ClientMemory.Use.CALL)).isEqualTo(128L << 20);
   }
 
+  @Test
+  void theMessageOfAFullIndexNamesWhatClientsHaveBorrowed() {
+    final MemoryBudget memory = new MemoryBudget(512L << 20);
+    memory.clients().reserve(128L << 20);
+    assertThat(memory.describeFullIndex())
+        .contains(memory.indexBytes() + " bytes", "delete and compact")
+        .doesNotContain("watchers");
+
+    memory.clients().reserve(1000);
+    assertThat(memory.describeFullIndex())
+        .contains(
+            memory.indexBytes() + " bytes", "watchers, calls and connections have borrowed 1000 ");
+  }
+
   private static long others(MemoryBudget memory) {
     return memory.responseBytes()
         + memory.requestBytes()

@@ -111,10 +111,7 @@ public final class AdmissionCheck {
       throw new RefusedException(EtcdError.NO_SPACE);
     }
     if (isIndexFull()) {
-      MemoryBudget memory = member.limits().memory();
-      log.warn(
-          "raising NOSPACE: keys, revisions and leases have reached {}; delete and compact, or raise the budget",
-          memory.describe(memory.indexBytes(), "them"));
+      log.warn("raising NOSPACE: {}", member.limits().memory().describeFullIndex());
     }
     AlarmRequest request =
         AlarmRequest.newBuilder()
