@@ -5,6 +5,7 @@ import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelFutureListener;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
+import io.grpc.netty.shaded.io.netty.channel.WriteBufferWaterMark;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultHttpContent;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultHttpResponse;
@@ -40,6 +41,7 @@ public final class Exchange {
   private final QueryStringDecoder uri;
   private final HttpHeaders extraHeaders;
   private final Runnable onEnd;
+  private final WriteBufferWaterMark connectionMarks;
   private Runnable onClosed = () -> {};
   private Runnable onWritable = () -> {};
   private boolean hasBegun;
@@ -61,6 +63,7 @@ public final class Exchange {
     this.uri = new QueryStringDecoder(request.uri());
     this.extraHeaders = extraHeaders;
     this.onEnd = onEnd;
+    this.connectionMarks = context.channel().config().getWriteBufferWaterMark();
     this.closesConnection = !HttpUtil.isKeepAlive(request);
   }
 
@@ -124,6 +127,11 @@ public final class Exchange {
 
   boolean isWritable() {
     return context.channel().isWritable();
+  }
+
+  /** Sets how many unsent bytes keep the connection writable, until this response is complete. */
+  void limitUnsent(int bytes) {
+    channel().config().setWriteBufferWaterMark(new WriteBufferWaterMark(bytes, 2 * bytes));
   }
 
   /** Sets the callback for a connection that closes before the response is complete. */
@@ -270,6 +278,7 @@ public final class Exchange {
     if (closesConnection) {
       context.writeAndFlush(last).addListener(close);
     } else {
+      channel().config().setWriteBufferWaterMark(connectionMarks);
       context.writeAndFlush(last);
       onEnd.run();
     }

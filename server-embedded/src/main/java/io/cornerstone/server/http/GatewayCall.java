@@ -12,7 +12,6 @@ import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
-import io.grpc.netty.shaded.io.netty.channel.WriteBufferWaterMark;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Objects;
@@ -256,7 +255,7 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> implements RequestBody {
   @Override
   public void setOnReadyThreshold(int bytes) {
     queuedCharsMax = bytes;
-    exchange.channel().config().setWriteBufferWaterMark(new WriteBufferWaterMark(bytes, 2 * bytes));
+    exchange.limitUnsent(bytes);
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.cornerstone.server.env.MemoryBudget;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
+import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpServerCodec;
@@ -121,6 +122,19 @@ class GatewayCallTest {
 
     assertThat(isBodyComplete).isTrue();
     assertThat(Objects.requireNonNull(call).isCancelled()).isFalse();
+  }
+
+  @Test
+  void theThresholdOfAStreamEndsWithIt() {
+    final int before = channel.config().getWriteBufferHighWaterMark();
+    send("POST /stream HTTP/1.1\r\nContent-Length: 2\r\n\r\n{}");
+    Objects.requireNonNull(call).setOnReadyThreshold(100);
+    assertThat(channel.config().getWriteBufferHighWaterMark()).isEqualTo(200);
+
+    call.close(Status.OK, new Metadata());
+    channel.runPendingTasks();
+
+    assertThat(channel.config().getWriteBufferHighWaterMark()).isEqualTo(before);
   }
 
   private void request(int messages) {
