@@ -9,7 +9,8 @@ import java.util.List;
  * A server program that takes etcd's flags.
  *
  * @param label name of the server in test names and messages
- * @param command the program and the arguments before the flags
+ * @param command the program and the arguments before the flags. The server runs in a directory of
+ *     its own, so paths in the arguments must be absolute; that of the program may be relative
  * @param hasTls whether the server uses TLS, for clients and for other members
  */
 public record ServerBinary(String label, List<String> command, boolean hasTls) {
@@ -45,7 +46,7 @@ public record ServerBinary(String label, List<String> command, boolean hasTls) {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(JVM_FLAGS);
     command.add("-jar");
-    command.add(jar.toString());
+    command.add(jar.toAbsolutePath().toString());
     return new ServerBinary("cornerstone", command);
   }
 

@@ -155,7 +155,7 @@ public final class ServerProcess implements AutoCloseable {
     }
     outputStart = files.outputSize();
     ProcessBuilder builder =
-        new ProcessBuilder(binary.with(flagsNow))
+        new ProcessBuilder(withAbsoluteProgram(binary.with(flagsNow)))
             .directory(files.directory().toFile())
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(files.outputFile().toFile()));
@@ -169,6 +169,16 @@ public final class ServerProcess implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** A name without a directory stays, since the system searches the PATH for it. */
+  private static List<String> withAbsoluteProgram(List<String> command) {
+    List<String> result = new ArrayList<>(command);
+    Path program = Path.of(command.get(0));
+    if (program.getParent() != null) {
+      result.set(0, program.toAbsolutePath().toString());
+    }
+    return result;
   }
 
   /**

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.testkit.host.HostSystem;
 import io.cornerstone.testkit.host.MemberAddress;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +28,21 @@ class ServerProcessTest {
     assertThat(Thread.interrupted()).isTrue();
     assertThat(server.isAlive()).isFalse();
     assertThat(server.dataDir().getParent()).doesNotExist();
+  }
+
+  /** The process runs in a directory of its own. */
+  @Test
+  void relativePathsStartAtTheDirectoryOfTheTest() throws IOException {
+    Path program = Files.createTempDirectory(Path.of("target"), "relative").resolve("sh");
+    Files.createSymbolicLink(program, Path.of("/bin/sh"));
+    ServerBinary binary = new ServerBinary("relative", List.of(program.toString(), "-c", "exit 7"));
+    try (ServerProcess server =
+        new ServerProcess(binary, MemberAddress.free("m1"), "m1=http://a:1", List.of())) {
+      server.launch();
+      assertThat(server.awaitExit()).isEqualTo(7);
+    }
+    assertThat(ServerBinary.jar(Path.of("server.jar")).command())
+        .endsWith(Path.of("server.jar").toAbsolutePath().toString());
   }
 
   /** Otherwise the next test would find a suspended member. */
