@@ -1,5 +1,7 @@
 package io.cornerstone.manual;
 
+import io.cornerstone.recipes.sync.Barrier;
+import io.cornerstone.recipes.sync.CountDown;
 import io.cornerstone.recipes.sync.DoubleBarrier;
 
 /** The code of {@code docs/recipes/barriers.md}. */
@@ -10,5 +12,18 @@ abstract class BarriersPage extends Surroundings {
     step.enter().join();
     compute();
     step.leave().join();
+  }
+
+  void barrierAndCountDown() throws Exception {
+    Barrier migration = new Barrier(client, "barriers/migration");
+    migration.raise(session).join(); // Falls if this process dies.
+    compute();
+    migration.lower().join();
+    migration.await().join(); // In the other processes.
+
+    CountDown parts = new CountDown(client, "barriers/parts");
+    parts.start(1).join();
+    parts.countDown().join(); // In the process that has finished a part.
+    parts.await().join();
   }
 }

@@ -1,7 +1,10 @@
 package io.cornerstone.manual;
 
+import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.sync.Counter;
+import io.cornerstone.recipes.sync.IdGenerator;
 import io.cornerstone.recipes.sync.ShardedCounter;
+import io.cornerstone.recipes.sync.SharedValue;
 
 /** The code of {@code docs/recipes/counters.md}. */
 @SuppressWarnings("UnusedVariable")
@@ -10,5 +13,13 @@ abstract class CountersPage extends Surroundings {
     long visits = new Counter(client, "counters/visits").increment().join();
     ShardedCounter orders = new ShardedCounter(client, "counters/orders", 16);
     long number = orders.increment().join();
+  }
+
+  void idsAndValues() throws Exception {
+    IdGenerator invoices = new IdGenerator(client, "ids/invoices", 100); // Blocks of 100.
+    use(invoices.next().join());
+
+    SharedValue<Long> peak = new SharedValue<>(client, "values/peak", Codec.DECIMAL);
+    long highest = peak.update(old -> Math.max(old.orElse(0L), 42)).join();
   }
 }

@@ -4,6 +4,12 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.discovery.Balancer;
 import io.cornerstone.recipes.discovery.Service;
 import io.cornerstone.recipes.discovery.ServiceView;
+import io.cornerstone.recipes.grpc.Endpoint;
+import io.cornerstone.recipes.grpc.ServiceNameResolverProvider;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import io.grpc.NameResolverRegistry;
 
 /** The code of {@code docs/recipes/discovery.md}. */
 @SuppressWarnings("UnusedVariable")
@@ -13,5 +19,16 @@ abstract class DiscoveryPage extends Surroundings {
     orders.register(sessions, "10.0.0.7:8080");
     ServiceView<String> view = orders.discover().ready().join();
     String address = view.choose(Balancer.sticky(userId)).orElseThrow();
+  }
+
+  void grpcChannel() throws Exception {
+    new Service<>(client, "services/billing", Endpoint.CODEC)
+        .register(sessions, Endpoint.of("10.0.0.7:9090"));
+
+    NameResolverRegistry.getDefaultRegistry().register(new ServiceNameResolverProvider(client));
+    ManagedChannel billing =
+        Grpc.newChannelBuilder("etcd:///services/billing", InsecureChannelCredentials.create())
+            .defaultLoadBalancingPolicy("round_robin")
+            .build();
   }
 }

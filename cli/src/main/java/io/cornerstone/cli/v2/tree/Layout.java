@@ -9,7 +9,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The v3 keys and values that hold the tree; {@code docs/v2-api.md} describes the format.
+ * The v3 keys and values that hold the tree; {@code docs/internals/store-format.md} has the format.
  *
  * <p>The key of a node has a second slash before its last name. The children of {@code /a} are
  * therefore the range {@code /a//}, and all its descendants are the range {@code /a/}: a listing
