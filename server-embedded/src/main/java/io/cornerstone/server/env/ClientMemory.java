@@ -35,10 +35,10 @@ public final class ClientMemory {
   private final RefusalLog refusals;
 
   /**
-   * The highest limit under which clients have borrowed what they still hold. A growing index
-   * cannot take that back, so the uses above the watchers keep their levels of it.
+   * How far a use was admitted beyond its level of the share, while clients still hold that. A
+   * growing index cannot take it back, so the levels above the watchers rise by as much.
    */
-  private final AtomicLong grantedBytes = new AtomicLong();
+  private final AtomicLong borrowedBytes = new AtomicLong();
 
   ClientMemory(MemoryBudget memory, long shareBytes) {
     this.memory = memory;
@@ -49,11 +49,11 @@ public final class ClientMemory {
   /** Returns false, and reserves nothing, if the bytes do not fit. */
   public boolean tryReserve(Use use, long bytes) {
     final long held = heldBytes.addAndGet(bytes);
-    if (held <= shareBytes / SIXTEENTHS * use.level) {
+    if (held <= level(use)) {
       return true;
     }
     if (held <= bytesMax(use)) {
-      grantedBytes.accumulateAndGet(memory.clientBytes(), Math::max);
+      borrowedBytes.accumulateAndGet(held - level(use), Math::max);
       return true;
     }
     heldBytes.addAndGet(-bytes);
@@ -68,8 +68,8 @@ public final class ClientMemory {
 
   public void release(long bytes) {
     final long held = heldBytes.addAndGet(-bytes);
-    if (grantedBytes.get() > 0 && held <= shareBytes / SIXTEENTHS * Use.WATCHER.level) {
-      grantedBytes.set(0);
+    if (borrowedBytes.get() > 0) {
+      borrowedBytes.accumulateAndGet(Math.max(0, held - level(Use.WATCHER)), Math::min);
     }
   }
 
@@ -79,8 +79,17 @@ public final class ClientMemory {
 
   /** The total of all uses up to which this one is admitted. */
   public long bytesMax(Use use) {
-    final long granted = use == Use.WATCHER ? 0 : grantedBytes.get();
-    return Math.max(memory.clientBytes(), granted) / SIXTEENTHS * use.level;
+    final long borrowed = use == Use.WATCHER ? 0 : borrowedBytes.get();
+    return Math.max(memory.clientBytes() / SIXTEENTHS * use.level, level(use) + borrowed);
+  }
+
+  /** What the index must leave to clients beyond their share. */
+  long borrowedBytes() {
+    return Math.max(borrowedBytes.get(), heldBytes.get() - shareBytes);
+  }
+
+  private long level(Use use) {
+    return shareBytes / SIXTEENTHS * use.level;
   }
 
   /** The message for a client. Our client recognizes the part before the second colon. */

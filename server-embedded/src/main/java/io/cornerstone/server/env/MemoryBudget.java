@@ -94,7 +94,7 @@ public final class MemoryBudget {
     return clients;
   }
 
-  /** The most that clients may hold now. Beyond their share, they let the index double. */
+  /** The most that clients may take now. Beyond their share, they let the index double. */
   long clientBytes() {
     final long spare = indexShareBytes() - 2 * indexUse.getAsLong();
     return Math.max(
@@ -146,12 +146,12 @@ public final class MemoryBudget {
 
   /** The most that the key index with its revisions, and the leases, may use now. */
   public long indexBytes() {
-    return indexShareBytes() - lentToClientsBytes();
+    return indexShareBytes() - clients.borrowedBytes();
   }
 
   /** Names the limit that the index has reached, and the remedies, for a message. */
   public String describeFullIndex() {
-    final long lent = lentToClientsBytes();
+    final long lent = clients.borrowedBytes();
     final String limit =
         "keys, revisions and leases have reached " + describe(indexShareBytes() - lent, "them");
     return lent == 0
@@ -160,10 +160,6 @@ public final class MemoryBudget {
             + ", since watchers, calls and connections have borrowed "
             + lent
             + " bytes; close some of those, delete and compact, or raise the budget";
-  }
-
-  private long lentToClientsBytes() {
-    return Math.max(0, clients.heldBytes() - clientShareBytes);
   }
 
   private long indexShareBytes() {

@@ -81,6 +81,23 @@ class MemoryBudgetTest {
   }
 
   @Test
+  void besideAFullIndexClientsGetNoMoreThanTheyHaveBorrowed() {
+    for (long borrowed = 1; borrowed < 100L << 20; borrowed *= 8) {
+      final MemoryBudget memory = new MemoryBudget(512L << 20);
+      final ClientMemory clients = memory.clients();
+      final long limitOfIndex = memory.indexBytes();
+      assertThat(clients.tryReserve(ClientMemory.Use.WATCHER, (96L << 20) + borrowed)).isTrue();
+      final long index = memory.indexBytes();
+      memory.lendTo(() -> index);
+
+      assertThat(index).isEqualTo(limitOfIndex - borrowed);
+      assertThat(clients.bytesMax(ClientMemory.Use.CALL)).isEqualTo((128L << 20) + borrowed);
+      clients.release(1);
+      assertThat(clients.bytesMax(ClientMemory.Use.CALL)).isEqualTo((128L << 20) + borrowed - 1);
+    }
+  }
+
+  @Test
   void theMessageOfAFullIndexNamesWhatClientsHaveBorrowed() {
     final MemoryBudget memory = new MemoryBudget(512L << 20);
     memory.clients().reserve(128L << 20);
