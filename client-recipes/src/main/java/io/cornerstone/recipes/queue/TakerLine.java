@@ -35,6 +35,8 @@ final class TakerLine {
   private static final Duration PATIENCE = Duration.ofMillis(200);
   private static final Duration PATIENCE_PER_RANK = Duration.ofMillis(50);
 
+  private static final long REPLAYED_REVISIONS_MAX = 1000;
+
   /** A timer is renewed after this time at the latest. */
   private static final long DUE_MILLIS_MAX = Duration.ofDays(1).toMillis();
 
@@ -50,6 +52,7 @@ final class TakerLine {
   private State state = State.JOINING;
   private Arrivals arrivals;
   private long seenRevision; // All events up to this revision have arrived.
+  private long readRevision; // Of the last read that found no free item.
   private @Nullable Watcher watcher;
   private @Nullable Registration sessionEnd;
   private @Nullable Registration timer;
@@ -114,11 +117,16 @@ final class TakerLine {
             .listen(new WatchRetry(client, new Changes(), () -> owner.execute(this::poll)));
   }
 
-  /** The watcher was refused. The consumer keeps its key, so that polling writes nothing. */
+  /**
+   * The watcher was refused. The consumer keeps its key, so that polling writes nothing, unless the
+   * next watcher would have to replay a long history.
+   */
   private void poll() {
-    if (state != State.LEFT) {
-      watch();
+    if (state == State.LEFT || readRevision - seenRevision > REPLAYED_REVISIONS_MAX) {
+      broken(null);
+      return;
     }
+    watch();
     if (state == State.WAITING) {
       listener.onTurn();
     }
@@ -134,6 +142,7 @@ final class TakerLine {
   /** Waits for a turn after a read that found no free item. */
   void await(ClaimResult.Empty<?> read) {
     state = State.WAITING;
+    readRevision = read.revision();
     freeSinceMillis = Arrivals.NEVER;
     arrivals.reset(read);
     arrivals.itemsChanged(unseen);
