@@ -91,10 +91,11 @@ final class Additions {
     try {
       Bytes key = layout.choose(read);
       KeyValue kv = read.kvs().stream().filter(one -> one.key().equals(key)).findAny().orElse(null);
+      StoredNumber number = new StoredNumber(key.utf8());
       cell =
           kv == null
               ? new Cell(key, 0, Bytes.EMPTY, 0)
-              : new Cell(key, kv.modRevision(), kv.value(), Codec.DECIMAL.decode(kv.value()));
+              : new Cell(key, kv.modRevision(), kv.value(), number.decode(kv.value()));
     } catch (RuntimeException e) {
       fail(waiting.size(), e);
       return;

@@ -39,7 +39,7 @@ public final class CountDown {
   public CountDown(Client client, String name) {
     this.client = requireNonNull(client, "client");
     this.key = Bytes.of(Names.requireName(name));
-    this.value = new SharedValue<>(client, name, Codec.DECIMAL);
+    this.value = new SharedValue<>(client, name, new StoredNumber(name));
   }
 
   /**

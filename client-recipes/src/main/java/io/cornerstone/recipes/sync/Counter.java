@@ -3,7 +3,6 @@ package io.cornerstone.recipes.sync;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
-import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.TxnResult;
@@ -47,7 +46,7 @@ public final class Counter {
    * @param name the key that holds the number; not empty
    */
   public Counter(Client client, String name) {
-    this.value = new SharedValue<>(client, name, Codec.DECIMAL);
+    this.value = new SharedValue<>(client, name, new StoredNumber(name));
     Bytes key = Bytes.of(name);
     this.additions = new Additions(client, KeyRange.single(key), new OneKey(key));
   }

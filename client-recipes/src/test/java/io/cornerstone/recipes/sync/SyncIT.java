@@ -70,6 +70,21 @@ class SyncIT {
   }
 
   @Test
+  void aValueThatIsNoNumberIsReportedWithItsKey(Client client) throws Exception {
+    get(client.kv().put("visits", "many"));
+    Counter counter = new Counter(client, "visits");
+    CountDown latch = new CountDown(client, "visits");
+
+    for (CompletableFuture<Long> call :
+        List.of(counter.get(), counter.increment(), latch.countDown())) {
+      assertThatThrownBy(() -> get(call))
+          .cause()
+          .isInstanceOf(NumberFormatException.class)
+          .hasMessage("the value of visits is not a number of 64 bits");
+    }
+  }
+
+  @Test
   void aDoubleBarrierStartsAndEndsTogetherRoundAfterRound(Client client) throws Exception {
     try (Session session = Session.open(client, TTL).join()) {
       List<DoubleBarrier> members =
