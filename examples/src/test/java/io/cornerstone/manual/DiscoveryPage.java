@@ -16,7 +16,7 @@ import io.grpc.NameResolverRegistry;
 abstract class DiscoveryPage extends Surroundings {
   void example() throws Exception {
     Service<String> orders = new Service<>(client, "services/orders", Codec.UTF8);
-    orders.register(sessions, "10.0.0.7:8080");
+    orders.register(sessions, "10.0.0.7:8080").registered().join();
     ServiceView<String> view = orders.discover().ready().join();
     String address = view.choose(Balancer.sticky(userId)).orElseThrow();
   }

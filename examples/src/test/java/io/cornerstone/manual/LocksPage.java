@@ -6,6 +6,7 @@ import io.cornerstone.recipes.lock.MultiLock;
 import io.cornerstone.recipes.lock.Mutex;
 import io.cornerstone.recipes.lock.ReadWriteLock;
 import io.cornerstone.recipes.lock.Semaphore;
+import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.List;
 
@@ -13,6 +14,7 @@ import java.util.List;
 @SuppressWarnings("UnusedVariable")
 abstract class LocksPage extends Surroundings {
   void example() throws Exception {
+    Session session = Session.open(client, Duration.ofSeconds(10)).join();
     try (Hold hold = new Mutex(session, "locks/report").acquire(Duration.ofSeconds(5)).join()) {
       hold.call(() -> writeReport(hold.fencingToken()));
     }

@@ -35,6 +35,7 @@ abstract class TestkitPage extends Surroundings {
     @Test
     void survivesTheLeader(TestCluster cluster, Client client) {
       cluster.awaitLeader().kill();
+      cluster.awaitLeader(); // Before the election, a put can have an unknown outcome.
       client.kv().withTimeout(Duration.ofSeconds(20)).put("a", "b").join();
     }
   }

@@ -44,7 +44,10 @@ public final class Barrier {
     return raise(LeaseId.NONE);
   }
 
-  /** Raises the barrier until it is lowered or the session ends. */
+  /**
+   * Raises the barrier until it is lowered or the session ends. If it is already raised, this call
+   * replaces the earlier one: the barrier falls with this session alone.
+   */
   public CompletableFuture<Void> raise(Session session) {
     return raise(session.leaseId());
   }

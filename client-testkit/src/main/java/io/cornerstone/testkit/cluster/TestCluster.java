@@ -30,6 +30,7 @@ import java.util.function.UnaryOperator;
  * try (TestCluster cluster = TestCluster.start(3);
  *     Client client = cluster.newClient()) {
  *   cluster.awaitLeader().kill();
+ *   cluster.awaitLeader(); // Before the election, a put can have an unknown outcome.
  *   client.kv().put("still", "here").join();
  * }
  * }</pre>

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *   @Test
  *   void survivesTheLeader(TestCluster cluster, Client client) {
  *     cluster.awaitLeader().kill();
+ *     cluster.awaitLeader(); // Before the election, a put can have an unknown outcome.
  *     client.kv().put("a", "b").join();
  *   }
  * }
