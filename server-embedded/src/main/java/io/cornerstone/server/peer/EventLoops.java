@@ -118,7 +118,11 @@ public final class EventLoops implements AutoCloseable {
   }
 
   private NettyServerBuilder onTheseThreads(NettyServerBuilder builder) {
-    return builder.bossEventLoopGroup(group).workerEventLoopGroup(group).directExecutor();
+    return builder
+        .bossEventLoopGroup(group)
+        .workerEventLoopGroup(group)
+        .withChildOption(ChannelOption.ALLOCATOR, SocketBuffers.POOL)
+        .directExecutor();
   }
 
   /** Allows other processes to listen on the same port. */
@@ -138,6 +142,7 @@ public final class EventLoops implements AutoCloseable {
     LibraryCheck.requireServiceFiles();
     return (SocketFiles.isSocketFile(url) ? channel(SocketFiles.file(url)) : channel(url))
         .eventLoopGroup(group)
+        .withOption(ChannelOption.ALLOCATOR, SocketBuffers.POOL)
         .withOption(
             ChannelOption.CONNECT_TIMEOUT_MILLIS, Math.toIntExact(connectTimeout.toMillis()))
         .directExecutor();

@@ -1,0 +1,30 @@
+package io.cornerstone.server.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class SocketBuffersTest {
+  private static final int CHUNK_BYTES = 2 << 20;
+
+  private final SocketBuffers pool = new SocketBuffers();
+
+  @Test
+  void threadsShareTheirChunks() {
+    for (int i = 0; i < 4; i++) {
+      CompletableFuture.runAsync(() -> pool.directBuffer(100).release(), t -> new Thread(t).start())
+          .join();
+    }
+    assertThat(pool.metric().usedDirectMemory()).isEqualTo(CHUNK_BYTES);
+  }
+
+  @Test
+  void aLargeBufferTakesNoChunk() {
+    final ByteBuf large = pool.buffer(SocketBuffers.POOLED_BYTES_MAX + 1);
+    assertThat(large.isDirect()).isTrue();
+    assertThat(pool.metric().usedDirectMemory()).isZero();
+    large.release();
+  }
+}
