@@ -116,6 +116,14 @@ public final class MemoryBudget {
     return share(Share.WATCH);
   }
 
+  /**
+   * The decoded events of one revision. Small ones need many times their encoding, but only until
+   * they are sent, so they borrow half of what the index and the clients leave.
+   */
+  public long decodedEventBytes() {
+    return freeBytes() / 2;
+  }
+
   /** Entries of the log. */
   public long logBytes() {
     return share(Share.LOG);
@@ -180,9 +188,13 @@ public final class MemoryBudget {
 
   private long share(Share share) {
     final long full = share.of(totalBytes);
+    final long free = freeBytes();
+    return free >= lendableBytes ? full : (long) ((double) full * free / lendableBytes);
+  }
+
+  private long freeBytes() {
     final long besideIndex =
         Math.max(totalBytes - cacheBytes() - indexUse.getAsLong(), reserveBytes());
-    final long free = Math.max(besideIndex - clients.heldBytes(), RESERVE_BYTES_MIN);
-    return free >= lendableBytes ? full : (long) ((double) full * free / lendableBytes);
+    return Math.max(besideIndex - clients.heldBytes(), RESERVE_BYTES_MIN);
   }
 }

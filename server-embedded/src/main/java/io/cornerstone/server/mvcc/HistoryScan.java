@@ -11,13 +11,18 @@ import java.util.List;
  * Reads past events, one revision at a time. Every revision from the compact revision on has at
  * least one change, so a gap means that a compaction has overtaken the scan. The events of a
  * revision are passed on only if the revision was not compacted after they were all read. The
- * visitor has therefore received complete revisions, even if the scan ends with COMPACTED.
+ * visitor has therefore received complete revisions, even if the scan ends with COMPACTED. The
+ * exception is a revision that is too large to hold, such as the deletion of many keys.
  */
 final class HistoryScan implements Engine.ChangeVisitor {
+  private static final int PENDING_BYTES_MAX = 2 << 20;
+
   private final MvccStore store;
   private final MvccStore.EventVisitor visitor;
   private final int revisionsMax;
   private final List<Event> pending = new ArrayList<>();
+  private long pendingBytes;
+  private boolean hasBegun; // The revision has events, which may have been passed on.
   // The revision of the pending events, or the next one expected.
   private long next;
   private int visited;
@@ -80,7 +85,12 @@ final class HistoryScan implements Engine.ChangeVisitor {
             .setType(change.tombstone() ? Event.EventType.DELETE : Event.EventType.PUT)
             .setKv(change.kv())
             .build());
-    return true;
+    hasBegun = true;
+    pendingBytes += MvccStore.EVENT_BYTES + change.kv().getSerializedSize();
+    if (pendingBytes > PENDING_BYTES_MAX) {
+      passOn();
+    }
+    return !isOvertaken;
   }
 
   /**
@@ -89,13 +99,22 @@ final class HistoryScan implements Engine.ChangeVisitor {
    * compact revision.
    */
   private boolean isEmptyBeginning() {
-    return pending.isEmpty() && visited == 0 && store.compactRevision() == next;
+    return !hasBegun && visited == 0 && store.compactRevision() == next;
   }
 
   private void flush() {
-    if (pending.isEmpty() || isOvertaken) {
+    if (!hasBegun || isOvertaken) {
       return;
     }
+    passOn();
+    if (!isOvertaken) {
+      hasBegun = false;
+      visited++;
+      next++;
+    }
+  }
+
+  private void passOn() {
     if (store.compactRevision() > next) {
       isOvertaken = true;
       return;
@@ -104,7 +123,6 @@ final class HistoryScan implements Engine.ChangeVisitor {
     pending.forEach(visitor::visit);
     isInVisitor = false;
     pending.clear();
-    visited++;
-    next++;
+    pendingBytes = 0;
   }
 }

@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 public final class MvccStore {
+  /** The heap that a decoded event needs beyond its encoding. */
+  public static final int EVENT_BYTES = 192;
+
   /** The revision of an empty store. The first change gets the next one. */
   static final long FIRST_REVISION = 1;
 
@@ -307,7 +310,8 @@ public final class MvccStore {
   /**
    * Visits the past events with {@code from <= revision <= until} in order. Any thread. Stops at
    * the current revision, or after {@code revisionsMax} revisions. All events of a revision are
-   * passed on together, and only if none of them was compacted.
+   * passed on together, and only if none of them was compacted. Those of a revision above 2 MiB are
+   * passed on in parts, so after a failure the visitor may have only some of them.
    *
    * @return the last revision that was visited completely
    * @throws RefusedException COMPACTED if {@code from} is below the compact revision, or if a

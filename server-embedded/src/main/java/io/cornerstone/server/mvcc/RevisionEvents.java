@@ -12,7 +12,6 @@ import java.util.List;
  */
 final class RevisionEvents extends AbstractList<Event> {
   private static final int KEPT_BYTES_MAX = 2 << 20;
-  private static final int EVENT_OVERHEAD_BYTES = 192;
 
   private final Engine engine;
   private final long revision;
@@ -29,7 +28,7 @@ final class RevisionEvents extends AbstractList<Event> {
   void appended(boolean isTombstone, KeyValue kv) {
     size++;
     if (keptBytes < KEPT_BYTES_MAX) {
-      keptBytes += EVENT_OVERHEAD_BYTES + kv.getSerializedSize();
+      keptBytes += MvccStore.EVENT_BYTES + kv.getSerializedSize();
       kept.add(event(isTombstone, kv));
     }
   }

@@ -22,6 +22,7 @@ final class Collected {
   private long revision;
   private int revisionStart;
   private long revisionBytes;
+  private int revisionEvents; // Those with a previous version count twice.
 
   List<Event> events() {
     return events;
@@ -42,14 +43,19 @@ final class Collected {
       revision = eventRevision;
       revisionStart = events.size();
       revisionBytes = 0;
+      revisionEvents = 0;
     }
   }
 
-  /** Adds an event, and returns the size of its revision so far. */
-  long add(Event event) {
+  void add(Event event) {
     events.add(event);
     revisionBytes += event.getSerializedSize();
-    return revisionBytes;
+    revisionEvents += event.hasPrevKv() ? 2 : 1;
+  }
+
+  /** Whether the revision so far is too large. */
+  boolean exceeds(long bytesMax, long eventsMax) {
+    return revisionBytes > bytesMax || revisionEvents > eventsMax;
   }
 
   /** Drops the events of the current revision. */

@@ -7,16 +7,19 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Distributes events to the matching watchers of an index, within a limit for each watcher and one
- * for the previous versions that are read for all of them.
+ * Distributes events to the matching watchers of an index, within a limit for each watcher. The
+ * same limit holds for the number of all their events, and for the size of all previous versions.
  */
 final class Collector {
   private final WatcherIndex index;
   private final List<Watcher> touched = new ArrayList<>();
 
   private final long bytesMax;
+  private final long eventsMax;
   private final @Nullable Watcher preferred;
   private long prevKvBytes;
+  private long keptEvents; // For any watcher. Those with a previous version count twice.
+  private boolean isKept; // The event that is being collected.
 
   /**
    * @param preferred is never deferred, so that repeated passes make progress
@@ -24,14 +27,17 @@ final class Collector {
   Collector(WatcherIndex index, EventLimit limit, @Nullable Watcher preferred) {
     this.index = index;
     this.bytesMax = limit.bytesMax();
+    this.eventsMax = limit.eventsMax();
     this.preferred = preferred;
   }
 
   /** Adds an event to the list of every watcher that accepts it. Costs O(log n + matches). */
   void collect(SharedEvent event) {
     Consumer<Watcher> visitor = watcher -> add(watcher, event);
+    isKept = false;
     index.forEachMatch(event.message(false).getKv().getKey(), visitor);
     prevKvBytes += event.prevKvBytes();
+    keptEvents += (isKept ? 1 : 0) + (event.prevKvBytes() > 0 ? 1 : 0);
   }
 
   private void add(Watcher watcher, SharedEvent event) {
@@ -48,9 +54,14 @@ final class Collector {
       return;
     }
     collected.moveTo(event.revision());
-    if (watcher.wantsPrevKv() && prevKvBytes > bytesMax && watcher != preferred) {
+    boolean isFull = keptEvents > eventsMax || (watcher.wantsPrevKv() && prevKvBytes > bytesMax);
+    if (isFull && watcher != preferred) {
       collected.stopWith(Stop.DEFERRED);
-    } else if (collected.add(event.message(watcher.wantsPrevKv())) > bytesMax) {
+      return;
+    }
+    isKept = true;
+    collected.add(event.message(watcher.wantsPrevKv()));
+    if (collected.exceeds(bytesMax, eventsMax)) {
       collected.stopWith(Stop.TOO_LARGE);
     }
   }

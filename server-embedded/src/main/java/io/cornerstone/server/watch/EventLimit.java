@@ -1,8 +1,9 @@
 package io.cornerstone.server.watch;
 
 import io.cornerstone.server.env.MemoryBudget;
+import io.cornerstone.server.mvcc.MvccStore;
 
-/** Limits the encoded events that one watcher gets for one revision. */
+/** Limits the size and the number of the events that one watcher gets for one revision. */
 public record EventLimit(MemoryBudget memory, long bytesMin) {
   private static final String USE = "the events of a watcher";
 
@@ -15,12 +16,18 @@ public record EventLimit(MemoryBudget memory, long bytesMin) {
     return Math.max(memory.watchBytes(), bytesMin);
   }
 
+  /** An event with a previous version counts twice. */
+  long eventsMax() {
+    return memory.decodedEventBytes() / MvccStore.EVENT_BYTES;
+  }
+
   /** Returns whether a watcher was cancelled for this limit. The header then has the revision. */
   public static boolean isReason(String cancelReason) {
     return cancelReason.endsWith(USE);
   }
 
   String reason(long revision) {
-    return "etcdserver: revision " + revision + " exceeds " + memory.describe(bytesMax(), USE);
+    return "etcdserver: revision %s exceeds %s events or %s"
+        .formatted(revision, eventsMax(), memory.describe(bytesMax(), USE));
   }
 }

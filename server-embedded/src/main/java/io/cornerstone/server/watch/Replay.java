@@ -4,7 +4,6 @@ import io.cornerstone.protocol.Event;
 import io.cornerstone.server.mvcc.MvccStore;
 import io.cornerstone.server.watch.ClientStream.Offer;
 import io.cornerstone.server.watch.Collected.Stop;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -28,7 +27,7 @@ final class Replay {
   private final EventLimit limit;
   private final Consumer<Watcher> onEnd;
 
-  // The last revision that was collected completely, and the total size of the events.
+  // The last revision that was collected or is being collected, and the heap of the events.
   private long readUpTo;
   private long gatheredBytes;
 
@@ -68,34 +67,19 @@ final class Replay {
   }
 
   private void readChunk(long until) {
-    List<Event> revision = new ArrayList<>();
-    long chunkUpTo =
-        store.history(
-            readUpTo + 1,
-            until,
-            CHUNK_REVISIONS,
-            event -> {
-              if (!revision.isEmpty() && modRevision(revision.get(0)) != modRevision(event)) {
-                gather(revision);
-              }
-              revision.add(event);
-            });
-    gather(revision);
+    long chunkUpTo = store.history(readUpTo + 1, until, CHUNK_REVISIONS, this::gather);
     if (hasRoom()) {
       readUpTo = chunkUpTo;
     }
   }
 
-  /** Collects the events of one complete revision, unless the step is already large enough. */
-  private void gather(List<Event> revision) {
-    if (!revision.isEmpty() && hasRoom()) {
-      for (Event event : revision) {
-        gatheredBytes += event.getSerializedSize();
-        collector.collect(new SharedEvent(store, event));
-      }
-      readUpTo = modRevision(revision.get(0));
+  /** Completes the revision that it has begun, and begins another only if the step has room. */
+  private void gather(Event event) {
+    if (modRevision(event) == readUpTo || hasRoom()) {
+      readUpTo = modRevision(event);
+      gatheredBytes += MvccStore.EVENT_BYTES + event.getSerializedSize();
+      collector.collect(new SharedEvent(store, event));
     }
-    revision.clear();
   }
 
   /**

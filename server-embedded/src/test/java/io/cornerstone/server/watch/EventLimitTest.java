@@ -5,18 +5,22 @@ import static io.cornerstone.server.watch.HubFixture.create;
 import static io.cornerstone.server.watch.HubFixture.watchKey;
 import static io.cornerstone.server.watch.HubFixture.watchRange;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.protocol.WatchCreateRequest;
 import io.cornerstone.protocol.WatchResponse;
 import io.cornerstone.server.env.MemoryBudget;
+import io.cornerstone.server.mvcc.MvccStore;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Revisions whose events exceed the memory for watchers, which is 1 MiB here. */
 class EventLimitTest {
   private static final int KEYS = 8;
+  private static final int SMALL_KEYS = 44_000;
   private static final long DELETE = KEYS + 2;
   private static final String LARGE = "x".repeat(300_000);
 
@@ -69,6 +73,57 @@ class EventLimitTest {
       assertThat(events(sink)).isEqualTo(1);
       assertThat(last(sink).getEvents(0).getPrevKv().getValue().size()).isEqualTo(LARGE.length());
     }
+  }
+
+  /** Their encoding fits, but each needs ten times as much of the heap. */
+  @Test
+  void tooManySmallEventsCancelTheirWatcher() {
+    fillSmall();
+    RecordingSink live = watch(watchRange("k", "l"));
+    deleteAll();
+
+    for (RecordingSink sink : List.of(live, watch(watchRange("k", "l").setStartRevision(3)))) {
+      assertThat(events(sink)).isZero();
+      assertThat(last(sink).getCancelReason())
+          .containsPattern("revision 3 exceeds 42\\d{3} events");
+    }
+  }
+
+  @Test
+  void watchersOfManySmallEventsGetThemOneAfterTheOther() {
+    fillSmall();
+    RecordingSink even = watch(watchRange("k0", "k1"));
+    RecordingSink odd = watch(watchRange("k1", "k2"));
+    at.change(txn -> txn.delete(bytes("k"), bytes("l")));
+    assertThat(events(even) + events(odd)).isEqualTo(SMALL_KEYS / 2);
+
+    at.settle();
+
+    assertThat(events(even) + events(odd)).isEqualTo(SMALL_KEYS);
+  }
+
+  @Test
+  void theHistoryDoesNotHoldALargeRevisionInMemory() {
+    fillSmall();
+    AtomicInteger visited = new AtomicInteger();
+    MvccStore.EventVisitor compacting =
+        event -> {
+          if (visited.getAndIncrement() == 0) {
+            at.put("later", "");
+            at.store.compact(3);
+          }
+        };
+
+    assertThatThrownBy(() -> at.store.history(2, 2, 1, compacting))
+        .hasMessageContaining("compacted");
+    assertThat(visited.get()).isPositive().isLessThan(SMALL_KEYS);
+  }
+
+  private void fillSmall() {
+    at.change(
+        txn ->
+            IntStream.range(0, SMALL_KEYS)
+                .forEach(i -> txn.set(bytes("k" + i % 2 + i), bytes(""), 0)));
   }
 
   @Test
