@@ -3,6 +3,7 @@ package io.cornerstone.server.peer;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.PooledByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.buffer.UnpooledByteBufAllocator;
+import io.grpc.netty.shaded.io.netty.util.internal.PlatformDependent;
 
 /**
  * The network buffers of all {@link EventLoops}. The memory budget bounds the buffers in use, but
@@ -42,7 +43,8 @@ final class SocketBuffers extends PooledByteBufAllocator {
 
   @Override
   protected ByteBuf newDirectBuffer(int capacity, int capacityMax) {
-    return capacity <= POOLED_BYTES_MAX
+    // Without Unsafe, as on Java 25 by default, only a collection would free an unpooled buffer.
+    return capacity <= POOLED_BYTES_MAX || !PlatformDependent.hasUnsafe()
         ? super.newDirectBuffer(capacity, capacityMax)
         : UnpooledByteBufAllocator.DEFAULT.directBuffer(capacity, capacityMax);
   }

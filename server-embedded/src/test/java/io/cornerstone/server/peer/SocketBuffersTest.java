@@ -3,6 +3,7 @@ package io.cornerstone.server.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import io.grpc.netty.shaded.io.netty.util.internal.PlatformDependent;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -21,10 +22,10 @@ class SocketBuffersTest {
   }
 
   @Test
-  void aLargeBufferTakesNoChunk() {
-    final ByteBuf large = pool.buffer(SocketBuffers.POOLED_BYTES_MAX + 1);
-    assertThat(large.isDirect()).isTrue();
-    assertThat(pool.metric().usedDirectMemory()).isZero();
+  void aLargeBufferTakesNoChunkIfItCanBeFreedAtOnce() {
+    final ByteBuf large = pool.directBuffer(SocketBuffers.POOLED_BYTES_MAX + 1);
+    assertThat(pool.metric().usedDirectMemory())
+        .isEqualTo(PlatformDependent.hasUnsafe() ? 0 : CHUNK_BYTES);
     large.release();
   }
 }
