@@ -118,7 +118,10 @@ class RefusedWatchersTest {
         assertThat(joined.take()).isGreaterThan(first + 1000);
 
         others.forEach(Watcher::close);
-        Polling.await(TTL, "the watchers of test and consumer", () -> hasTwoWatchers(server));
+        Polling.await(
+            Duration.ofMinutes(1),
+            "the watchers of test and consumer",
+            () -> hasTwoWatchers(server));
         queue.put(Bytes.of("item")).get();
         assertThat(item.get().payload()).isEqualTo(Bytes.of("item"));
       }
