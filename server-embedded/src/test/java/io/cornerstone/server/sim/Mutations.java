@@ -84,8 +84,8 @@ final class Mutations {
           Mutation.of(
               "a catching-up watcher skips a revision between two reads",
               "watch/Replay.java",
-              "            readUpTo + 1,\n",
-              "            readUpTo + (readUpTo % 3 == 0 ? 2 : 1),\n"),
+              "store.history(readUpTo + 1,",
+              "store.history(readUpTo + (readUpTo % 3 == 0 ? 2 : 1),"),
           Mutation.of(
               "a blocked watcher skips the rejected events",
               "watch/WatchHub.java",
