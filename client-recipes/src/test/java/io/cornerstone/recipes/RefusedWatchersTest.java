@@ -30,6 +30,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -43,88 +45,87 @@ class RefusedWatchersTest {
 
   private static final String LINE = QUEUE + "/waiting/takers/";
 
+  private final EmbeddedServer server =
+      EmbeddedServer.start(
+          ServerConfig.DEFAULT.withLimits(LimitConfig.DEFAULT.withMemoryBudgetBytes(16 << 20)));
+  private final Client client = server.newClient();
+
+  @BeforeEach
+  void awaitServer() throws Exception {
+    server.ready().get();
+  }
+
+  @AfterEach
+  void close() {
+    client.close();
+    server.close();
+  }
+
   @Test
   void holdsStayAndWaitsEnd() throws Exception {
-    LimitConfig limits = LimitConfig.DEFAULT.withMemoryBudgetBytes(16 << 20);
-    try (EmbeddedServer server = EmbeddedServer.start(ServerConfig.DEFAULT.withLimits(limits));
-        Client client = server.newClient()) {
-      server.ready().get();
-      fillWatchers(client);
-      try (Session session = Session.open(client, TTL).get();
-          SessionKeeper keeper = SessionKeeper.start(client, TTL);
-          WorkQueue<Bytes> queue = new WorkQueue<>(keeper, QUEUE, Codec.BYTES)) {
-        CompletableFuture<Delivery<Bytes>> item = queue.take();
-        Hold first = new Mutex(session, "lock").acquire().get();
-        CompletableFuture<LossCause> lost = first.lost();
-        CompletableFuture<Hold> second = new Mutex(session, "lock").acquire();
+    fillWatchers(client);
+    try (Session session = Session.open(client, TTL).get();
+        SessionKeeper keeper = SessionKeeper.start(client, TTL);
+        WorkQueue<Bytes> queue = new WorkQueue<>(keeper, QUEUE, Codec.BYTES)) {
+      CompletableFuture<Delivery<Bytes>> item = queue.take();
+      Hold first = new Mutex(session, "lock").acquire().get();
+      CompletableFuture<LossCause> lost = first.lost();
+      CompletableFuture<Hold> second = new Mutex(session, "lock").acquire();
 
-        Hold other = new Mutex(session, "other").acquire().get();
-        CompletableFuture<LossCause> deleted = other.lost();
-        client.kv().delete(other.key()).get();
-        assertThat(deleted.get()).isEqualTo(LossCause.KEY_DELETED);
+      Hold other = new Mutex(session, "other").acquire().get();
+      CompletableFuture<LossCause> deleted = other.lost();
+      client.kv().delete(other.key()).get();
+      assertThat(deleted.get()).isEqualTo(LossCause.KEY_DELETED);
 
-        assertThat(lost).isNotDone();
-        assertThat(first.release().get()).isEqualTo(ReleaseOutcome.RELEASED);
-        queue.put(Bytes.of("item")).get();
-        assertThat(second.get().isHeld()).isTrue();
-        assertThat(item.get().payload()).isEqualTo(Bytes.of("item"));
-      }
+      assertThat(lost).isNotDone();
+      assertThat(first.release().get()).isEqualTo(ReleaseOutcome.RELEASED);
+      queue.put(Bytes.of("item")).get();
+      assertThat(second.get().isHeld()).isTrue();
+      assertThat(item.get().payload()).isEqualTo(Bytes.of("item"));
     }
   }
 
   @Test
   void aWaitingConsumerJoinsTheLineOnce() throws Exception {
-    LimitConfig limits = LimitConfig.DEFAULT.withMemoryBudgetBytes(16 << 20);
-    try (EmbeddedServer server = EmbeddedServer.start(ServerConfig.DEFAULT.withLimits(limits));
-        Client client = server.newClient()) {
-      server.ready().get();
-      BlockingQueue<String> written = new LinkedBlockingQueue<>();
-      Watch line = client.watch().prefix(LINE).withoutDeletes();
-      line.listen(event -> written.add(event.key().utf8())).created().get();
-      fillWatchers(client);
-      try (SessionKeeper keeper = SessionKeeper.start(client, TTL);
-          WorkQueue<Bytes> queue = new WorkQueue<>(keeper, QUEUE, Codec.BYTES)) {
-        CompletableFuture<Delivery<Bytes>> item = queue.take();
-        assertThat(written.take()).startsWith(LINE);
+    BlockingQueue<String> written = new LinkedBlockingQueue<>();
+    Watch line = client.watch().prefix(LINE).withoutDeletes();
+    line.listen(event -> written.add(event.key().utf8())).created().get();
+    fillWatchers(client);
+    try (SessionKeeper keeper = SessionKeeper.start(client, TTL);
+        WorkQueue<Bytes> queue = new WorkQueue<>(keeper, QUEUE, Codec.BYTES)) {
+      CompletableFuture<Delivery<Bytes>> item = queue.take();
+      assertThat(written.take()).startsWith(LINE);
 
-        // The item is due only after the consumer has polled.
-        queue.put(Bytes.of("item"), ItemOptions.DEFAULT.withDelay(Duration.ofMillis(1500))).get();
-        assertThat(item.get().payload()).isEqualTo(Bytes.of("item"));
+      // The item is due only after the consumer has polled.
+      queue.put(Bytes.of("item"), ItemOptions.DEFAULT.withDelay(Duration.ofMillis(1500))).get();
+      assertThat(item.get().payload()).isEqualTo(Bytes.of("item"));
 
-        client.kv().put(LINE + "end", "").get();
-        assertThat(written.take()).isEqualTo(LINE + "end");
-      }
+      client.kv().put(LINE + "end", "").get();
+      assertThat(written.take()).isEqualTo(LINE + "end");
     }
   }
 
   @Test
   void aConsumerFarBehindJoinsAgainAndFollowsOnceThereIsRoom() throws Exception {
-    LimitConfig limits = LimitConfig.DEFAULT.withMemoryBudgetBytes(16 << 20);
-    try (EmbeddedServer server = EmbeddedServer.start(ServerConfig.DEFAULT.withLimits(limits));
-        Client client = server.newClient()) {
-      server.ready().get();
-      BlockingQueue<Long> joined = new LinkedBlockingQueue<>();
-      Watch line = client.watch().prefix(LINE).withoutDeletes();
-      line.listen(event -> joined.add(event.modRevision())).created().get();
-      List<Watcher> others = fillWatchers(client);
-      try (SessionKeeper keeper = SessionKeeper.start(client, TTL);
-          WorkQueue<Bytes> queue = new WorkQueue<>(keeper, QUEUE, Codec.BYTES)) {
-        CompletableFuture<Delivery<Bytes>> item = queue.take();
-        long first = joined.take();
-        for (int round = 0; round < 11; round++) {
-          Stream<CompletableFuture<?>> puts = Stream.generate(() -> client.kv().put("other", ""));
-          puts.limit(100).toList().forEach(CompletableFuture::join);
-        }
-        assertThat(joined.take()).isGreaterThan(first + 1000);
-
-        others.forEach(Watcher::close);
-        Polling.await(
-            Duration.ofMinutes(1),
-            "the watchers of test and consumer",
-            () -> hasTwoWatchers(server));
-        queue.put(Bytes.of("item")).get();
-        assertThat(item.get().payload()).isEqualTo(Bytes.of("item"));
+    BlockingQueue<Long> joined = new LinkedBlockingQueue<>();
+    Watch line = client.watch().prefix(LINE).withoutDeletes();
+    line.listen(event -> joined.add(event.modRevision())).created().get();
+    List<Watcher> others = fillWatchers(client);
+    try (SessionKeeper keeper = SessionKeeper.start(client, TTL);
+        WorkQueue<Bytes> queue = new WorkQueue<>(keeper, QUEUE, Codec.BYTES)) {
+      CompletableFuture<Delivery<Bytes>> item = queue.take();
+      long first = joined.take();
+      for (int round = 0; round < 11; round++) {
+        Stream<CompletableFuture<?>> puts = Stream.generate(() -> client.kv().put("other", ""));
+        puts.limit(100).toList().forEach(CompletableFuture::join);
       }
+      assertThat(joined.take()).isGreaterThan(first + 1000);
+
+      others.forEach(Watcher::close);
+      Polling.await(
+          Duration.ofMinutes(1), "the watchers of test and consumer", () -> hasTwoWatchers(server));
+      queue.put(Bytes.of("item")).get();
+      assertThat(item.get().payload()).isEqualTo(Bytes.of("item"));
     }
   }
 
