@@ -1,5 +1,7 @@
 package io.cornerstone.recipes;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
@@ -49,6 +51,14 @@ public final class CoordinatedHold implements Hold {
   CoordinatedHold(Client client, Hold hold) {
     this.client = client;
     this.hold = hold;
+  }
+
+  /**
+   * Wraps any hold, for example to call a {@link Work} in a test. Only {@link #write} uses the
+   * client. The caller releases the hold.
+   */
+  public static CoordinatedHold of(Client client, Hold hold) {
+    return new CoordinatedHold(requireNonNull(client, "client"), requireNonNull(hold, "hold"));
   }
 
   /**

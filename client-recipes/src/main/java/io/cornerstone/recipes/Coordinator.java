@@ -32,6 +32,7 @@ import io.cornerstone.recipes.session.EphemeralKey;
 import io.cornerstone.recipes.session.SessionKeeper;
 import io.cornerstone.recipes.sync.Counter;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -155,6 +156,17 @@ public final class Coordinator implements AutoCloseable {
     PeriodicRuns runs =
         new PeriodicRuns(client(), name, period, asTask(requireNonNull(job, "job")));
     return start(new LeaderLoop(scope, name, runs, true));
+  }
+
+  /**
+   * Reads who leads the election of {@link #lead} or {@link #runEvery} with this name. An instance
+   * that has died stays the leader until its session expires.
+   *
+   * @return the {@linkplain CoordinatorOptions#withInstanceName name of the instance}; empty if
+   *     there is no candidate
+   */
+  public Optional<String> leader(String name) throws InterruptedException {
+    return Futures.get(new Election(client(), name).leader()).map(leader -> leader.value().utf8());
   }
 
   private LeaderLoop.Task asTask(CoordinatedHold.Work<Exception> work) {

@@ -70,6 +70,56 @@ class CoordinatorIT {
   }
 
   @Test
+  void aLossTellsWhetherTheWorkBegan() throws Exception {
+    Hold lost = anna.lock("lost").async().acquire().join();
+    CoordinatedHold.Work<Exception> nested = outer -> lost.call(() -> 1);
+
+    assertThatThrownBy(
+            () ->
+                lost.call(
+                    () -> {
+                      client.kv().delete(lost.key()).join();
+                      return new CountDownLatch(1).await(1, TimeUnit.MINUTES);
+                    }))
+        .isInstanceOfSatisfying(
+            HoldLostException.class, e -> assertThat(e.hasWorkBegun()).isTrue());
+    assertThatThrownBy(() -> lost.call(() -> 1))
+        .isInstanceOfSatisfying(
+            HoldLostException.class, e -> assertThat(e.hasWorkBegun()).isFalse());
+    assertThatThrownBy(() -> anna.lock("outer").run(WAIT, nested))
+        .isInstanceOfSatisfying(
+            HoldLostException.class, e -> assertThat(e.hasWorkBegun()).isTrue());
+  }
+
+  @Test
+  void anyHoldCanGuardTheWritesOfWork() throws Exception {
+    CoordinatedHold hold = CoordinatedHold.of(client, anna.lock("own").async().acquire().join());
+
+    assertThat(hold.write(Op.put("last", "done")).succeeded()).isTrue();
+    hold.close();
+    assertThatThrownBy(() -> hold.write(Op.put("last", "late")))
+        .isInstanceOf(HoldLostException.class);
+  }
+
+  @Test
+  void anyInstanceCanAskWhoLeads() throws Exception {
+    assertThat(bert.leader("scheduler")).isEmpty();
+    CountDownLatch leads = new CountDownLatch(1);
+    LeaderTask task =
+        anna.lead(
+            "scheduler",
+            hold -> {
+              leads.countDown();
+              new CountDownLatch(1).await();
+            });
+    leads.await();
+
+    assertThat(bert.leader("scheduler")).contains("anna");
+    task.close();
+    assertThat(bert.leader("scheduler")).isEmpty();
+  }
+
+  @Test
   void aGuardedWriteThrowsAfterTheLoss() {
     assertThatThrownBy(
             () ->

@@ -125,13 +125,16 @@ public final class HeldWork {
     if (watchdog.isStopped()) {
       watchdog.end();
       clearInterrupt();
-      throw watchdog.lost(null);
+      throw watchdog.lostBeforeWork();
     }
     T result;
     try {
       result = work.call();
     } catch (Throwable e) {
       if (watchdog.end()) {
+        if (isBeforeNestedWork(e)) {
+          throw afterWorkBegan(e);
+        }
         throw e;
       }
       clearInterrupt(); // The watchdog's, which has done its work.
@@ -167,14 +170,14 @@ public final class HeldWork {
     watchdog.start();
     if (watchdog.isStopped()) {
       watchdog.end();
-      return CompletableFuture.failedFuture(watchdog.lost(null));
+      return CompletableFuture.failedFuture(watchdog.lostBeforeWork());
     }
     CompletableFuture<T> running;
     try {
       running = requireNonNull(work.get(), "the work returned no future");
     } catch (Throwable e) {
       watchdog.end();
-      return CompletableFuture.failedFuture(e);
+      return CompletableFuture.failedFuture(isBeforeNestedWork(e) ? afterWorkBegan(e) : e);
     }
     watchdog.thread = null;
     var unusedStop = stopped.thenRun(() -> running.cancel(true));
@@ -185,7 +188,9 @@ public final class HeldWork {
               if (!watchdog.end()) {
                 result.completeExceptionally(watchdog.lost(failure));
               } else if (failure != null) {
-                result.completeExceptionally(Retry.unwrap(failure));
+                Throwable cause = Retry.unwrap(failure);
+                result.completeExceptionally(
+                    isBeforeNestedWork(cause) ? afterWorkBegan(cause) : cause);
               } else {
                 result.complete(value);
               }
@@ -274,6 +279,23 @@ public final class HeldWork {
       groups.forEach(group -> group.remove(this));
       left.complete(null);
     }
+  }
+
+  /** Such a failure must not tell the caller of the enclosing work that nothing has begun. */
+  private static boolean isBeforeNestedWork(Throwable failure) {
+    return failure instanceof HoldLostException lost && !lost.hasWorkBegun();
+  }
+
+  private static HoldLostException afterWorkBegan(Throwable nested) {
+    HoldLostException lost =
+        new HoldLostException("a hold inside the work was lost: " + nested.getMessage());
+    lost.initCause(nested);
+    return lost;
+  }
+
+  private HoldLostException lostBeforeWork() {
+    return new HoldLostException(
+        "the hold was not certain before the work began: " + hold.key(), false);
   }
 
   private HoldLostException lost(@Nullable Throwable cause) {
