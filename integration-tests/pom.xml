@@ -11,28 +11,38 @@
 
   <artifactId>cornerstone-integration-tests</artifactId>
   <name>Cornerstone integration tests</name>
-  <description>Tests of the test kit, and of client, server and program on its clusters; not published.</description>
+  <description>Tests of client, server and program together, on clusters of the test kit; not published.</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <jimfs.version>1.3.1</jimfs.version>
     <reactive-streams.version>1.0.4</reactive-streams.version>
   </properties>
 
   <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- Surefire adds this engine because the TCK brings TestNG. No test is written for it. -->
-          <excludeJUnit5Engines>
-            <engine>testng</engine>
-          </excludeJUnit5Engines>
-        </configuration>
-      </plugin>
-    </plugins>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-surefire-plugin</artifactId>
+          <configuration>
+            <!-- Surefire adds this engine because the TCK brings TestNG. No test is written for it. -->
+            <excludeJUnit5Engines>
+              <engine>testng</engine>
+            </excludeJUnit5Engines>
+          </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <configuration>
+            <excludeJUnit5Engines>
+              <engine>testng</engine>
+            </excludeJUnit5Engines>
+          </configuration>
+        </plugin>
+      </plugins>
+    </pluginManagement>
   </build>
 
   <profiles>
@@ -61,30 +71,17 @@
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
-        <!-- A test runs another test class on each backend. -->
         <dependency>
-          <groupId>org.junit.platform</groupId>
-          <artifactId>junit-platform-launcher</artifactId>
+          <groupId>io.cornerstone</groupId>
+          <artifactId>cornerstone-client-testkit</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>org.testcontainers</groupId>
           <artifactId>testcontainers</artifactId>
           <scope>test</scope>
-        </dependency>
-        <!-- A file system with the names and attributes of Windows. -->
-        <dependency>
-          <groupId>com.google.jimfs</groupId>
-          <artifactId>jimfs</artifactId>
-          <version>${jimfs.version}</version>
-          <scope>test</scope>
-          <exclusions>
-            <!-- The tests run with the Guava that gRPC brings, as applications do. -->
-            <exclusion>
-              <groupId>com.google.guava</groupId>
-              <artifactId>guava</artifactId>
-            </exclusion>
-          </exclusions>
         </dependency>
         <!-- The rules for publishers. JUnit runs them; of TestNG they need only the assertions. -->
         <dependency>

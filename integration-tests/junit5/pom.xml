@@ -12,7 +12,7 @@
 
   <artifactId>cornerstone-client-testkit-junit5</artifactId>
   <name>Cornerstone testkit on JUnit 5</name>
-  <description>Runs the tests of @WithCluster on the oldest JUnit that it supports.</description>
+  <description>Runs the tests of @WithCluster on the oldest JUnit that it supports, and those of the backends on the program.</description>
 
   <properties>
     <junit.version>5.10.5</junit.version>
@@ -22,7 +22,6 @@
     <checkstyle.skip>true</checkstyle.skip>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- These tests run beside the integration tests. -->
     <test.forks>1</test.forks>
   </properties>
 
@@ -40,7 +39,7 @@
   </dependencies>
 
   <build>
-    <testSourceDirectory>../src/test/java</testSourceDirectory>
+    <testSourceDirectory>../../client-testkit/src/test/java</testSourceDirectory>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -48,10 +47,25 @@
         <configuration>
           <testIncludes>
             <testInclude>**/testkit/junit/*.java</testInclude>
+            <testInclude>**/testkit/cluster/TestClusterIT.java</testInclude>
+            <testInclude>**/testkit/cluster/TlsClusterIT.java</testInclude>
           </testIncludes>
         </configuration>
       </plugin>
     </plugins>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <configuration>
+            <systemPropertyVariables>
+              <cornerstone.backends>process</cornerstone.backends>
+            </systemPropertyVariables>
+          </configuration>
+        </plugin>
+      </plugins>
+    </pluginManagement>
   </build>
 
   <profiles>

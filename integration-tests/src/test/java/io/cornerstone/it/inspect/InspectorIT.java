@@ -1,0 +1,7 @@
+package io.cornerstone.it.inspect;
+
+import io.cornerstone.testkit.junit.WithCluster;
+
+/** Inspects recipes on a member in this JVM. */
+@WithCluster
+class InspectorIT extends InspectorContract {}

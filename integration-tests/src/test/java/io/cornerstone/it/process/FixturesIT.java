@@ -1,0 +1,82 @@
+package io.cornerstone.it.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.cornerstone.server.EmbeddedServer;
+import io.cornerstone.server.ServerConfig;
+import io.cornerstone.server.backup.Import;
+import io.cornerstone.server.backup.SnapshotFile;
+import io.cornerstone.server.datadir.DataDirectory;
+import io.cornerstone.server.datadir.InitialCluster;
+import io.cornerstone.server.env.Disk;
+import io.cornerstone.server.env.FileDisk;
+import io.cornerstone.server.version.Program;
+import io.cornerstone.testkit.cluster.ServerProcess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Opens the {@link Fixture fixtures} that are checked in. */
+class FixturesIT {
+  private static final String TOO_OLD = "has version 99, but this program supports only version";
+
+  private final Path dir;
+
+  FixturesIT(@TempDir Path dir) {
+    this.dir = dir;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"stopped", "killed", "snapshot.db"})
+  void opensWhatTheReleaseWrote(String name) throws IOException, InterruptedException {
+    Path data = dataDir(Fixture.RELEASED, name, Program.CURRENT);
+    try (ServerProcess server =
+        ServerProcess.start(Target.checkoutJar(), "--enable-v2", "--data-dir=" + data)) {
+      String url = server.clientUrl().toString();
+      Fixture.assertServed(url);
+      Fixture.assertV2Served(url);
+      assertThat(Fixture.asRoot(url, "get", "last"))
+          .isEqualTo(name.equals("snapshot.db") ? "" : "last\nacknowledged\n");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"stopped", "killed", "snapshot.db"})
+  void onlyALaterProgramOpensARaisedDirectory(String name) throws IOException {
+    ServerConfig config =
+        ServerConfig.singleMember(dataDir(Fixture.RAISED, name, LaterMember.PROGRAM));
+    assertThatThrownBy(() -> EmbeddedServer.start(config)).hasMessageContaining(TOO_OLD);
+    try (LaterMember member = LaterMember.start(config)) {
+      Fixture.assertServed(member.url());
+    }
+  }
+
+  @Test
+  void refusesARaisedSnapshotFile() {
+    assertThatThrownBy(() -> dataDir(Fixture.RAISED, "snapshot.db", Program.CURRENT))
+        .hasMessageContaining(TOO_OLD);
+    assertThat(dir.resolve("restored")).doesNotExist();
+  }
+
+  /** Returns a directory of a fixture, or one that {@code program} restores from its snapshot. */
+  private Path dataDir(String fixture, String name, Program program) throws IOException {
+    Path found = Fixture.unpack(fixture, dir).resolve(name);
+    if (!name.endsWith(".db")) {
+      return found;
+    }
+    Disk disk = new FileDisk();
+    Path restored = dir.resolve("restored");
+    InitialCluster alone =
+        InitialCluster.of("default", Map.of("default", List.of("http://127.0.0.1:1")), "");
+    try (SnapshotFile file = SnapshotFile.open(disk, found, true)) {
+      DataDirectory.restore(disk, restored, alone, engine -> Import.run(file, engine, 0, program));
+    }
+    return restored;
+  }
+}

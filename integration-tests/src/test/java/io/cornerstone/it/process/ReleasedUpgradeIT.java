@@ -1,0 +1,69 @@
+package io.cornerstone.it.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.testkit.cluster.ProcessCluster;
+import io.cornerstone.testkit.cluster.ServerBinary;
+import io.cornerstone.testkit.cluster.ServerProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Upgrades three members of the release one at a time while a client writes, and goes back. */
+class ReleasedUpgradeIT {
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  /** Runs the command in the file that has the name of the member, which is the first flag. */
+  private static final String SELECT = "IFS='\n'; exec $(cat \"$0/${1#--name=}\") \"$@\"";
+
+  private final Path programs;
+
+  ReleasedUpgradeIT(@TempDir Path programs) {
+    this.programs = programs;
+  }
+
+  @Test
+  void noWriteIsLostOnTheWayUpAndBack() throws IOException {
+    ServerBinary released = Released.orSkip();
+    for (String name : List.of("m1", "m2", "m3")) {
+      Files.write(programs.resolve(name), released.command());
+    }
+    ServerBinary selected =
+        new ServerBinary("selected", List.of("/bin/sh", "-c", SELECT, programs.toString()));
+    // With this short log, each restarted member needs a snapshot.
+    try (ProcessCluster cluster =
+            ProcessCluster.start(
+                selected, 3, "--snapshot-count=20", "--snapshot-catchup-entries=10");
+        WritingClient client = WritingClient.start("k/", cluster.endpoints())) {
+      for (ServerBinary program : List.of(Target.checkoutJar(), released)) {
+        for (ServerProcess member : cluster.members()) {
+          replace(member, program, client);
+        }
+        Agreement.assertEqualHistories(cluster.members());
+      }
+      client.close();
+      Agreement.assertEveryMemberHas(cluster, client.acknowledged());
+      assertThat(cluster.members())
+          .anyMatch(member -> member.output().contains("sending snapshot"));
+    }
+  }
+
+  private void replace(ServerProcess member, ServerBinary program, WritingClient client)
+      throws IOException {
+    assertThat(member.stop()).as(member.output()).isZero();
+    client.awaitMore(50, PATIENCE);
+    Files.write(programs.resolve(member.name()), program.command());
+    member.restart();
+    assertThat(ProcessHandle.of(member.pid()).flatMap(process -> process.info().commandLine()))
+        .hasValueSatisfying(
+            line -> assertThat(line).contains(program.command().get(program.command().size() - 1)));
+    try (WritingClient here =
+        WritingClient.start("via/" + member.pid(), List.of(member.clientUrl()))) {
+      here.awaitMore(10, PATIENCE);
+    }
+  }
+}

@@ -1,5 +1,0 @@
-/** Tests of the client's cache against Cornerstone and a real etcd. */
-@NullMarked
-package io.cornerstone.testkit.cache;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The client's tests for live servers, against Cornerstone. */
-@NullMarked
-package io.cornerstone.testkit.client;
-
-import org.jspecify.annotations.NullMarked;

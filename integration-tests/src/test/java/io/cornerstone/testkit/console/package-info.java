@@ -1,5 +1,0 @@
-/** Tests of the console on clusters, and in a browser. */
-@NullMarked
-package io.cornerstone.testkit.console;
-
-import org.jspecify.annotations.NullMarked;

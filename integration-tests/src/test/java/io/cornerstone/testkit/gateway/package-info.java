@@ -1,5 +1,0 @@
-/** Compares the JSON gateway of Cornerstone with that of a real etcd. */
-@NullMarked
-package io.cornerstone.testkit.gateway;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-package io.cornerstone.testkit.inspect;
-
-import io.cornerstone.testkit.junit.WithCluster;
-
-/** Inspects recipes on a member in this JVM. */
-@WithCluster
-class InspectorIT extends InspectorContract {}

@@ -1,5 +1,0 @@
-/** Compares the server's metrics with those of a real etcd. */
-@NullMarked
-package io.cornerstone.testkit.metrics;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.cornerstone.testkit.nemesis;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests of servers and tools that run as separate processes. */
-@NullMarked
-package io.cornerstone.testkit.process;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests of the client's software transactions against Cornerstone and a real etcd. */
-@NullMarked
-package io.cornerstone.testkit.stm;
-
-import org.jspecify.annotations.NullMarked;

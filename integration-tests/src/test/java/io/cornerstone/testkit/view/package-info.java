@@ -1,5 +1,0 @@
-/** Tests of the client's namespaces and revision guards against Cornerstone and a real etcd. */
-@NullMarked
-package io.cornerstone.testkit.view;
-
-import org.jspecify.annotations.NullMarked;
