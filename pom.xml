@@ -40,8 +40,13 @@
     <!-- A jar that has got its module descriptor cannot get it again. -->
     <maven.jar.forceCreation>true</maven.jar.forceCreation>
 
-    <!-- How many JVMs run the tests of a module side by side. -->
-    <test.forks>3</test.forks>
+    <!-- How many JVMs run the tests of a module at the same time. Integration tests wait for half of their time. -->
+    <test.forks>2</test.forks>
+    <it.forks>3</it.forks>
+    <!-- The JUnit tags that are left out. -->
+    <test.excluded>long</test.excluded>
+    <!-- Each TLS context puts its key into a key store in memory; encrypting it there takes longer than the handshakes. -->
+    <test.jvm>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -Dorg.slf4j.simpleLogger.showDateTime=true -Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS</test.jvm>
 
     <!-- Libraries -->
     <grpc.version>1.83.1</grpc.version>
@@ -337,15 +342,34 @@
             </compilerArgs>
           </configuration>
         </plugin>
+        <!-- *Test: no port, no process and no real wait. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${maven-surefire-plugin.version}</version>
           <configuration>
-            <!-- One command runs everything: integration tests (*IT) need no phase of their own,
-                 as the executable jar they drive is packed before the modules that hold them. -->
             <includes>
               <include>**/*Test.java</include>
+            </includes>
+            <forkCount>${test.forks}</forkCount>
+            <excludedGroups>${test.excluded}</excludedGroups>
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
+            <trimStackTrace>false</trimStackTrace>
+            <!-- The same order on every machine; the default is that of the file system. -->
+            <runOrder>alphabetical</runOrder>
+            <argLine>${test.jvm}</argLine>
+            <systemPropertyVariables>
+              <cornerstone.root>${maven.multiModuleProjectDirectory}</cornerstone.root>
+            </systemPropertyVariables>
+          </configuration>
+        </plugin>
+        <!-- *IT: real servers, processes and clocks. -->
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <version>${maven-surefire-plugin.version}</version>
+          <configuration>
+            <includes>
               <include>**/*IT.java</include>
             </includes>
             <excludes>
@@ -354,22 +378,30 @@
               <exclude>io/cornerstone/client/**/RealEtcd*IT.java</exclude>
               <exclude>io/cornerstone/recipes/**/RealEtcd*IT.java</exclude>
               <exclude>io/cornerstone/testkit/**/RealEtcd*IT.java</exclude>
+              <exclude>io/cornerstone/it/**/RealEtcd*IT.java</exclude>
             </excludes>
+            <!-- Not the jar, whose module descriptor would hide the internal packages. -->
+            <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+            <!-- Each JVM has ports of its own; see Ports in the test kit. -->
+            <forkCount>${it.forks}</forkCount>
+            <excludedGroups>${test.excluded}</excludedGroups>
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <trimStackTrace>false</trimStackTrace>
-            <!-- Several JVMs share the classes of a module; each has ports of its own (see testkit's Ports). -->
-            <forkCount>${test.forks}</forkCount>
             <!-- The same order on every machine; the default is that of the file system. -->
             <runOrder>alphabetical</runOrder>
-            <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+            <argLine>${test.jvm}</argLine>
             <systemPropertyVariables>
               <cornerstone.root>${maven.multiModuleProjectDirectory}</cornerstone.root>
-              <!-- Each TLS context puts its key into a key store in memory; encrypting it there takes longer than the handshakes. -->
-              <keystore.pkcs12.keyPbeIterationCount>1</keystore.pkcs12.keyPbeIterationCount>
-              <org.slf4j.simpleLogger.defaultLogLevel>warn</org.slf4j.simpleLogger.defaultLogLevel>
-              <org.slf4j.simpleLogger.showDateTime>true</org.slf4j.simpleLogger.showDateTime>
-              <org.slf4j.simpleLogger.dateTimeFormat>HH:mm:ss.SSS</org.slf4j.simpleLogger.dateTimeFormat>
             </systemPropertyVariables>
           </configuration>
+          <executions>
+            <execution>
+              <goals>
+                <goal>integration-test</goal>
+                <goal>verify</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -437,6 +469,10 @@
                 </path>
               </annotationProcessorPaths>
             </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
@@ -631,6 +667,32 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- Failsafe itself ignores -DskipTests. -->
+    <profile>
+      <id>skip-tests</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <skipITs>true</skipITs>
+      </properties>
+    </profile>
+    <!-- mvn -Dcornerstone.long=true ...: also the tests with the tag "long"; others read the property, and do more. -->
+    <profile>
+      <id>long</id>
+      <activation>
+        <property>
+          <name>cornerstone.long</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <test.excluded/>
+      </properties>
     </profile>
     <!-- mvn -Dquick ...: the inner loop. Skips ErrorProne and the checks of format and length. -->
     <profile>

@@ -16,7 +16,6 @@
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- These tests run beside the integration tests. -->
     <test.forks>1</test.forks>
   </properties>
 

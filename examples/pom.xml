@@ -40,8 +40,7 @@
   <properties>
     <!-- The example that -Dquickstart runs. -->
     <example>QuickStart</example>
-    <!-- These tests run beside the integration tests. -->
-    <test.forks>2</test.forks>
+    <test.forks>1</test.forks>
   </properties>
 
   <profiles>
@@ -77,6 +76,30 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
+      <build>
+        <!-- The examples of tests have the names that users give them, but start clusters. -->
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <excludes>
+                <exclude>**/*$*</exclude>
+                <exclude>**/*InATest.java</exclude>
+              </excludes>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <includes combine.children="append">
+                <include>**/*InATest.java</include>
+              </includes>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <id>quickstart</id>

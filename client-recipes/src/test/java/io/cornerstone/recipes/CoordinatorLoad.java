@@ -18,7 +18,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import jdk.jfr.Recording;
 
-/** The child process of {@link CoordinatorScaleTest}. It prints what it has observed. */
+/** The child process of {@link CoordinatorScaleIT}. It prints what it has observed. */
 final class CoordinatorLoad {
   static final int THREADS = 10_000;
   static final String PINNED = "jdk.VirtualThreadPinned";

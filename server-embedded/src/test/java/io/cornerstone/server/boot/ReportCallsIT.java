@@ -1,0 +1,116 @@
+package io.cornerstone.server.boot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.cornerstone.server.Waits;
+import io.cornerstone.server.autopilot.InstanceState;
+import io.cornerstone.server.autopilot.PaxosRequest;
+import io.cornerstone.server.autopilot.Profile;
+import io.cornerstone.server.autopilot.Report;
+import io.cornerstone.server.peer.EventLoops;
+import io.grpc.Server;
+import io.grpc.Status;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Calls an instance through a port that holds up the handshake until the test relays it. */
+class ReportCallsIT {
+  private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+  private static final Duration DEADLINE = Duration.ofSeconds(60);
+  private static final Report REPORT =
+      new Report(
+          new Profile(1, "a", "http://a:1", 3, true),
+          InstanceState.blank(new Random(1)),
+          Report.Condition.IDLE,
+          false,
+          List.of(),
+          PaxosRequest.NONE,
+          null);
+
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final EventLoops loops = EventLoops.start("caller");
+  private final ReportCalls calls = new ReportCalls(loops, threads);
+  private final ServerSocket front = new ServerSocket(0, 50, LOOPBACK);
+  private final Server instance =
+      NettyServerBuilder.forAddress(new InetSocketAddress(LOOPBACK, 0))
+          .addService(ReportCalls.service(CompletableFuture::completedFuture))
+          .build()
+          .start();
+
+  ReportCallsIT() throws IOException {
+    front.setSoTimeout((int) DEADLINE.toMillis());
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    calls.close();
+    instance.shutdownNow();
+    front.close();
+    loops.close();
+    threads.shutdown();
+  }
+
+  @Test
+  void aSlowHandshakeOutlastsCallsThatTimeOut() throws IOException {
+    final CompletableFuture<Report> patient = ask(DEADLINE);
+    try (Socket slow = front.accept()) {
+      timeOut(9);
+
+      assertThat(answerThrough(slow, patient)).isEqualTo(REPORT);
+    }
+  }
+
+  @Test
+  void aHandshakeThatNeverEndsIsBegunAgain() throws IOException {
+    final CompletableFuture<Report> patient = ask(DEADLINE);
+    try (Socket unused = front.accept()) {
+      timeOut(10);
+
+      assertFails(patient, Status.Code.UNAVAILABLE);
+      final CompletableFuture<Report> next = ask(DEADLINE);
+      try (Socket second = front.accept()) {
+        assertThat(answerThrough(second, next)).isEqualTo(REPORT);
+      }
+    }
+  }
+
+  private CompletableFuture<Report> ask(Duration timeout) {
+    return calls.ask("http://127.0.0.1:" + front.getLocalPort(), REPORT, timeout);
+  }
+
+  private void timeOut(int count) {
+    for (int i = 0; i < count; i++) {
+      assertFails(ask(Duration.ofMillis(5)), Status.Code.DEADLINE_EXCEEDED);
+    }
+  }
+
+  private static void assertFails(CompletableFuture<Report> call, Status.Code code) {
+    assertThatThrownBy(() -> Waits.get(call, DEADLINE))
+        .satisfies(failure -> assertThat(Status.fromThrowable(failure).getCode()).isEqualTo(code));
+  }
+
+  private Report answerThrough(Socket caller, CompletableFuture<Report> call) throws IOException {
+    try (Socket called = new Socket(LOOPBACK, instance.getPort())) {
+      relay(caller, called);
+      relay(called, caller);
+      return Waits.get(call, DEADLINE);
+    }
+  }
+
+  private void relay(Socket from, Socket to) {
+    var unused = threads.submit(() -> from.getInputStream().transferTo(to.getOutputStream()));
+  }
+}

@@ -1,0 +1,175 @@
+package io.cornerstone.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.client.Client;
+import io.cornerstone.client.ClientConfig;
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.CoordinatorOptions;
+import io.cornerstone.spring.internal.Clients;
+import io.cornerstone.spring.internal.CornerstoneProperties;
+import io.cornerstone.testkit.host.Ports;
+import io.cornerstone.testkit.junit.WithCluster;
+import io.cornerstone.testkit.namespace.TestNamespace;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.mock.env.MockEnvironment;
+
+@WithCluster
+class AutoConfigurationIT {
+  @Test
+  void connectsWithTheProperties(TestNamespace keys, Client other) {
+    Contexts.on(keys)
+        .withPropertyValues(
+            "cornerstone.call-timeout=7s",
+            "cornerstone.await-cluster=30s",
+            "spring.application.name=shop")
+        .run(
+            context -> {
+              Client client = context.getBean(Client.class);
+              assertThat(client.config().callTimeout()).hasSeconds(7);
+              context
+                  .getBean(Coordinator.class)
+                  .lock("a")
+                  .run(
+                      Duration.ofSeconds(30),
+                      hold -> {
+                        hold.write(Op.put("color", "blue"));
+                        assertThat(
+                                other
+                                    .kv()
+                                    .get(KeyRange.prefix("a!about/"))
+                                    .join()
+                                    .kvs()
+                                    .get(0)
+                                    .value()
+                                    .utf8())
+                            .contains("shop");
+                      });
+              assertThat(other.kv().get("color").join().kvs()).hasSize(1);
+            });
+  }
+
+  @Test
+  void startsWhileTheClusterIsDown() {
+    Contexts.withoutCluster().run(context -> assertThat(context).hasSingleBean(Coordinator.class));
+  }
+
+  @Test
+  void failsIfToldToWaitForAClusterThatIsDown() {
+    Contexts.withoutCluster()
+        .withPropertyValues("cornerstone.await-cluster=100ms")
+        .run(
+            context ->
+                assertThat(Contexts.analysisOf(context)).contains("within 100 ms", "127.0.0.1"));
+  }
+
+  @Test
+  void canBeSwitchedOff() {
+    Contexts.withoutCluster()
+        .withPropertyValues("cornerstone.enabled=false")
+        .run(
+            context ->
+                assertThat(context)
+                    .doesNotHaveBean(Client.class)
+                    .doesNotHaveBean(Coordinator.class));
+  }
+
+  @Test
+  void usesTheClientOfTheApplication(TestNamespace keys) {
+    Client own = keys.newClient();
+    Contexts.withoutCluster()
+        .withBean(Client.class, () -> own)
+        .run(context -> assertThat(context.getBean(Coordinator.class).client()).isSameAs(own));
+  }
+
+  @Test
+  void usesTheCoordinatorOfTheApplication(Client client) {
+    Coordinator own = Coordinator.of(client);
+    Contexts.withoutCluster()
+        .withBean(Coordinator.class, () -> own)
+        .run(context -> assertThat(context.getBean(Coordinator.class)).isSameAs(own));
+  }
+
+  @Test
+  void prefersConnectionDetailsToProperties(TestNamespace keys) {
+    Contexts.withoutCluster()
+        .withBean(CornerstoneConnectionDetails.class, () -> keys::endpoints)
+        .run(
+            context ->
+                assertThat(context.getBean(Client.class).config().endpoints())
+                    .isEqualTo(keys.endpoints()));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          endpoints=ftp://a:1        | cornerstone.endpoints is invalid
+          endpoints=                 | at least one endpoint
+          call-timeout=0             | cornerstone.call-timeout is invalid
+          connect-timeout=-1s        | cornerstone.connect-timeout is invalid
+          member-sync-interval=-1s   | cornerstone.member-sync-interval is invalid
+          session-ttl=0              | cornerstone.session-ttl is invalid
+          close-timeout=0            | cornerstone.close-timeout is invalid
+          instance-name=             | cornerstone.instance-name is invalid
+          await-cluster=0            | cornerstone.await-cluster is invalid
+          call-timeout=5             | cornerstone.call-timeout is invalid: 5 has no unit
+          sessionTtl=${absent:10}    | cornerstone.session-ttl is invalid: 10 has no unit
+          embedded.history-kept=5    | cornerstone.embedded.history-kept is invalid
+          discovery.drain-delay=1    | cornerstone.discovery.drain-delay is invalid
+          password=hush              | needs cornerstone.username
+          ssl.bundle=missing         | no bundle named missing
+          endpoint=a:1               | cornerstone.endpoint is unknown
+          embedded.jion=a:1          | cornerstone.embedded.jion is unknown
+          embedded.peers[0]=a:1      | cornerstone.embedded.peers is unknown
+          embeded.enabled=true       | cornerstone.embeded is unknown
+          ssl.bundel=a               | cornerstone.ssl.bundel is unknown
+          endpoint[0]=a:1            | cornerstone.endpoint is unknown
+          """)
+  void explainsAWrongSetting(String setting, String explanation) {
+    Contexts.withoutCluster()
+        .withPropertyValues("cornerstone." + setting)
+        .run(
+            context ->
+                assertThat(Contexts.analysisOf(context))
+                    .contains(explanation)
+                    .doesNotContain("hush"));
+  }
+
+  @Test
+  void acceptsOtherSpellingsAndTheGroupsOfAdapters() {
+    Contexts.withoutCluster()
+        .withPropertyValues(
+            "cornerstone.sessionTtl=3s",
+            "cornerstone.key_prefix=a/",
+            "cornerstone.discovery.enabled=false")
+        .run(context -> assertThat(context).hasNotFailed());
+  }
+
+  @Test
+  void hasTheDefaultsOfTheLibrary() {
+    MockEnvironment environment = new MockEnvironment();
+    TestPropertyValues.of("cornerstone.endpoints=127.0.0.1:" + Ports.free()).applyTo(environment);
+    ClientConfig config;
+    try (Client client = Clients.connect(Binder.get(environment))) {
+      config = client.config();
+    }
+    assertThat(config)
+        .usingRecursiveComparison()
+        .ignoringFields("endpoints")
+        .isEqualTo(ClientConfig.DEFAULT);
+    CornerstoneProperties properties =
+        CornerstoneProperties.bind(Binder.get(new MockEnvironment()));
+    assertThat(properties.sessionTtl()).isEqualTo(CoordinatorOptions.DEFAULT.sessionTtl());
+    assertThat(properties.closeTimeout()).isEqualTo(CoordinatorOptions.DEFAULT.closeTimeout());
+    assertThat(properties.embedded().enabled()).isFalse();
+  }
+}

@@ -1,0 +1,115 @@
+package io.cornerstone.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.client.Client;
+import io.cornerstone.client.TlsFiles;
+import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.spring.internal.Clients;
+import io.cornerstone.testkit.cluster.TestCertificates;
+import io.cornerstone.testkit.cluster.TestCluster;
+import io.cornerstone.testkit.cluster.TestClusterConfig;
+import io.cornerstone.testkit.host.Ports;
+import io.cornerstone.testkit.junit.ClusterExtension;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.ssl.DefaultSslBundleRegistry;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.mock.env.MockEnvironment;
+
+/** The cluster demands a certificate and a login from each client. */
+class SslBundleIT {
+  @RegisterExtension
+  static final ClusterExtension CLUSTER =
+      ClusterExtension.of(
+          TestClusterConfig.DEFAULT
+              .withTls()
+              .withAccessControl()
+              .withServer(
+                  server ->
+                      server.withClientTls(
+                          server
+                              .clientTls()
+                              .withTrustedCa(TestCertificates.trustedCa())
+                              .withRequiredCertificate(true)))
+              .withClient(client -> client.withTls(TestCertificates.client("root"))));
+
+  private static String[] settings(TestCluster cluster, Path trusted) {
+    TlsFiles files = TestCertificates.client("root");
+    return new String[] {
+      "cornerstone.endpoints=" + cluster.endpoints().get(0).replace("https://", ""),
+      "cornerstone.ssl.bundle=etcd",
+      "spring.ssl.bundle.pem.etcd.truststore.certificate=" + trusted.toUri(),
+      "spring.ssl.bundle.pem.etcd.keystore.certificate="
+          + files.certificate().orElseThrow().toUri(),
+      "spring.ssl.bundle.pem.etcd.keystore.private-key=" + files.key().orElseThrow().toUri(),
+      "cornerstone.username=root",
+      "cornerstone.password=root"
+    };
+  }
+
+  @Test
+  void trustsOnlyTheBundleAndFollowsItsRenewal(TestCluster cluster) {
+    Path stranger = TestCertificates.client("stranger").certificate().orElseThrow();
+    Contexts.bare()
+        .withPropertyValues(settings(cluster, stranger))
+        .withPropertyValues(
+            Stream.of(settings(cluster, TestCertificates.trustedCa()))
+                .map(line -> line.replace("pem.etcd", "pem.renewed"))
+                .toArray(String[]::new))
+        .run(
+            context -> {
+              Client client = context.getBean(Client.class);
+              Contexts.until(
+                  () -> client.diagnose().join().endpoints().get(0).lastFailure().isPresent());
+              assertThat(context.getBean(Coordinator.class).sessions().current()).isEmpty();
+
+              DefaultSslBundleRegistry bundles = context.getBean(DefaultSslBundleRegistry.class);
+              bundles.updateBundle("etcd", bundles.getBundle("renewed"));
+              Contexts.until(
+                  () -> context.getBean(Coordinator.class).sessions().current().isPresent());
+            });
+  }
+
+  @Test
+  void readsTheBundleBeforeAContextExists(TestCluster cluster) {
+    MockEnvironment environment = new MockEnvironment();
+    TestPropertyValues.of(settings(cluster, TestCertificates.trustedCa())).applyTo(environment);
+    try (Client client = Clients.connect(Binder.get(environment))) {
+      assertThat(client.kv().withTimeout(Duration.ofSeconds(30)).put("a", "b").join().revision())
+          .isPositive();
+    }
+  }
+
+  @Test
+  void explainsAWrongPassword(TestCluster cluster) {
+    Contexts.bare()
+        .withPropertyValues(settings(cluster, TestCertificates.trustedCa()))
+        .withPropertyValues("cornerstone.password=secret", "cornerstone.await-cluster=30s")
+        .run(
+            context ->
+                assertThat(Contexts.analysisOf(context))
+                    .contains("authentication failed")
+                    .doesNotContain("secret"));
+  }
+
+  @Test
+  void refusesAnEndpointThatWouldNotBeEncrypted(TestCluster cluster) {
+    Contexts.bare()
+        .withPropertyValues(settings(cluster, TestCertificates.trustedCa()))
+        .withPropertyValues("cornerstone.endpoints=http://127.0.0.1:" + Ports.free())
+        .run(context -> assertThat(Contexts.analysisOf(context)).contains("never encrypted"));
+  }
+
+  @Test
+  void explainsABundleWithoutItsFile(TestCluster cluster) {
+    Contexts.bare()
+        .withPropertyValues(
+            settings(cluster, TestCertificates.trustedCa().resolveSibling("absent.pem")))
+        .run(context -> assertThat(Contexts.analysisOf(context)).contains("absent.pem"));
+  }
+}
