@@ -70,7 +70,7 @@ class V2ConformanceIT {
 
   @Test
   void randomRequestsGetTheResponsesOfEtcd() throws IOException {
-    long seed = Long.getLong("seed", 1);
+    long seed = Long.getLong("cornerstone.seed", 1);
     Random random = new Random(seed);
     try (EtcdWithV2 etcd = new EtcdWithV2(dir, "one");
         EmbeddedServer server = server()) {
@@ -79,7 +79,7 @@ class V2ConformanceIT {
       for (int i = 0; i < Integer.getInteger("operations", 300); i++) {
         String request = request(random);
         assertThat(actual.run(request))
-            .as("seed %d, request %d: %s", seed, i, request)
+            .as("cornerstone.seed %d, request %d: %s", seed, i, request)
             .isEqualTo(expected.run(request));
       }
     }

@@ -31,12 +31,12 @@ import org.junit.jupiter.api.TestReporter;
 /**
  * Producers and consumers under faults: the server is killed, connections are cut, and sessions are
  * revoked. Runs for some seconds, or for {@code -Dcornerstone.soak.seconds=...}; the faults follow
- * from {@code -Dcornerstone.soak.seed=...}.
+ * from {@code -Dcornerstone.seed=...}.
  */
 @WithCluster(isolation = Isolation.CLUSTER)
 class WorkQueueSoakIT {
   private static final long SECONDS = Long.getLong("cornerstone.soak.seconds", 3);
-  private static final long SEED = Long.getLong("cornerstone.soak.seed", 1);
+  private static final long SEED = Long.getLong("cornerstone.seed", 1);
   private static final Duration TTL = Duration.ofSeconds(3);
   private static final QueueOptions OPTIONS =
       QueueOptions.DEFAULT

@@ -2,6 +2,8 @@ package io.cornerstone.testkit.simulation;
 
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
+
 /**
  * Runs asynchronous code on clusters, clients and recipes whose time, network and disks are
  * simulated. A seed determines everything that happens, so a failure can be repeated.
@@ -23,8 +25,8 @@ import static java.util.Objects.requireNonNull;
  * }</pre>
  *
  * <p>The code runs once per seed. If it throws an exception, the run fails with a {@link
- * SimulationFailure}, which has the seed and the last events. {@code -Dcornerstone.seeds=17}
- * repeats seed 17, and {@code -Dcornerstone.seeds=1-1000} tries more of them.
+ * SimulationFailure}, which has the seed and the last events. {@code -Dcornerstone.seed=17} repeats
+ * seed 17, and {@code -Dcornerstone.seeds=1-1000} tries more of them.
  *
  * <p><b>Rules for the code.</b> It composes futures and never blocks: only the thread of the
  * simulation lets time pass, in {@link World#await}. It takes threads, time and randomness from the
@@ -44,7 +46,7 @@ public final class Simulation {
   }
 
   /**
-   * Runs a scenario with ten seeds, or those of the system property {@code cornerstone.seeds}.
+   * Runs a scenario with ten seeds, or those of the system properties.
    *
    * @throws SimulationFailure for the first seed that fails
    */
@@ -54,16 +56,13 @@ public final class Simulation {
 
   /**
    * Runs a scenario with a number of seeds, or those of the system property {@code
-   * cornerstone.seeds}.
+   * cornerstone.seed} or {@code cornerstone.seeds}.
    *
    * @throws SimulationFailure for the first seed that fails
    */
   public static void run(int seeds, Scenario scenario) {
     requireNonNull(scenario, "scenario");
-    final String chosen = System.getProperty("cornerstone.seeds", "1-" + seeds);
-    final String[] range = chosen.split("-", 2);
-    final long last = Long.parseLong(range[range.length - 1]);
-    for (long seed = Long.parseLong(range[0]); seed <= last; seed++) {
+    for (long seed : SimSeeds.chosenOr(seeds)) {
       new SeedRun(seed, scenario).run();
     }
   }

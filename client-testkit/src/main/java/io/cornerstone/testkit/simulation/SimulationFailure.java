@@ -14,7 +14,7 @@ public final class SimulationFailure extends AssertionError {
         what
             + "\nseed "
             + seed
-            + "; repeat it with -Dcornerstone.seeds="
+            + "; repeat it with -Dcornerstone.seed="
             + seed
             + ", and add -Dcornerstone.events to print every call"
             + "\nlast events:\n  "

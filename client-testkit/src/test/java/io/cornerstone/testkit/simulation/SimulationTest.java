@@ -60,7 +60,7 @@ class SimulationTest {
 
     assertThat(failure.seed()).isEqualTo(7);
     assertThat(failure).hasMessageContaining("an order is missing");
-    assertThat(failure).hasMessageContaining("-Dcornerstone.seeds=7");
+    assertThat(failure).hasMessageContaining("-Dcornerstone.seed=7");
     assertThat(failure).hasMessageContaining("m1 starts");
     assertThat(failure).hasMessageContaining("3 orders are paid");
     assertThat(failure).hasCauseInstanceOf(AssertionError.class);

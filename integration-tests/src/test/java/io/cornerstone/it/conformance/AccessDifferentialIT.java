@@ -14,7 +14,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Compares the responses to random commands of several users, whose permissions change all the
- * time, with those of etcd 3.6. {@code -Doperations=300000 -Dseed=7} runs more and other commands.
+ * time, with those of etcd 3.6. {@code -Doperations=300000 -Dcornerstone.seed=7} runs more and
+ * other commands.
  */
 class AccessDifferentialIT {
   private static final int SHOWN = 40;
@@ -35,7 +36,7 @@ class AccessDifferentialIT {
     Assumptions.assumeTrue(judge.isPresent(), Judge.MISSING);
     Assumptions.assumeFalse(judge.orElseThrow().isOlder(), "etcd before 3.6 checks less");
 
-    RandomAccess commands = new RandomAccess(new Random(Long.getLong("seed", 1)));
+    RandomAccess commands = new RandomAccess(new Random(Long.getLong("cornerstone.seed", 1)));
     Deque<String> last = new ArrayDeque<>();
     int denied = 0;
     try (Target.Running ours = target.start();

@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the same random commands on Cornerstone and on a real etcd and compares all responses and
- * watch streams. {@code -Doperations=100000} runs more commands, {@code -Dseed=7} others, and
- * {@code -Dround=48} starts with that round.
+ * watch streams. {@code -Doperations=100000} runs more commands, {@code -Dcornerstone.seed=7}
+ * others, and {@code -Dround=48} starts with that round.
  *
  * <p>A difference is reduced to a short script, which is printed.
  */
@@ -46,7 +46,7 @@ class DifferentialConformanceIT {
   private void run(Target target, int operations) throws InterruptedException {
     Assumptions.assumeTrue(judge.isPresent(), Judge.MISSING);
 
-    long seed = Long.getLong("seed", 1);
+    long seed = Long.getLong("cornerstone.seed", 1);
     try (Target.Running ours = target.start();
         Target.Running theirs = Target.ETCD.start()) {
       int done = 0;

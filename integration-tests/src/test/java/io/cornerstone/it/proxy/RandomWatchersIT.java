@@ -35,7 +35,7 @@ class RandomWatchersIT extends ProxyFixture {
   private static final int ROUNDS = Boolean.getBoolean(Proxies.ALL) ? 15 : 1;
   private static final List<String> KEYS = List.of("a", "a1", "a2", "b", "b1", "c");
 
-  private final Random random = new Random(Long.getLong("seed", 1));
+  private final Random random = new Random(Long.getLong("cornerstone.seed", 1));
 
   @Test
   void everyWatcherReceivesItsPartOfTheHistory() {

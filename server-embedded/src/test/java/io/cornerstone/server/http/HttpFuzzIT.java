@@ -32,11 +32,11 @@ import org.junit.jupiter.api.Test;
 /**
  * Sends random HTTP requests and JSON bodies. Each must get a response or a closed connection in
  * time, and the server's memory must not grow. Set the number of inputs with {@code -Dfuzz.inputs}
- * and the seed with {@code -Dfuzz.seed}.
+ * and the seed with {@code -Dcornerstone.seed}.
  */
 class HttpFuzzIT {
   private static final int INPUTS = Integer.getInteger("fuzz.inputs", 4000);
-  private static final long SEED = Long.getLong("fuzz.seed", 20_26);
+  private static final long SEED = Long.getLong("cornerstone.seed", 20_26);
   private static final int READ_MILLIS_MAX = 10_000;
   private static final long HEAP_GROWTH_MAX = 64L << 20;
 

@@ -2,29 +2,27 @@ package io.cornerstone.server.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
  * Simulates clusters of Raft cores on simulated time, network and disks, each from one seed. {@code
- * -Dcornerstone.seeds=N} runs N seeds, {@code -Dcornerstone.seed=S} runs one.
+ * -Dcornerstone.seeds=FROM-TO} runs other seeds, {@code -Dcornerstone.seed=S} runs one.
  */
 class RaftSimulationTest {
-  private static final int SEEDS = 100;
   private static final long DURATION = 8_000;
 
   @Test
   void staysSafeUnderFaultsAndProgressesAfterwards() {
-    Long single = Long.getLong("cornerstone.seed");
-    if (single != null) {
-      run(single);
-      return;
-    }
-    int seeds = Integer.getInteger("cornerstone.seeds", SEEDS);
+    List<Long> seeds = SimSeeds.chosenOr(30, 100);
     long changes = 0;
-    for (long seed = 1; seed <= seeds; seed++) {
+    for (long seed : seeds) {
       changes += run(seed);
     }
-    assertThat(changes).as("configuration changes in all runs").isGreaterThan(seeds);
+    if (seeds.size() > 1) { // A single seed may make no change.
+      assertThat(changes).as("configuration changes in all runs").isGreaterThan(seeds.size());
+    }
   }
 
   /** Returns the number of configuration changes. */

@@ -437,7 +437,7 @@ class AccessServiceIT {
 
   @Test
   void randomHeadersLogNobodyIn() {
-    SplittableRandom random = new SplittableRandom(Long.getLong("seed", 1));
+    SplittableRandom random = new SplittableRandom(Long.getLong("cornerstone.seed", 1));
     List<String> names = List.of("token", "authorization", "grpcgateway-authorization", "user");
     List<String> parts =
         List.of(

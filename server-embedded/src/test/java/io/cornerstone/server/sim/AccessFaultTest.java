@@ -9,6 +9,7 @@ import io.cornerstone.protocol.AuthUserAddRequest;
 import io.cornerstone.protocol.AuthUserGrantRoleRequest;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.auth.Identity;
+import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -16,12 +17,12 @@ import org.junit.jupiter.api.Test;
  * at its place in the log forbid, and all members must agree.
  */
 class AccessFaultTest {
-  private static final long SEEDS = 2;
+  private static final int SEEDS = 2;
   private static final long FAULT_SECONDS = 10;
 
   @Test
   void permissionsHoldDuringFaults() {
-    for (long seed = 1; seed <= SEEDS; seed++) {
+    for (long seed : SimSeeds.chosenOr(SEEDS)) {
       run(seed);
     }
   }

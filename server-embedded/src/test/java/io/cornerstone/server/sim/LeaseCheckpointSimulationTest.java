@@ -6,12 +6,14 @@ import io.cornerstone.protocol.LeaseGrantRequest;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.testkit.simulation.internal.env.SimClock;
+import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
+import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Long leases across leader changes. A new leader must continue with the remaining TTL of the last
@@ -93,8 +95,12 @@ class LeaseCheckpointSimulationTest {
     assertThat(secondsLeft()).isBetween(TTL - 330, TTL - 290);
   }
 
+  static List<Long> seeds() {
+    return SimSeeds.chosenOr(2, 16);
+  }
+
   @ParameterizedTest
-  @ValueSource(longs = {11, 12, 13, 14, 15, 16})
+  @MethodSource("seeds")
   void noAcknowledgedRenewalIsLost(long seed) {
     final Random random = new Random(seed);
     start(seed);

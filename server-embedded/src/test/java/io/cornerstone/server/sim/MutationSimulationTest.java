@@ -72,6 +72,9 @@ class MutationSimulationTest {
               List.of(
                   Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                   "-Xmx512m",
+                  "-XX:+UseSerialGC",
+                  "-XX:TieredStopAtLevel=1",
+                  "-Dcornerstone.long=true",
                   "-Dorg.slf4j.simpleLogger.defaultLogLevel=off",
                   "-cp",
                   directory + java.io.File.pathSeparator + classPath,

@@ -15,11 +15,9 @@ final class SimFailure extends AssertionError {
         what
             + "\nseed "
             + seed
-            + "; replay with: mvn -q -ntp verify -Dquick -pl server-embedded -am"
+            + "; replay with: mvn -q -ntp test -Dquick -pl server-embedded -am"
             + " -Dsurefire.failIfNoSpecifiedTests=false -Dtest=ClusterSimulationTest"
-            + " -Dcornerstone.seeds="
-            + seed
-            + "-"
+            + " -Dcornerstone.seed="
             + seed
             + "\nlast events:\n  "
             + String.join("\n  ", trace),

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Runs simulations for a given duration: {@code -Dsoak=30m}. The first seed is derived from the
- * wall clock, or set by {@code -Dsoak.from=SEED}.
+ * wall clock, or set by {@code -Dcornerstone.seed=SEED}.
  */
 @EnabledIfSystemProperty(named = "soak", matches = "\\d+[smhSMH]")
 class SoakSimulationTest {
@@ -28,7 +28,7 @@ class SoakSimulationTest {
   void noSeedFails() {
     final Duration length = Duration.parse("PT" + System.getProperty("soak"));
     final long end = clock.monotonicNanos() + length.toNanos();
-    long seed = Long.getLong("soak.from", clock.wallMillis());
+    long seed = Long.getLong("cornerstone.seed", clock.wallMillis());
     long nextReport = clock.monotonicNanos() + REPORT_NANOS;
     while (clock.monotonicNanos() < end) {
       add(SimRun.run(seed, ClusterSimulationTest.FAULT_SECONDS));

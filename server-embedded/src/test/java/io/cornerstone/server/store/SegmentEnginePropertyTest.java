@@ -1,19 +1,19 @@
 package io.cornerstone.server.store;
 
 import io.cornerstone.testkit.simulation.internal.env.SimDisk;
+import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** The engine against a few sorted maps. More seeds: {@code -Dcornerstone.seeds=10000}. */
+/** The engine against a few sorted maps. More seeds: {@code -Dcornerstone.seeds=1-10000}. */
 final class SegmentEnginePropertyTest {
   private static final int STEPS = 150;
 
   @Test
   void theEngineIsEqualToItsModel() throws IOException {
-    int seeds = Integer.getInteger("cornerstone.seeds", 40);
-    for (int seed = 1; seed <= seeds; seed++) {
+    for (long seed : SimSeeds.chosenOr(40)) {
       try {
         run(seed);
       } catch (IOException | RuntimeException | AssertionError e) {
@@ -22,7 +22,7 @@ final class SegmentEnginePropertyTest {
     }
   }
 
-  private static void run(int seed) throws IOException {
+  private static void run(long seed) throws IOException {
     Random random = new Random(seed);
     SimDisk disk = new SimDisk();
     StoreScript script = new StoreScript(random, disk);

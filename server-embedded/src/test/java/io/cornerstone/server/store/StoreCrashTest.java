@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.cornerstone.server.raft.LogPosition;
 import io.cornerstone.testkit.simulation.internal.env.SimDisk;
 import io.cornerstone.testkit.simulation.internal.env.SimFaults;
+import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Power losses at random moments, also inside of operations, bit flips and failing disks. More
- * seeds: {@code -Dcornerstone.seeds=10000}.
+ * seeds: {@code -Dcornerstone.seeds=1-10000}.
  */
 final class StoreCrashTest {
   private static final int GENERATIONS = 3;
@@ -31,8 +32,7 @@ final class StoreCrashTest {
   }
 
   private static void forSeeds(int usual, Body body) {
-    int seeds = Integer.getInteger("cornerstone.seeds", usual);
-    for (int seed = 1; seed <= seeds; seed++) {
+    for (long seed : SimSeeds.chosenOr(usual)) {
       try {
         body.run(new Random(seed));
       } catch (IOException | RuntimeException | AssertionError e) {

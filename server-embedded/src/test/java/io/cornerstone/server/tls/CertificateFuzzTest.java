@@ -19,12 +19,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Damaged certificates, keys and revocation lists are read or refused with a checked exception.
- * {@code -Drounds=3000 -Dseed=7} tries more and other damage.
+ * {@code -Drounds=3000 -Dcornerstone.seed=7} tries more and other damage.
  */
 class CertificateFuzzTest {
   private static final int ROUNDS = Integer.getInteger("rounds", 60);
 
-  private final SplittableRandom random = new SplittableRandom(Long.getLong("seed", 1));
+  private final SplittableRandom random = new SplittableRandom(Long.getLong("cornerstone.seed", 1));
 
   @TempDir private Path directory;
 

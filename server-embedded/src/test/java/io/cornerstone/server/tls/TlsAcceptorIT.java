@@ -391,7 +391,7 @@ class TlsAcceptorIT {
   void refusesCertificatesWithRandomDamage(Provider provider) throws Exception {
     start(provider, rules(Set.of(), Set.of(), false));
     final PrivateKeyEntry good = authority.issue("client", "client.example.com", "127.0.0.1");
-    final SplittableRandom random = new SplittableRandom(Long.getLong("seed", 1));
+    final SplittableRandom random = new SplittableRandom(Long.getLong("cornerstone.seed", 1));
     for (int sent = 0; sent < Integer.getInteger("rounds", 8); ) {
       final Optional<PrivateKeyEntry> damaged = damaged(good, random);
       if (damaged.isPresent()) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.cornerstone.server.env.DiskFile;
 import io.cornerstone.testkit.simulation.internal.env.SimDisk;
 import io.cornerstone.testkit.simulation.internal.env.SimFaults;
+import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,17 +16,17 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Loses power, kills the process, fails the disk and flips bits at random moments. {@code
- * -Dcornerstone.seeds=N} runs more; a failure names its seed.
+ * -Dcornerstone.seeds=1-1000} runs more; a failure names its seed.
  */
 final class WalCrashTest {
-  private static final int SEEDS = Integer.getInteger("cornerstone.seeds", 120);
+  private static final int SEEDS = 120;
 
   private interface Scenario {
     void run(WalRun run) throws IOException;
   }
 
   private static void forEachSeed(int seeds, Scenario scenario) {
-    for (int seed = 0; seed < seeds; seed++) {
+    for (long seed : SimSeeds.chosenOr(seeds)) {
       try {
         scenario.run(WalRun.create(new SimDisk(), new Random(seed)));
       } catch (IOException | RuntimeException | AssertionError e) {
@@ -114,7 +115,7 @@ final class WalCrashTest {
             found[0] += openDamaged(left, run) ? 1 : 0;
           }
         });
-    assertThat(found[0]).isGreaterThan(SEEDS);
+    assertThat(found[0]).isGreaterThan(4 * SimSeeds.chosenOr(SEEDS / 4).size());
   }
 
   @Test

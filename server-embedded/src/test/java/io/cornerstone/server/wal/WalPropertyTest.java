@@ -7,6 +7,7 @@ import io.cornerstone.server.raft.Entry;
 import io.cornerstone.server.raft.HardState;
 import io.cornerstone.server.raft.SnapshotMeta;
 import io.cornerstone.testkit.simulation.internal.env.SimDisk;
+import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,11 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The log against its trivial model, without any fault. */
 final class WalPropertyTest {
-  private static final int SEEDS = Integer.getInteger("cornerstone.seeds", 60);
-
   @Test
   void saysWhatTheModelSays() throws IOException {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (long seed : SimSeeds.chosenOr(60)) {
       WalRun run = WalRun.create(new SimDisk(), new Random(seed));
       for (int i = 0; i < 80; i++) {
         run.step();

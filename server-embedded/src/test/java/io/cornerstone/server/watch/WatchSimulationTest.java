@@ -9,12 +9,12 @@ import io.cornerstone.protocol.WatchCreateRequest.FilterType;
 import io.cornerstone.server.mvcc.HeapEngine;
 import io.cornerstone.server.mvcc.MvccStore;
 import io.cornerstone.server.raft.LogPosition;
+import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -24,17 +24,14 @@ import org.junit.jupiter.params.provider.MethodSource;
  * in which the tasks of the two executors run. {@link SimClient} checks every response on arrival.
  * At the end all clients read again, and all events must have arrived.
  *
- * <p>A failure reports its seed; {@code -Dwatch.seeds=from-until} runs other seeds.
+ * <p>A failure reports its seed; {@code -Dcornerstone.seeds=FROM-TO} runs other seeds.
  */
 class WatchSimulationTest {
   private static final int STEPS = 1500;
   private static final int KEYS = 6;
 
-  static LongStream seeds() {
-    String seeds = System.getProperty("watch.seeds", "0-8");
-    int dash = seeds.indexOf('-');
-    return LongStream.range(
-        Long.parseLong(seeds.substring(0, dash)), Long.parseLong(seeds.substring(dash + 1)));
+  static List<Long> seeds() {
+    return SimSeeds.chosenOr(8);
   }
 
   @ParameterizedTest

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Simulates watchers with slow listeners and very short queues, on a stream that is lost
  * repeatedly. The threads of the user, the callbacks and the client loop interleave at random. Each
  * listener must receive each event once and in order, and every future must complete. {@code
- * -Dcornerstone.seeds=N} runs more seeds.
+ * -Dcornerstone.seeds=FROM-TO} runs more seeds.
  */
 public class WatchStreamSimulationTest {
   /** The number of seeds in a normal build. */
@@ -40,7 +40,10 @@ public class WatchStreamSimulationTest {
   private static final String KEY = "a";
 
   static LongStream seeds() {
-    return LongStream.rangeClosed(1, Integer.getInteger("cornerstone.seeds", BUILD_SEEDS));
+    String many = System.getProperty("cornerstone.seeds", "1-" + BUILD_SEEDS);
+    String[] range = System.getProperty("cornerstone.seed", many).split("(?<=\\d)-", 2);
+    return LongStream.rangeClosed(
+        Long.parseLong(range[0]), Long.parseLong(range[range.length - 1]));
   }
 
   @ParameterizedTest
