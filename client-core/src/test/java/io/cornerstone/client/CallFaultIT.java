@@ -241,7 +241,8 @@ class CallFaultIT {
     CountDownLatch arrived = new CountDownLatch(1);
     one.onPut = (request, answer) -> arrived.countDown();
     try (Client client = client(one.endpoint())) {
-      CompletableFuture<PutResult> put = client.kv().put(KEY, Bytes.EMPTY);
+      CompletableFuture<PutResult> put =
+          client.kv().withTimeout(Duration.ofMinutes(1)).put(KEY, Bytes.EMPTY);
       assertThat(arrived.await(20, TimeUnit.SECONDS)).isTrue();
       put.cancel(true);
       assertThat(one.cancelled.await(20, TimeUnit.SECONDS)).isTrue();

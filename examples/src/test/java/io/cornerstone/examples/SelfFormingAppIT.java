@@ -15,15 +15,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The example as its comment describes it: three processes with the same argument. Enabled by
- * {@code -Dcornerstone.selfFormingApp}, since it waits ten seconds for the session of the killed
- * leader.
- */
-@EnabledIfSystemProperty(named = "cornerstone.selfFormingApp", matches = ".*")
+/** The example as its comment describes it: three processes with the same argument. */
 class SelfFormingAppIT {
   private final List<Process> processes = new ArrayList<>();
   private final BlockingQueue<Process> leaders = new LinkedBlockingQueue<>();

@@ -158,12 +158,14 @@ class DashboardMetricsIT {
   /** Some of it happens a little later than the answer to the client. */
   private static void awaitGrowth(Cluster cluster, List<Scrape> before) {
     for (int i = 0; i < before.size(); i++) {
+      int member = i;
+      Scrape loaded = scrape(cluster, member);
       for (String name : GROWING) {
-        int member = i;
-        assertThat(before.get(i).sum(name)).as("%s of member %d", name, i).isNotNaN();
+        double earlier = before.get(member).sum(name);
+        assertThat(earlier).as("%s of member %d", name, i).isNotNaN();
         Waits.until(
             name + " of member " + i + " grows",
-            () -> scrape(cluster, member).sum(name) > before.get(member).sum(name));
+            () -> loaded.sum(name) > earlier || scrape(cluster, member).sum(name) > earlier);
       }
     }
   }

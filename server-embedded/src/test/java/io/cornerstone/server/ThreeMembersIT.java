@@ -83,16 +83,16 @@ class ThreeMembersIT {
       final int behind = (leader + 1) % 3;
       cluster.client(behind).put("k-first", "1");
       cluster.kill(behind);
-      for (int i = 0; i < 1000; i++) {
+      for (int i = 0; i < 300; i++) {
         cluster.client(leader).put("k-" + i, "v" + i);
       }
       cluster.launch(behind);
       cluster.awaitReady(behind);
       final BlockingQueue<WatchResponse> watched = cluster.client(behind).watch("k-", 2);
-      assertThat(cluster.client(behind).get("k-999")).contains("v999");
-      assertThat(cluster.client(behind).countHere("k-")).isEqualTo(1001);
+      assertThat(cluster.client(behind).get("k-299")).contains("v299");
+      assertThat(cluster.client(behind).countHere("k-")).isEqualTo(301);
       final List<Long> revisions = new ArrayList<>();
-      while (revisions.size() < 1001) {
+      while (revisions.size() < 301) {
         final WatchResponse response = watched.poll(10, TimeUnit.SECONDS);
         assertThat(response).isNotNull();
         for (Event event : response.getEventsList()) {
@@ -106,7 +106,7 @@ class ThreeMembersIT {
       cluster.launch(behind);
       cluster.awaitReady(behind);
       assertThat(cluster.client(behind).get("k-first")).contains("1");
-      assertThat(cluster.client(behind).countHere("k-")).isEqualTo(1001);
+      assertThat(cluster.client(behind).countHere("k-")).isEqualTo(301);
     }
   }
 

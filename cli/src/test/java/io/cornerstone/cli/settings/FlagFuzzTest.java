@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * inputs were accepted and rejected.
  */
 class FlagFuzzTest {
-  private static final int INPUTS = Integer.getInteger("fuzz.inputs", 3000);
+  private static final int INPUTS =
+      Integer.getInteger("fuzz.inputs", Boolean.getBoolean("cornerstone.long") ? 3000 : 600);
   private static final String STRUCTURE = "-=,:'\"[]{}#&*!|>%@`~? \n\t\\./0159axyzEé\u0000\uFEFF";
 
   private static final List<String> VALUES =

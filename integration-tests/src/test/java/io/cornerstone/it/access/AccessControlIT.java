@@ -24,6 +24,7 @@ import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -87,6 +88,10 @@ class AccessControlIT {
         Client root = certified(cluster, "root");
         Client anna = certified(cluster, "anna");
         Client nobody = certified(cluster, "nobody")) {
+      // The first TLS handshakes of a JVM may take longer than the default timeout.
+      for (Client client : List.of(root, anna, nobody)) {
+        client.kv().withTimeout(Duration.ofMinutes(1)).get("connected").join();
+      }
       Auth auth = root.auth();
       auth.roleAdd("app").join();
       auth.roleGrant("app", Permission.readWrite(KeyRange.prefix("app/"))).join();

@@ -33,7 +33,9 @@ class DifferentialConformanceIT {
 
   @Test
   void respondsLikeEtcd() throws InterruptedException {
-    run(Target.CORNERSTONE, Integer.getInteger("operations", 2000));
+    run(
+        Target.CORNERSTONE,
+        Integer.getInteger("operations", Boolean.getBoolean("cornerstone.long") ? 2000 : 600));
   }
 
   @Test

@@ -51,6 +51,8 @@ class TokenExchangeIT {
   void tokensAreValidOnBothServers(String method, String algorithm, int keySize) throws Exception {
     final Optional<Judge> judge = Judge.find();
     Assumptions.assumeTrue(judge.isPresent(), Judge.MISSING);
+    Assumptions.assumeFalse(
+        method.equals("EdDSA") && judge.orElseThrow().isOlder(), "etcd has EdDSA from 3.6 on");
     final Path key = writeKey(algorithm, keySize);
     try (ServerProcess etcd =
             ServerProcess.start(

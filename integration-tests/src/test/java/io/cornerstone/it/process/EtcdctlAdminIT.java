@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.testkit.cluster.ServerProcess;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -79,6 +80,7 @@ class EtcdctlAdminIT extends OnEitherServer {
   }
 
   @Test
+  @Tag("long")
   void theDataScaleCheckPasses() {
     try (RunningCommand check =
         ctl.start("--command-timeout=60s", "check", "datascale", "--load=s")) {

@@ -10,13 +10,14 @@ import java.time.Duration;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Fills a small file system. The member must stop with one line that names the reason, and have all
  * acknowledged writes after a start with more space. Mounting requires root; the test is skipped
- * without it.
+ * without it. In a normal build, {@link ExecutableJarIT} takes its log away instead.
  */
 class FullDiskIT {
   private static final int SMALL_MIB = 160;
@@ -27,6 +28,7 @@ class FullDiskIT {
   @TempDir Path mountPoint;
 
   @Test
+  @Tag("long")
   void stopsOnAFullDiskAndRecoversWithMoreSpace() {
     try (SmallDisk disk = SmallDisk.mountOrSkip(mountPoint, SMALL_MIB)) {
       Path dataDir = mountPoint.resolve("data");

@@ -17,12 +17,13 @@ import org.junit.jupiter.api.TestReporter;
  * Kills one, two or all members (SIGKILL) again and again while a client writes. At the end, all
  * acknowledged writes must exist, and all members must have the same history.
  *
- * <p>A build kills a few times; {@code -Dcornerstone.kills=200 -Dcornerstone.seed=7} runs for
- * longer and chooses other members.
+ * <p>A build kills all members once, and the long run a few times more; {@code
+ * -Dcornerstone.kills=200 -Dcornerstone.seed=7} runs for longer and chooses other members.
  */
 class KillLoopIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
-  private static final int KILLS = Integer.getInteger("cornerstone.kills", 12);
+  private static final int KILLS =
+      Integer.getInteger("cornerstone.kills", Boolean.getBoolean("cornerstone.long") ? 12 : 3);
   private static final long SEED = Long.getLong("cornerstone.seed", 1);
 
   /** Short logs, so that members that were down also need snapshots, and segments are cut often. */
@@ -38,7 +39,7 @@ class KillLoopIT {
       try (WritingClient client = WritingClient.start("k/", cluster.endpoints())) {
         client.awaitMore(100, PATIENCE);
         while (kills < KILLS) {
-          kills += killSome(cluster, client);
+          kills += killSome(cluster, client, kills == 0 ? 3 : victimsOfRound());
         }
         client.close();
         acknowledged = client.acknowledged();
@@ -52,10 +53,10 @@ class KillLoopIT {
   }
 
   /** Kills some members, waits for writes if a quorum is left, and restarts the members. */
-  private int killSome(ProcessCluster cluster, WritingClient client) {
+  private int killSome(ProcessCluster cluster, WritingClient client, int count) {
     List<ServerProcess> victims = new ArrayList<>(cluster.members());
     Collections.shuffle(victims, random);
-    victims = victims.subList(0, victimsOfRound());
+    victims = victims.subList(0, count);
     victims.forEach(ServerProcess::kill);
     if (victims.size() == 1) {
       client.awaitMore(random.nextInt(400), PATIENCE); // The other two continue.

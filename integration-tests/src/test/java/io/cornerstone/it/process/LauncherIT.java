@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,6 +108,7 @@ class LauncherIT {
   }
 
   @Test
+  @Tag("long")
   void aClusterRestartsAndOneOfItsMembersContinuesAlone() {
     try (ProcessCluster cluster = ProcessCluster.start(Target.launcher(), 3, Target.CALM)) {
       assertThat(cluster.members())
@@ -133,11 +135,12 @@ class LauncherIT {
 
   @Test
   void aMemberWaitsForThePreviousProcessToExit() {
-    try (ServerProcess before = ServerProcess.start(launcher)) {
+    try (ServerProcess before = ServerProcess.start(Target.launcher())) {
+      assertThat(program(before.pid())).endsWith("/java");
       put(before, "a", "1");
       before.pause();
       try (RunningCommand after =
-          RunningCommand.start(launcher.with(before.flags()), Map.of(), "")) {
+          RunningCommand.start(Target.launcher().with(before.flags()), Map.of(), "")) {
         after.awaitText("data directory is in use", TIMEOUT);
         before.kill();
         after.awaitText(READY, TIMEOUT);
@@ -150,6 +153,7 @@ class LauncherIT {
   }
 
   @Test
+  @Tag("long")
   void createsTheClassDataArchiveOnceAndDiscardsADamagedOne() throws IOException {
     ServerBinary caching = Target.launcher(dir.toString());
     List<String> prepare = caching.with(List.of("prepare"));

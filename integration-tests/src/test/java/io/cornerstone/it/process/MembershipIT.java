@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
@@ -29,6 +30,7 @@ class MembershipIT {
   }
 
   @Test
+  @Tag("long")
   void aClusterGrowsToFiveAndShrinksToThreeUnderLoad() {
     try (ProcessCluster cluster = ProcessCluster.start(Target.checkoutJar(), 3, Target.CALM)) {
       ServerProcess stays = cluster.members().get(0);
@@ -64,6 +66,7 @@ class MembershipIT {
   }
 
   @Test
+  @Tag("long")
   void aMemberThatWasRemovedWhileItWasDownStopsAfterItsStart() {
     try (ProcessCluster cluster = ProcessCluster.start(Target.checkoutJar(), 3, Target.CALM)) {
       ServerProcess stays = cluster.members().get(0);
@@ -100,10 +103,13 @@ class MembershipIT {
       lost.forEach(cluster::forget);
       last.stop();
       last.restart(); // The flag is only needed once.
-      add(cluster, last);
+      ServerProcess learner = add(cluster, last, "--learner");
+      repeat(ctl(last), NOT_READY, "member", "promote", id(last, learner));
+      awaitPromotion(learner);
       acknowledged.put("k/alone", "written alone");
       Agreement.assertEveryMemberHas(cluster, acknowledged);
       awaitMembers(last, 2);
+      remove(cluster, learner, last);
     }
   }
 

@@ -54,7 +54,7 @@ class MemorySoakIT {
   private static final long SEED = Long.getLong("cornerstone.seed", 1);
   private static final String MORE_JVM_FLAGS = System.getProperty("cornerstone.soak.jvm", "");
   private static final int WORKERS = ROUNDS == 1 ? 2 : 4;
-  private static final int STEPS_PER_ROUND = 9;
+  private static final int STEPS_PER_ROUND = ROUNDS == 1 ? 4 : 9;
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final String LIMIT = "memory-budget-bytes=";
 

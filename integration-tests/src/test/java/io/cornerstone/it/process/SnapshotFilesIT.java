@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +58,7 @@ class SnapshotFilesIT {
 
   @ParameterizedTest
   @CsvSource({"CORNERSTONE, ETCD", "ETCD, CORNERSTONE"})
+  @Tag("long")
   void accessControlStaysOn(Target from, Target to) {
     Path file = temp.resolve("users.db");
     List<String> before;
@@ -105,6 +107,7 @@ class SnapshotFilesIT {
   }
 
   @Test
+  @Tag("long")
   void restoresThreeMembersFromOneFile() {
     Path file = temp.resolve("snapshot.db");
     List<String> before;

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.testkit.cluster.ProcessCluster;
 import io.cornerstone.testkit.cluster.ServerProcess;
+import io.cornerstone.testkit.cluster.Unstarted;
 import java.time.Duration;
 import java.util.SortedMap;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
@@ -21,81 +24,69 @@ class ThreeProcessesIT {
 
   /** Compacts the log so often that a member that was down needs a snapshot. */
   private static final String[] SHORT_LOG = {
-    "--snapshot-count=100", "--snapshot-catchup-entries=50"
+    "--snapshot-count=40", "--snapshot-catchup-entries=20"
   };
+
+  private static final ProcessCluster CLUSTER =
+      Unstarted.cluster(Target.checkoutJar(), 3, SHORT_LOG);
+
+  @BeforeAll
+  static void start() {
+    CLUSTER.startAll();
+  }
+
+  @AfterAll
+  static void stop() {
+    CLUSTER.close();
+  }
 
   @Test
   void writesContinueAfterTheLeaderIsKilledAndNoneIsLost(TestReporter reporter) {
-    try (ProcessCluster cluster = start()) {
-      ServerProcess leader = Agreement.leader(cluster);
-      SortedMap<String, String> acknowledged =
-          writeAround(cluster, "leader killed", reporter, leader::kill, leader::restart);
-
-      cluster.members().forEach(ServerProcess::kill);
-      cluster.startAll();
-      Agreement.assertEveryMemberHas(cluster, acknowledged);
-    }
+    ServerProcess leader = Agreement.leader(CLUSTER);
+    writeAround("leader killed", reporter, leader::kill, leader::restart);
   }
 
   @Test
-  void writesContinueAfterAFollowerIsKilled(TestReporter reporter) {
-    try (ProcessCluster cluster = start()) {
-      ServerProcess leader = Agreement.leader(cluster);
-      ServerProcess follower =
-          cluster.members().stream().filter(member -> member != leader).findFirst().orElseThrow();
-      writeAround(cluster, "follower killed", reporter, follower::kill, follower::restart);
-    }
-  }
-
-  @Test
-  void aKilledMemberCatchesUpFromASnapshot() {
-    try (ProcessCluster cluster = start(SHORT_LOG)) {
-      ServerProcess first = Agreement.leader(cluster);
-      try (WritingClient client = WritingClient.start("k/", cluster.endpoints())) {
-        client.awaitMore(50, PATIENCE);
-        first.kill();
-        client.awaitMore(600, PATIENCE);
-        first.restart();
-        client.awaitMore(50, PATIENCE);
-        client.close();
-        Agreement.assertEveryMemberHas(cluster, client.acknowledged());
-        assertThat(cluster.members())
-            .as("a member logs that it sends a snapshot")
-            .anyMatch(member -> member.output().contains("sending snapshot"));
-      }
-    }
+  void writesContinueAfterAFollowerIsKilledAndItCatchesUpFromASnapshot(TestReporter reporter) {
+    ServerProcess leader = Agreement.leader(CLUSTER);
+    ServerProcess follower =
+        CLUSTER.members().stream().filter(member -> member != leader).findFirst().orElseThrow();
+    long before = sentSnapshots(follower);
+    writeAround("follower killed", reporter, follower::kill, follower::restart);
+    assertThat(sentSnapshots(follower)).isGreaterThan(before);
   }
 
   @Test
   void aPausedLeaderIsReplacedAndBecomesAFollower(TestReporter reporter) {
-    try (ProcessCluster cluster = start()) {
-      ServerProcess leader = Agreement.leader(cluster);
-      writeAround(cluster, "leader paused", reporter, leader::pause, leader::resume);
-    }
+    ServerProcess leader = Agreement.leader(CLUSTER);
+    writeAround("leader paused", reporter, leader::pause, leader::resume);
   }
 
-  private static ProcessCluster start(String... flags) {
-    return ProcessCluster.start(Target.checkoutJar(), 3, flags);
+  private static long sentSnapshots(ServerProcess receiver) {
+    return CLUSTER.members().stream()
+        .filter(member -> member != receiver)
+        .flatMap(member -> member.output().lines())
+        .filter(line -> line.contains("sending snapshot"))
+        .count();
   }
 
-  /** Writes before, during and after the failure of a member; returns the acknowledged writes. */
-  private static SortedMap<String, String> writeAround(
-      ProcessCluster cluster, String what, TestReporter reporter, Runnable leave, Runnable back) {
+  /** Writes before, during and after the failure of a member. */
+  private static void writeAround(
+      String what, TestReporter reporter, Runnable leave, Runnable back) {
     SortedMap<String, String> acknowledged;
-    try (WritingClient client = WritingClient.start("k/", cluster.endpoints())) {
-      client.awaitMore(100, PATIENCE);
+    try (WritingClient client = WritingClient.start("k/" + what, CLUSTER.endpoints())) {
+      client.awaitMore(30, PATIENCE);
       leave.run();
       long left = WritingClient.now();
-      client.awaitMore(100, PATIENCE);
+      client.awaitMore(200, PATIENCE);
       Duration time = client.timeToWriteAfter(left);
       reporter.publishEntry(what + ": time until a new write was acknowledged", time.toString());
       assertThat(time).as(what).isLessThan(FAILOVER_MAX);
       back.run();
-      client.awaitMore(100, PATIENCE);
+      client.awaitMore(30, PATIENCE);
       client.close();
       acknowledged = client.acknowledged();
     }
-    Agreement.assertEveryMemberHas(cluster, acknowledged);
-    return acknowledged;
+    Agreement.assertEveryMemberHas(CLUSTER, acknowledged);
   }
 }

@@ -34,6 +34,8 @@ final class WritingClient implements AutoCloseable {
   // Start of a write to its acknowledgement, both in milliseconds of wall time.
   private final ConcurrentSkipListMap<Long, Long> acknowledgedAt = new ConcurrentSkipListMap<>();
   private volatile boolean closed;
+  // Beyond this number of writes the client slows down, and leaves the CPU to starting members.
+  private volatile int fastUntil;
 
   private WritingClient(String prefix, List<URI> members) {
     this.prefix = prefix;
@@ -64,6 +66,9 @@ final class WritingClient implements AutoCloseable {
         acknowledged.put(key, "value of " + key);
         acknowledgedAt.putIfAbsent(begun, now());
         failures = 0;
+        if (acknowledged.size() > fastUntil) {
+          Until.pause();
+        }
       } catch (StatusRuntimeException e) {
         wires.get(member).reconnect();
         member = (member + 1) % members.size();
@@ -82,6 +87,7 @@ final class WritingClient implements AutoCloseable {
   /** Waits until this many further writes are acknowledged. */
   void awaitMore(int writes, Duration timeout) {
     int goal = acknowledged.size() + writes;
+    fastUntil = goal + 50; // The fault that follows meets a write in progress.
     Until.holds(
         goal + " acknowledged writes",
         timeout,

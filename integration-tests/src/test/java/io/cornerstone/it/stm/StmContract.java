@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests of the client's software transactions that run against several kinds of servers. */
 abstract class StmContract {
   private static final int ACCOUNTS = 8;
+  private static final int TRANSFERS = Boolean.getBoolean("cornerstone.long") ? 12 : 4;
   private static final long OPENING = 100;
   private static final KeyRange PAGES = KeyRange.prefix("p/");
   private static final StmKey<Long> COUNT = StmKey.of("count", Codec.DECIMAL);
@@ -60,11 +61,11 @@ abstract class StmContract {
         clients.add(client);
         StmOptions options = StmOptions.DEFAULT.withIsolation(isolation).withAttemptsMax(10_000);
         Stm stm = Stm.of(client).withOptions(options);
-        runs.add(transfers(stm, new Random(i), 12, 0));
+        runs.add(transfers(stm, new Random(i), TRANSFERS, 0));
         assertThat(audit(Stm.of(client))).isEqualTo(ACCOUNTS * OPENING);
       }
       int attempts = runs.stream().mapToInt(run -> await(run)).sum();
-      assertThat(attempts).isGreaterThanOrEqualTo(8 * 12);
+      assertThat(attempts).isGreaterThanOrEqualTo(8 * TRANSFERS);
       assertThat(audit(Stm.of(target().client()))).isEqualTo(ACCOUNTS * OPENING);
     } finally {
       clients.forEach(Client::close);

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks that a namespace behaves like a separate store that only has the keys of the namespace.
  */
 abstract class NamespaceContract {
-  private static final int STEPS = 250;
+  private static final int STEPS = Boolean.getBoolean("cornerstone.long") ? 250 : 100;
   private static final Bytes LAST = Bytes.of("zz-last");
 
   /** Returns the store that has the namespace and other keys. */

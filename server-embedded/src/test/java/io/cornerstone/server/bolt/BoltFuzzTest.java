@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
  * -Dfuzz.inputs}.
  */
 class BoltFuzzTest {
-  private static final int INPUTS = Integer.getInteger("fuzz.inputs", 12_000);
+  private static final int INPUTS =
+      Integer.getInteger("fuzz.inputs", Boolean.getBoolean("cornerstone.long") ? 12_000 : 3000);
 
   @Test
   void damagedFilesAreReadOrRejected() {

@@ -35,7 +35,8 @@ import org.junit.jupiter.api.Test;
  * and the seed with {@code -Dcornerstone.seed}.
  */
 class HttpFuzzIT {
-  private static final int INPUTS = Integer.getInteger("fuzz.inputs", 4000);
+  private static final int INPUTS =
+      Integer.getInteger("fuzz.inputs", Boolean.getBoolean("cornerstone.long") ? 4000 : 800);
   private static final long SEED = Long.getLong("cornerstone.seed", 20_26);
   private static final int READ_MILLIS_MAX = 10_000;
   private static final long HEAP_GROWTH_MAX = 64L << 20;
