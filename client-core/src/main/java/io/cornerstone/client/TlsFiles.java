@@ -2,6 +2,7 @@ package io.cornerstone.client;
 
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.client.internal.tls.TlsNames;
 import io.cornerstone.internal.input.SecretCertificates;
 import java.nio.file.Path;
 import java.security.KeyStore.PrivateKeyEntry;
@@ -30,6 +31,12 @@ public final class TlsFiles {
   private final @Nullable PrivateKeyEntry secretKey;
   private final @Nullable Supplier<X509ExtendedTrustManager> trustManager;
   private final @Nullable Supplier<X509ExtendedKeyManager> keyManager;
+  private final Handshake handshake;
+
+  /** What the client offers; an empty list stands for the default. */
+  private record Handshake(List<String> protocols, List<String> ciphers) {
+    static final Handshake ANY = new Handshake(List.of(), List.of());
+  }
 
   /**
    * @deprecated Start from {@link #DEFAULT}.
@@ -54,6 +61,17 @@ public final class TlsFiles {
     this.trustManager = trustManager;
     this.keyManager = keyManager;
     this.secretKey = null;
+    this.handshake = Handshake.ANY;
+  }
+
+  private TlsFiles(TlsFiles identity, Handshake handshake) {
+    this.trustedCa = identity.trustedCa;
+    this.certificate = identity.certificate;
+    this.key = identity.key;
+    this.trustManager = identity.trustManager;
+    this.keyManager = identity.keyManager;
+    this.secretKey = identity.secretKey;
+    this.handshake = handshake;
   }
 
   private TlsFiles(PrivateKeyEntry secretKey) {
@@ -63,6 +81,7 @@ public final class TlsFiles {
     this.trustManager = null;
     this.keyManager = null;
     this.secretKey = secretKey;
+    this.handshake = Handshake.ANY;
   }
 
   /**
@@ -73,12 +92,14 @@ public final class TlsFiles {
    * @throws IllegalArgumentException if the secret is too short
    */
   public TlsFiles withSharedSecret(String secret) {
-    return new TlsFiles(SecretCertificates.derive(requireNonNull(secret, "secret")));
+    return keepingHandshake(
+        new TlsFiles(SecretCertificates.derive(requireNonNull(secret, "secret"))));
   }
 
   /** Trusts the CA certificates in this file instead of the JVM's default trust store. */
   public TlsFiles withTrustedCa(Path trustedCa) {
-    return new TlsFiles(requireNonNull(trustedCa, "trustedCa"), certificate, key, null, keyManager);
+    return keepingHandshake(
+        new TlsFiles(requireNonNull(trustedCa, "trustedCa"), certificate, key, null, keyManager));
   }
 
   /**
@@ -89,12 +110,13 @@ public final class TlsFiles {
    *     file
    */
   public TlsFiles withCertificate(Path certificate, Path key) {
-    return new TlsFiles(
-        trustedCa,
-        requireNonNull(certificate, "certificate"),
-        requireNonNull(key, "key"),
-        trustManager,
-        null);
+    return keepingHandshake(
+        new TlsFiles(
+            trustedCa,
+            requireNonNull(certificate, "certificate"),
+            requireNonNull(key, "key"),
+            trustManager,
+            null));
   }
 
   /**
@@ -103,8 +125,9 @@ public final class TlsFiles {
    * @param trustManager is asked during each handshake, so its result can change. It must not block
    */
   public TlsFiles withTrustManager(Supplier<X509ExtendedTrustManager> trustManager) {
-    return new TlsFiles(
-        null, certificate, key, requireNonNull(trustManager, "trustManager"), keyManager);
+    return keepingHandshake(
+        new TlsFiles(
+            null, certificate, key, requireNonNull(trustManager, "trustManager"), keyManager));
   }
 
   /**
@@ -114,8 +137,43 @@ public final class TlsFiles {
    *     return the same manager until the certificate changes
    */
   public TlsFiles withKeyManager(Supplier<X509ExtendedKeyManager> keyManager) {
-    return new TlsFiles(
-        trustedCa, null, null, trustManager, requireNonNull(keyManager, "keyManager"));
+    return keepingHandshake(
+        new TlsFiles(
+            trustedCa, null, null, trustManager, requireNonNull(keyManager, "keyManager")));
+  }
+
+  /**
+   * Offers only these protocols, such as {@code TLSv1.3}. Those that the JVM lacks are left out.
+   *
+   * @param protocols empty for the default, which is TLS 1.3 and 1.2
+   * @throws IllegalArgumentException if the JVM supports none of them
+   */
+  public TlsFiles withProtocols(List<String> protocols) {
+    return new TlsFiles(this, new Handshake(TlsNames.protocols(protocols), handshake.ciphers()));
+  }
+
+  /**
+   * Offers only these cipher suites, by the JDK's names. Those that the JVM lacks are left out.
+   *
+   * @param ciphers empty for the default, which are those recommended for HTTP/2
+   * @throws IllegalArgumentException if the JVM supports none of them
+   */
+  public TlsFiles withCiphers(List<String> ciphers) {
+    return new TlsFiles(this, new Handshake(handshake.protocols(), TlsNames.ciphers(ciphers)));
+  }
+
+  private TlsFiles keepingHandshake(TlsFiles identity) {
+    return new TlsFiles(identity, handshake);
+  }
+
+  /** See {@link #withProtocols}; empty for the default. */
+  public List<String> protocols() {
+    return handshake.protocols();
+  }
+
+  /** See {@link #withCiphers}; empty for the default. */
+  public List<String> ciphers() {
+    return handshake.ciphers();
   }
 
   /** See {@link #withTrustManager}; empty if there is none. */
@@ -159,16 +217,19 @@ public final class TlsFiles {
 
   @Override
   public boolean equals(@Nullable Object other) {
-    return other instanceof TlsFiles files && settings().equals(files.settings());
+    return other instanceof TlsFiles files
+        && settings().equals(files.settings())
+        && handshake.equals(files.handshake);
   }
 
   @Override
   public int hashCode() {
-    return settings().hashCode();
+    return 31 * settings().hashCode() + handshake.hashCode();
   }
 
   @Override
   public String toString() {
-    return secretKey == null ? "TlsFiles" + settings() : "TlsFiles[shared secret]";
+    return (secretKey == null ? "TlsFiles" + settings() : "TlsFiles[shared secret]")
+        + (handshake.equals(Handshake.ANY) ? "" : " " + protocols() + ciphers());
   }
 }

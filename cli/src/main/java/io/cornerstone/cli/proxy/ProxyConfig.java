@@ -187,13 +187,16 @@ public final class ProxyConfig {
    * Sets TLS for members. The certificate must have no common name, since all clients without a
    * token would act as that user.
    *
-   * @throws IllegalArgumentException if it has a trust manager or a key manager
+   * @throws IllegalArgumentException if it has a trust manager, a key manager, protocols or ciphers
    */
   public ProxyConfig withMemberTls(TlsFiles memberTls) {
     requireNonNull(memberTls, "memberTls");
     if (memberTls.trustManager().isPresent() || memberTls.keyManager().isPresent()) {
       throw new IllegalArgumentException(
           "memberTls takes files or a shared secret, not a trust manager or a key manager");
+    }
+    if (!memberTls.protocols().isEmpty() || !memberTls.ciphers().isEmpty()) {
+      throw new IllegalArgumentException("memberTls cannot restrict protocols or ciphers");
     }
     return with(changed -> changed.memberTls = memberTls);
   }

@@ -19,4 +19,13 @@ class ProxyConfigTest {
           .withMessageContaining("manager");
     }
   }
+
+  @Test
+  void protocolsThatTheProxyWouldIgnoreAreRefused() {
+    TlsFiles tls = TlsFiles.DEFAULT.withProtocols(List.of("TLSv1.3"));
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> ProxyConfig.DEFAULT.withMemberTls(tls))
+        .withMessageContaining("protocols");
+  }
 }

@@ -41,9 +41,9 @@ public final class Tls {
     try {
       if (secret != null) {
         return credentials(
-            TlsManagers.trust(List.of(TlsManagers.chain(secret))), TlsManagers.key(secret));
+            TlsManagers.trust(List.of(TlsManagers.chain(secret))), TlsManagers.key(secret), files);
       }
-      return credentials(trustOf(files), keyOf(files));
+      return credentials(trustOf(files), keyOf(files), files);
     } catch (IOException | GeneralSecurityException e) {
       throw new IllegalArgumentException("TLS files cannot be used: " + TextFile.reason(e), e);
     }
@@ -57,12 +57,23 @@ public final class Tls {
    */
   public static ChannelCredentials credentials(TrustManager trust, @Nullable KeyManager key)
       throws SSLException {
+    return credentials(trust, key, TlsFiles.DEFAULT);
+  }
+
+  private static ChannelCredentials credentials(
+      TrustManager trust, @Nullable KeyManager key, TlsFiles offered) throws SSLException {
     SslContextBuilder builder =
         GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK)
             .sessionTimeout(SESSION_SECONDS)
             .trustManager(trust);
     if (key != null) {
       builder.keyManager(key);
+    }
+    if (!offered.protocols().isEmpty()) {
+      builder.protocols(offered.protocols());
+    }
+    if (!offered.ciphers().isEmpty()) {
+      builder.ciphers(offered.ciphers());
     }
     return NettySslContextChannelCredentials.create(builder.build());
   }
