@@ -5,6 +5,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates threads and waits for their end. A terminated executor is not enough for that: its
@@ -13,6 +14,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class OwnThreads {
   private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
 
+  /** Otherwise a thread would inherit the loader of whichever thread happens to start it. */
+  private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
+
   /** Returns a factory of numbered daemon threads. */
   public ThreadFactory daemons(String name) {
     AtomicInteger count = new AtomicInteger();
@@ -20,6 +24,7 @@ public final class OwnThreads {
         task -> {
           Thread thread = new Thread(task, name + "-" + count.incrementAndGet());
           thread.setDaemon(true);
+          thread.setContextClassLoader(loader);
           return thread;
         });
   }
