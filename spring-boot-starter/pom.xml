@@ -22,6 +22,7 @@
     <spring-integration.version>6.5.10</spring-integration.version>
     <micrometer.version>1.15.12</micrometer.version>
     <snakeyaml.version>2.4</snakeyaml.version>
+    <h2.version>2.3.232</h2.version>
     <awaitility.version>4.2.2</awaitility.version>
     <test.forks>1</test.forks>
   </properties>
@@ -77,6 +78,12 @@
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-test</artifactId>
+      <version>${spring.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-tx</artifactId>
       <version>${spring.version}</version>
       <optional>true</optional>
     </dependency>
@@ -169,6 +176,18 @@
       <groupId>net.javacrumbs.shedlock</groupId>
       <artifactId>shedlock-spring</artifactId>
       <version>${shedlock.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-jdbc</artifactId>
+      <version>${spring.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <version>${h2.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

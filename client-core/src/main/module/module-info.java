@@ -51,11 +51,9 @@ module io.cornerstone.client {
   exports io.cornerstone.client.internal.local to
       io.cornerstone.server;
 
-  // For those, for simulated clients, for time that passes only for the leases of clients, and
-  // for loading classes while an application starts.
+  // For those, for simulated clients, and for time that passes only for the leases of clients.
   exports io.cornerstone.client.internal to
       io.cornerstone.server,
-      io.cornerstone.spring,
       io.cornerstone.testkit;
   exports io.cornerstone.client.internal.callback to
       io.cornerstone.testkit;

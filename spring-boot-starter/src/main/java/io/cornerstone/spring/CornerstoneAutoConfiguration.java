@@ -1,8 +1,10 @@
 package io.cornerstone.spring;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CoordinatorOptions;
+import io.cornerstone.recipes.grpc.ServiceNameResolverProvider;
 import io.cornerstone.spring.internal.Clients;
 import io.cornerstone.spring.internal.ClusterProbe;
 import io.cornerstone.spring.internal.CornerstoneProperties;
@@ -11,11 +13,13 @@ import io.cornerstone.spring.internal.Instrumentation;
 import io.cornerstone.spring.internal.PropertiesConnectionDetails;
 import io.cornerstone.spring.internal.PropertyNames;
 import io.cornerstone.spring.internal.SetupException;
+import io.cornerstone.spring.internal.Threads;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -23,10 +27,15 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
-/** Provides a {@link Client} and a {@link Coordinator}, unless the application has its own. */
+/**
+ * Provides a {@link Client} and a {@link Coordinator}, unless the application has its own. Both are
+ * lazy, so an application connects when it first injects or uses one of them.
+ */
 @AutoConfiguration
 @ConditionalOnBooleanProperty(name = "cornerstone.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(CornerstoneProperties.class)
@@ -64,15 +73,41 @@ public final class CornerstoneAutoConfiguration {
                 }));
   }
 
+  /** Wrong settings end the start, although the beans that use them are created later. */
   @Bean
+  SmartInitializingSingleton cornerstoneSettingsCheck(
+      CornerstoneProperties properties, ApplicationContext context) {
+    return () -> {
+      if (properties.readyTimeout().isNegative()) {
+        throw SetupException.invalid("cornerstone.ready-timeout", "it must not be negative");
+      }
+      if (context.containsBeanDefinition("cornerstoneClient")) {
+        PropertyNames.check(context.getEnvironment());
+        var unused =
+            properties.awaitCluster() == null
+                ? Clients.configOf(properties, context.getBean(CornerstoneConnectionDetails.class))
+                : context.getBean("cornerstoneClient");
+      }
+      if (context.containsBeanDefinition("cornerstoneCoordinator")) {
+        var unused = options(properties, context.getEnvironment());
+      }
+    };
+  }
+
+  @Bean
+  @Lazy
   @ConditionalOnMissingBean
   Client cornerstoneClient(
       CornerstoneProperties properties,
       CornerstoneConnectionDetails details,
-      Environment environment,
+      ApplicationContext context,
       ObjectProvider<Instrumentation> instrumentations) {
-    PropertyNames.check(environment);
-    Client client = Clients.connect(properties, details);
+    PropertyNames.check(context.getEnvironment());
+    Client client;
+    // The threads of a client get the loader of its creator, which can be any thread.
+    try (Registration loader = Threads.useLoader(context.getClassLoader())) {
+      client = Clients.connect(properties, details);
+    }
     try {
       instrumentations.forEach(instrumentation -> instrumentation.observe(client));
       Duration timeout = properties.awaitCluster();
@@ -87,9 +122,23 @@ public final class CornerstoneAutoConfiguration {
   }
 
   @Bean
+  @Lazy
   @ConditionalOnMissingBean
   Coordinator cornerstoneCoordinator(
       Client client, CornerstoneProperties properties, Environment environment) {
+    return Coordinator.of(client, options(properties, environment));
+  }
+
+  /** It is not registered with gRPC, whose registry belongs to the whole JVM. */
+  @Bean
+  @Lazy
+  @ConditionalOnMissingBean
+  ServiceNameResolverProvider cornerstoneNameResolverProvider(Coordinator coordinator) {
+    return new ServiceNameResolverProvider(coordinator.client());
+  }
+
+  private static CoordinatorOptions options(
+      CornerstoneProperties properties, Environment environment) {
     CoordinatorOptions options =
         CoordinatorOptions.DEFAULT.withSelfDescription(properties.selfDescription());
     String application = environment.getProperty("spring.application.name", "");
@@ -101,8 +150,7 @@ public final class CornerstoneAutoConfiguration {
       options = SetupException.set("instance-name", options::withInstanceName, name);
     }
     options = SetupException.set("session-ttl", options::withSessionTtl, properties.sessionTtl());
-    options =
-        SetupException.set("close-timeout", options::withCloseTimeout, properties.closeTimeout());
-    return Coordinator.of(client, options);
+    return SetupException.set(
+        "close-timeout", options::withCloseTimeout, properties.closeTimeout());
   }
 }

@@ -1,6 +1,7 @@
 package io.cornerstone.spring;
 
 import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.HoldLostException;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -18,14 +19,14 @@ import java.util.Optional;
  * public void relay() { … }
  * }</pre>
  *
- * <p>The instance campaigns while its context runs, and keeps the leadership between calls. A
- * running call is interrupted before the leadership passes on; after a loss it throws {@link
- * HoldLostException}. {@link CurrentHold} has the leadership. Only calls through the bean's proxy
- * count.
+ * <p>The instance campaigns once the application is ready, and keeps the leadership between calls.
+ * An earlier call starts the campaign, and waits for its first result. A running call is
+ * interrupted before the leadership passes on; after a loss it throws {@link HoldLostException}.
+ * {@link CurrentHold} has the leadership. Only calls through the bean's proxy count.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
-@Target(ElementType.METHOD)
+@Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 public @interface LeaderOnly {
   /**
    * The name of the election, as in {@link Coordinator#lead}; may contain properties as {@code

@@ -1,5 +1,6 @@
 package io.cornerstone.spring;
 
+import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.queue.Delivery;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -17,11 +18,13 @@ import java.lang.annotation.Target;
  *
  * <p>The method returns {@code void}. Its one parameter is the payload, which {@link JsonCodecs}
  * reads, or a {@link Delivery} of it. An item is done when the method returns. If the method throws
- * or the instance dies, the item is delivered again, so handling it twice must be harmless.
+ * or the instance dies, the item is delivered again, so handling it twice must be harmless. The
+ * listener begins when the application is ready, keeps the JVM alive, and can be paused through
+ * {@link QueueListeners}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
-@Target(ElementType.METHOD)
+@Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 public @interface QueueListener {
   /** The name of the queue; may contain properties as {@code ${…}}. */
   String value();
@@ -31,4 +34,7 @@ public @interface QueueListener {
 
   /** The number of deliveries after which an item is a dead letter; may be a property. */
   String deliveriesMax() default "10";
+
+  /** The name of a {@link QueueErrorHandler} bean; may be a property. By default there is none. */
+  String errorHandler() default "";
 }

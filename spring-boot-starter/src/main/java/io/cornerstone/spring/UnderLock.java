@@ -1,5 +1,6 @@
 package io.cornerstone.spring;
 
+import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.HoldLostException;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -20,17 +21,21 @@ import java.util.concurrent.CancellationException;
  * }</pre>
  *
  * <p>The lock is reentrant. It is taken before a transaction of {@code @Transactional} begins, and
- * released after it has ended. The thread is interrupted before the hold becomes unsafe, and the
- * call then throws {@link HoldLostException}. If the wait is interrupted and the method does not
- * declare {@link InterruptedException}, the call throws {@link CancellationException}, and the
- * thread stays interrupted.
+ * released after it has ended, also if the method joins the transaction of its caller. The thread
+ * is interrupted before the hold becomes unsafe. The transaction is then rolled back, and the call
+ * throws {@link HoldLostException}, but never after a commit. If the wait is interrupted and the
+ * method does not declare {@link InterruptedException}, the call throws {@link
+ * CancellationException}, and the thread stays interrupted.
+ *
+ * <p>A method that returns a {@code CompletableFuture}, a {@code CompletionStage} or a {@code Mono}
+ * runs on another thread, and holds the lock until its result completes.
  *
  * <p>As with Spring's own annotations, only calls through the bean's proxy count, not those on
  * {@code this}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
-@Target(ElementType.METHOD)
+@Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 public @interface UnderLock {
   /**
    * The name of the lock. It may contain properties as {@code ${…}}, and expressions as {@code

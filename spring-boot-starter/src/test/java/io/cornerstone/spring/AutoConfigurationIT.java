@@ -1,6 +1,7 @@
 package io.cornerstone.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
@@ -14,6 +15,7 @@ import io.cornerstone.testkit.host.Ports;
 import io.cornerstone.testkit.junit.WithCluster;
 import io.cornerstone.testkit.namespace.TestNamespace;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -81,6 +83,33 @@ class AutoConfigurationIT {
                     .doesNotHaveBean(Coordinator.class));
   }
 
+  static class Stock {
+    @LeaderOnly("stock")
+    public Optional<Long> count() {
+      return Optional.of(CurrentHold.get().fencingToken());
+    }
+
+    @UnderLock("${absent}")
+    public void write() throws InterruptedException {
+      CurrentHold.get().write(Op.put("a", "b"));
+    }
+  }
+
+  @Test
+  void runsAnnotatedMethodsWhileSwitchedOff() {
+    Contexts.withoutCluster()
+        .withPropertyValues("cornerstone.enabled=false")
+        .withBean(Stock.class)
+        .run(
+            context -> {
+              assertThat(context.getBean(Stock.class).count()).contains(0L);
+              assertThat(context.getBean(LeaderStatus.class).isLeader("stock")).isTrue();
+              assertThat(context).hasSingleBean(QueueListeners.class);
+              assertThatThrownBy(context.getBean(Stock.class)::write)
+                  .hasMessageContaining("cornerstone.enabled=false");
+            });
+  }
+
   @Test
   void usesTheClientOfTheApplication(TestNamespace keys) {
     Client own = keys.newClient();
@@ -121,6 +150,7 @@ class AutoConfigurationIT {
           close-timeout=0            | cornerstone.close-timeout is invalid
           instance-name=             | cornerstone.instance-name is invalid
           await-cluster=0            | cornerstone.await-cluster is invalid
+          ready-timeout=-1s          | cornerstone.ready-timeout is invalid
           call-timeout=5             | cornerstone.call-timeout is invalid: 5 has no unit
           sessionTtl=${absent:10}    | cornerstone.session-ttl is invalid: 10 has no unit
           embedded.history-kept=5    | cornerstone.embedded.history-kept is invalid

@@ -8,9 +8,12 @@ import io.cornerstone.testkit.namespace.TestNamespace;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.springframework.beans.BeanUtils;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.annotation.Configurations;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.FailureAnalyzer;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
@@ -21,15 +24,31 @@ import org.springframework.util.ClassUtils;
 final class Contexts {
   private Contexts() {}
 
+  private static AutoConfigurations core() {
+    return AutoConfigurations.of(
+        AopAutoConfiguration.class,
+        SslAutoConfiguration.class,
+        CornerstoneAutoConfiguration.class,
+        internal("methods.MethodsAutoConfiguration"),
+        internal("methods.DisabledAutoConfiguration"),
+        internal("actuator.ActuatorAutoConfiguration"));
+  }
+
   static ApplicationContextRunner bare() {
-    return new ApplicationContextRunner()
-        .withConfiguration(
-            AutoConfigurations.of(
-                AopAutoConfiguration.class,
-                SslAutoConfiguration.class,
-                CornerstoneAutoConfiguration.class,
-                internal("methods.MethodsAutoConfiguration"),
-                internal("actuator.ActuatorAutoConfiguration")));
+    return new ApplicationContextRunner().withConfiguration(core());
+  }
+
+  /** An application that Boot starts, with its runners and events. Much faster than a full one. */
+  static SpringApplicationBuilder application(TestNamespace keys, Class<?>... sources) {
+    return new SpringApplicationBuilder(sources)
+        .sources(Configurations.getClasses(core()))
+        .web(WebApplicationType.NONE)
+        .logStartupInfo(false)
+        .registerShutdownHook(false)
+        .properties(
+            "spring.main.banner-mode=off",
+            "cornerstone.endpoints=" + String.join(",", keys.endpoints()),
+            "cornerstone.key-prefix=" + keys.prefix());
   }
 
   static ApplicationContextRunner on(TestNamespace keys) {

@@ -1,6 +1,8 @@
 package io.cornerstone.spring;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.TlsFiles;
@@ -11,15 +13,23 @@ import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestClusterConfig;
 import io.cornerstone.testkit.host.Ports;
 import io.cornerstone.testkit.junit.ClusterExtension;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.boot.autoconfigure.ssl.PemSslBundleProperties;
+import org.springframework.boot.autoconfigure.ssl.PropertiesSslBundle;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.mock.env.MockEnvironment;
+import org.springframework.test.util.ReflectionTestUtils;
 
 /** The cluster demands a certificate and a login from each client. */
 class SslBundleIT {
@@ -63,7 +73,7 @@ class SslBundleIT {
                 .toArray(String[]::new))
         .run(
             context -> {
-              Client client = context.getBean(Client.class);
+              Client client = context.getBean(Coordinator.class).client();
               Contexts.until(
                   () -> client.diagnose().join().endpoints().get(0).lastFailure().isPresent());
               assertThat(context.getBean(Coordinator.class).sessions().current()).isEmpty();
@@ -82,6 +92,52 @@ class SslBundleIT {
     try (Client client = Clients.connect(Binder.get(environment))) {
       assertThat(client.kv().withTimeout(Duration.ofSeconds(30)).put("a", "b").join().revision())
           .isPositive();
+    }
+  }
+
+  @Test
+  void offersOnlyTheProtocolsAndCiphersOfTheBundle(TestCluster cluster) throws Exception {
+    assertThat(offerOf(cluster, "options.enabled-protocols=TLSv1.3").getProtocol())
+        .isEqualTo("TLSv1.3");
+    assertThat(offerOf(cluster, "options.enabled-protocols=TLSv1.2").getProtocol())
+        .isEqualTo("TLSv1.2");
+    assertThat(offerOf(cluster, "protocol=TLSv1.2").getProtocol()).isEqualTo("TLSv1.2");
+    assertThat(
+            offerOf(cluster, "options.ciphers=UNKNOWN,TLS_CHACHA20_POLY1305_SHA256")
+                .getCipherSuite())
+        .isEqualTo("TLS_CHACHA20_POLY1305_SHA256");
+    assertThatThrownBy(() -> offerOf(cluster, "options.enabled-protocols=TLS13"))
+        .hasMessageContaining("none of the protocols [TLS13]");
+  }
+
+  private static PemSslBundleProperties serverBundle() {
+    TlsFiles files =
+        requireNonNull(ReflectionTestUtils.invokeMethod(TestCertificates.class, "member"));
+    PemSslBundleProperties bundle = new PemSslBundleProperties();
+    bundle.getKeystore().setCertificate(files.certificate().orElseThrow().toUri().toString());
+    bundle.getKeystore().setPrivateKey(files.key().orElseThrow().toUri().toString());
+    return bundle;
+  }
+
+  /** What a client with this setting of its bundle agrees on with a server that accepts all. */
+  private static SSLSession offerOf(TestCluster cluster, String setting) throws Exception {
+    MockEnvironment environment = new MockEnvironment();
+    TestPropertyValues.of(settings(cluster, TestCertificates.trustedCa())).applyTo(environment);
+    SSLContext tls = PropertiesSslBundle.get(serverBundle()).createSslContext();
+    try (ServerSocket server =
+        tls.getServerSocketFactory().createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      server.setSoTimeout(30_000);
+      TestPropertyValues.of(
+              "cornerstone.endpoints=127.0.0.1:" + server.getLocalPort(),
+              "spring.ssl.bundle.pem.etcd." + setting)
+          .applyTo(environment);
+      try (Client client = Clients.connect(Binder.get(environment))) {
+        var unused = client.kv().get("a");
+        try (SSLSocket socket = (SSLSocket) server.accept()) {
+          socket.startHandshake();
+          return socket.getSession();
+        }
+      }
     }
   }
 

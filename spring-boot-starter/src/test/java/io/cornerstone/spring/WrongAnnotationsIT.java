@@ -2,13 +2,21 @@ package io.cornerstone.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.http.ResponseEntity;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.web.context.request.async.DeferredResult;
@@ -27,10 +35,42 @@ class WrongAnnotationsIT {
 
   static class Deferred {
     @UnderLock("a")
-    public CompletableFuture<String> run() {
+    public Future<String> run() {
       return new CompletableFuture<>();
     }
   }
+
+  static class AtConstruction {
+    @PostConstruct
+    @UnderLock("a")
+    public void run() {
+      throw new AssertionError("it ran without the lock");
+    }
+  }
+
+  static class AtDestruction {
+    @PreDestroy
+    @LeaderOnly("a")
+    public void run() {}
+  }
+
+  static class MissingErrorHandler {
+    @QueueListener(value = "a", errorHandler = "absent")
+    public void run(String item) {}
+  }
+
+  static class Initializing implements InitializingBean {
+    @Override
+    @UnderLock("a")
+    public void afterPropertiesSet() {}
+  }
+
+  @Retention(RetentionPolicy.RUNTIME)
+  @UnderLock("a")
+  @interface Exclusive {}
+
+  @Exclusive
+  static class OnTheClass {}
 
   static class DeferredByTheWebServer {
     @UnderLock("a")
@@ -104,6 +144,9 @@ class WrongAnnotationsIT {
         Arguments.of(Deferred.class, "before it returns"),
         Arguments.of(DeferredByTheWebServer.class, "before it returns"),
         Arguments.of(DeferredBody.class, "before it returns"),
+        Arguments.of(AtConstruction.class, "ApplicationRunner"),
+        Arguments.of(AtDestruction.class, "without the bean's proxy"),
+        Arguments.of(MissingErrorHandler.class, "no QueueErrorHandler bean named absent"),
         Arguments.of(NoBraces.class, "needs braces"),
         Arguments.of(BrokenExpression.class, "is invalid"),
         Arguments.of(BrokenTimeout.class, "soon"),
@@ -123,6 +166,22 @@ class WrongAnnotationsIT {
             context ->
                 assertThat(Contexts.analysisOf(context))
                     .contains(bean.getName() + ".run", explanation));
+  }
+
+  @Test
+  void refusesOtherPlacesThatNoProxyReaches() {
+    for (ApplicationContextRunner runner :
+        List.of(
+            Contexts.withoutCluster().withBean(Initializing.class),
+            Contexts.withoutCluster().withBean(OnTheClass.class),
+            Contexts.withoutCluster()
+                .withBean(
+                    "a",
+                    Unskippable.class,
+                    Unskippable::new,
+                    bean -> bean.setInitMethodName("run")))) {
+      runner.run(context -> assertThat(Contexts.analysisOf(context)).contains("no effect"));
+    }
   }
 
   @Test

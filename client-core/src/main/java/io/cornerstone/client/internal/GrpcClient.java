@@ -30,7 +30,6 @@ import io.cornerstone.client.internal.rpc.GrpcLockService;
 import io.cornerstone.client.internal.rpc.GrpcMaintenance;
 import io.cornerstone.client.internal.rpc.GrpcTxn;
 import io.cornerstone.client.internal.transport.Transport;
-import io.cornerstone.client.internal.transport.Unstarted;
 import io.cornerstone.client.internal.watch.GrpcWatch;
 import io.cornerstone.client.internal.watch.WatchService;
 import io.cornerstone.client.kv.Kv;
@@ -163,25 +162,6 @@ public final class GrpcClient implements Client {
       throw e;
     }
     return new GrpcClient(config, env, callbacks, transport, threads);
-  }
-
-  /**
-   * Loads and initializes the classes of a client, which takes most of the time of the first one.
-   * Opens no connection, and leaves no thread.
-   *
-   * @return a closed client
-   */
-  public static Client preload() {
-    requireLibraries();
-    OwnThreads threads = new OwnThreads();
-    Callbacks callbacks = new Callbacks(null, () -> SystemEnv.callbackPool(threads));
-    Env env = SystemEnv.create(threads);
-    Transport transport = new Transport(ClientConfig.DEFAULT, env, callbacks);
-    try (GrpcClient client =
-        new GrpcClient(ClientConfig.DEFAULT, env, callbacks, transport, threads)) {
-      Unstarted.openChannels(transport);
-      return client;
-    }
   }
 
   private static void requireLibraries() {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +36,7 @@ final class ClusterServiceRegistry implements ServiceRegistry<Registration> {
 
   private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
-  private final Coordinator coordinator;
+  private final Supplier<Coordinator> coordinators;
   private final String prefix;
 
   /** Guarded by this. */
@@ -56,17 +57,18 @@ final class ClusterServiceRegistry implements ServiceRegistry<Registration> {
     }
   }
 
-  ClusterServiceRegistry(Coordinator coordinator, String prefix) {
-    this.coordinator = coordinator;
+  ClusterServiceRegistry(Supplier<Coordinator> coordinators, String prefix) {
+    this.coordinators = coordinators;
     this.prefix = prefix;
   }
 
   @Override
   public void register(Registration registration) {
-    await(publish(registration), "registration");
+    await(publish(coordinators.get(), registration), "registration");
   }
 
-  private synchronized CompletableFuture<?> publish(Registration registration) {
+  private synchronized CompletableFuture<?> publish(
+      Coordinator coordinator, Registration registration) {
     Id id = Id.of(registration);
     Assert.isTrue(registration.getPort() > 0, "a registration needs a port");
     Entry known = entries.get(id);
@@ -106,7 +108,7 @@ final class ClusterServiceRegistry implements ServiceRegistry<Registration> {
       throw new IllegalStateException("the instance is not registered: " + id.instance());
     }
     if (status.equals(UP)) {
-      return publish(registration);
+      return publish(coordinators.get(), registration);
     }
     entries.put(id, new Entry(status, null));
     return known.remove();

@@ -2,8 +2,12 @@ package io.cornerstone.spring.cloud;
 
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.spring.CornerstoneAutoConfiguration;
+import io.cornerstone.spring.internal.Connections;
+import java.util.function.Supplier;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -17,27 +21,22 @@ import org.springframework.cloud.client.serviceregistry.AutoServiceRegistration;
 import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.cloud.client.serviceregistry.RegistrationLifecycle;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
+import org.springframework.cloud.client.serviceregistry.endpoint.ServiceRegistryEndpoint;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import reactor.core.publisher.Flux;
 
 /**
  * Provides Spring Cloud's {@link DiscoveryClient} and {@link ServiceRegistry}, each unless the
- * application has its own, and registers the application.
+ * application or another library has one, and registers the application.
  */
-@AutoConfiguration(
-    after = CornerstoneAutoConfiguration.class,
-    beforeName = {
-      "org.springframework.cloud.client.CommonsClientAutoConfiguration",
-      "org.springframework.cloud.client.ReactiveCommonsClientAutoConfiguration",
-      "org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClientAutoConfiguration",
-      "org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClientAutoConfiguration",
-      "org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClientAutoConfiguration",
-      "org.springframework.cloud.client.discovery.simple.reactive.SimpleReactiveDiscoveryClientAutoConfiguration",
-      "org.springframework.cloud.client.serviceregistry.ServiceRegistryAutoConfiguration"
-    })
+@AutoConfiguration(after = CornerstoneAutoConfiguration.class)
+@AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
 @ConditionalOnClass(DiscoveryClient.class)
 @ConditionalOnBean(Coordinator.class)
 @ConditionalOnDiscoveryEnabled
@@ -46,17 +45,26 @@ import reactor.core.publisher.Flux;
     matchIfMissing = true)
 @EnableConfigurationProperties(DiscoveryProperties.class)
 public final class CornerstoneDiscoveryAutoConfiguration {
+  private static final String REGISTER = "cornerstone.discovery.register";
+  private static final String AUTO_REGISTRATION =
+      "spring.cloud.service-registry.auto-registration.enabled";
+
   CornerstoneDiscoveryAutoConfiguration() {}
 
   @Bean
   ServiceViews cornerstoneServiceViews(
-      Coordinator coordinator, DiscoveryProperties properties, ApplicationContext context) {
+      ObjectProvider<Coordinator> coordinator,
+      DiscoveryProperties properties,
+      ApplicationContext context) {
+    Supplier<Coordinator> connected = Connections.lazily(coordinator);
     return new ServiceViews(
-        coordinator.client(), properties.prefix(), new LoadBalancerCaches(context)::evict);
+        () -> connected.get().client(),
+        properties.prefix(),
+        new LoadBalancerCaches(context)::evict);
   }
 
   @Bean
-  @ConditionalOnMissingBean
+  @Conditional(OtherDiscovery.AllowsClient.class)
   @ConditionalOnBooleanProperty(
       name = "spring.cloud.discovery.blocking.enabled",
       matchIfMissing = true)
@@ -69,19 +77,19 @@ public final class CornerstoneDiscoveryAutoConfiguration {
   @ConditionalOnReactiveDiscoveryEnabled
   static class Reactive {
     @Bean
-    @ConditionalOnMissingBean
+    @Conditional(OtherDiscovery.AllowsReactiveClient.class)
     ReactiveDiscoveryClient cornerstoneReactiveDiscoveryClient(ServiceViews views) {
       return new ReactiveClusterDiscoveryClient(views);
     }
   }
 
   @Configuration(proxyBeanMethods = false)
-  @ConditionalOnMissingBean(ServiceRegistry.class)
+  @Conditional(OtherDiscovery.AllowsRegistry.class)
   static class Registering {
     @Bean
     ClusterServiceRegistry cornerstoneServiceRegistry(
-        Coordinator coordinator, DiscoveryProperties properties) {
-      return new ClusterServiceRegistry(coordinator, properties.prefix());
+        ObjectProvider<Coordinator> coordinator, DiscoveryProperties properties) {
+      return new ClusterServiceRegistry(Connections.lazily(coordinator), properties.prefix());
     }
 
     @Bean
@@ -93,19 +101,57 @@ public final class CornerstoneDiscoveryAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(AutoServiceRegistration.class)
     @ConditionalOnBooleanProperty(
-        name = {
-          "cornerstone.discovery.register",
-          "spring.cloud.service-registry.auto-registration.enabled"
-        },
+        name = {REGISTER, AUTO_REGISTRATION},
         matchIfMissing = true)
     AutoRegistration cornerstoneAutoRegistration(
         ClusterServiceRegistry registry,
         Registration registration,
         ObjectProvider<RegistrationLifecycle<Registration>> hooks,
-        ApplicationContext context,
+        ConfigurableApplicationContext context,
         DiscoveryProperties properties) {
       return new AutoRegistration(
-          registry, registration, hooks.orderedStream().toList(), context, properties.drainDelay());
+          context,
+          registry,
+          registration,
+          new AutoRegistration.Audience(hooks.orderedStream().toList(), context),
+          properties.drainDelay());
     }
+
+    /** Spring Cloud has decided about its endpoint before this registry was known. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
+    static class WithEndpoint {
+      @Bean
+      @ConditionalOnMissingBean
+      @ConditionalOnAvailableEndpoint
+      ServiceRegistryEndpoint serviceRegistryEndpoint(
+          ClusterServiceRegistry registry, Registration registration) {
+        ServiceRegistryEndpoint endpoint = new ServiceRegistryEndpoint(registry);
+        endpoint.setRegistration(registration);
+        return endpoint;
+      }
+    }
+  }
+
+  /**
+   * Registers here too, as during a migration. Spring Cloud expects one registry, one registration
+   * and one series of events, and those stay the other library's.
+   */
+  @Bean(autowireCandidate = false)
+  @ConditionalOnMissingBean(ClusterServiceRegistry.class)
+  @ConditionalOnBooleanProperty("cornerstone.discovery.enabled")
+  @ConditionalOnBooleanProperty(
+      name = {REGISTER, AUTO_REGISTRATION},
+      matchIfMissing = true)
+  AutoRegistration cornerstoneSecondRegistration(
+      ObjectProvider<Coordinator> coordinator,
+      ConfigurableApplicationContext context,
+      DiscoveryProperties properties) {
+    return new AutoRegistration(
+        context,
+        new ClusterServiceRegistry(Connections.lazily(coordinator), properties.prefix()),
+        new LocalRegistration(properties, context.getEnvironment()),
+        AutoRegistration.Audience.NONE,
+        properties.drainDelay());
   }
 }

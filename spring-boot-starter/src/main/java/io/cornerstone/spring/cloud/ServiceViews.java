@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.ServiceInstance;
@@ -24,7 +25,7 @@ final class ServiceViews implements AutoCloseable {
   /** A gateway takes names from requests. Above this, the least recently used view is closed. */
   static final int VIEWS_MAX = 1_000;
 
-  private final Client client;
+  private final Supplier<Client> clients;
   private final String prefix;
   private final Consumer<String> onChange;
 
@@ -37,8 +38,8 @@ final class ServiceViews implements AutoCloseable {
   /**
    * @param onChange gets the name of a service whose last known instances are outdated
    */
-  ServiceViews(Client client, String prefix, Consumer<String> onChange) {
-    this.client = client;
+  ServiceViews(Supplier<Client> clients, String prefix, Consumer<String> onChange) {
+    this.clients = clients;
     this.prefix = prefix;
     this.onChange = onChange;
   }
@@ -48,16 +49,16 @@ final class ServiceViews implements AutoCloseable {
     if (service.isEmpty()) {
       return CompletableFuture.completedFuture(List.of());
     }
-    View view = view(service);
+    View view = view(clients.get(), service);
     return view.firstRead().thenApply(unused -> List.copyOf(view.instances().instances()));
   }
 
-  private synchronized View view(String service) {
+  private synchronized View view(Client client, String service) {
     View known = views.get(service);
     if (known != null && !known.instances().ended().isDone()) {
       return known;
     }
-    View opened = open(service);
+    View opened = open(client, service);
     views.put(service, opened);
     if (views.size() > VIEWS_MAX) {
       views.remove(views.keySet().iterator().next()).instances().close();
@@ -65,7 +66,7 @@ final class ServiceViews implements AutoCloseable {
     return opened;
   }
 
-  private View open(String service) {
+  private View open(Client client, String service) {
     ServiceView<ServiceInstance> view =
         new Service<>(client, prefix + service, new InstanceCodec(service)).discover();
     var unusedListener = view.listen(instances -> onChange.accept(service));
@@ -83,7 +84,8 @@ final class ServiceViews implements AutoCloseable {
 
   /** Reads the names of the services that have a key. */
   CompletableFuture<List<String>> names() {
-    return client
+    return clients
+        .get()
         .kv()
         .get(
             prefix.isEmpty() ? KeyRange.all() : KeyRange.prefix(prefix),

@@ -28,10 +28,14 @@ import org.springframework.context.annotation.Configuration;
 public final class CornerstoneConfigAutoConfiguration {
   CornerstoneConfigAutoConfiguration() {}
 
-  @Bean
+  /**
+   * Has the name of the imports that are loaded early. After AOT processing this definition always
+   * exists, and they then take its place.
+   */
+  @Bean(Imports.BEAN_NAME)
   @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-  Imports cornerstonePendingImports(ConfigurableApplicationContext context) {
-    return new Imports(context.getEnvironment());
+  Imports cornerstoneConfigImports(ConfigurableApplicationContext context) {
+    return new Imports(context.getEnvironment(), Decryption.of(context));
   }
 
   /** Loads the imports before the application's beans if only a bean knows the cluster. */

@@ -33,6 +33,9 @@ final class ImportListener implements ApplicationListener<ApplicationPreparedEve
         .noneMatch(ImportResolver.Mark.class::isInstance)) {
       return;
     }
+    if (Boolean.getBoolean("spring.aot.processing")) {
+      return; // A build must not need the cluster, or fix its values in the program.
+    }
     Binder binder = Binder.get(environment);
     if (!flag(binder, "cornerstone.enabled", true)
         || !flag(binder, "cornerstone.config.enabled", true)) {
@@ -42,7 +45,7 @@ final class ImportListener implements ApplicationListener<ApplicationPreparedEve
     if (flag(binder, "cornerstone.embedded.enabled", false)
         || binder.bind("cornerstone.endpoints", Bindable.listOf(String.class)).isBound()) {
       PropertyNames.check(environment); // Before an embedded member writes to its directory.
-      Imports imports = new Imports(environment);
+      Imports imports = new Imports(environment, Decryption.of(event.getApplicationContext()));
       try (Client client = Clients.connect(binder)) {
         Duration patience = CornerstoneProperties.bind(binder).awaitCluster();
         if (patience != null) {

@@ -36,6 +36,7 @@ final class Imports {
   private static final int OPERATIONS_MAX = 128;
 
   private final ConfigurableEnvironment environment;
+  private final Decryption decryption;
   private final List<Location> locations;
 
   /** Null until the first load. The starting thread writes it, and then only the refresher. */
@@ -57,7 +58,8 @@ final class Imports {
   /** The sources of one location. Later ones override earlier ones. */
   record Sources(String mark, List<EnumerablePropertySource<?>> all) {}
 
-  Imports(ConfigurableEnvironment environment) {
+  Imports(ConfigurableEnvironment environment, Decryption decryption) {
+    this.decryption = decryption;
     this.environment = environment;
     String[] active = environment.getActiveProfiles();
     List<String> profiles = List.of(active.length > 0 ? active : environment.getDefaultProfiles());
@@ -218,7 +220,9 @@ final class Imports {
               + location.name()
               + ".");
     }
-    return new Sources(location.name(), sources);
+    return new Sources(
+        location.name(),
+        sources.stream().<EnumerablePropertySource<?>>map(decryption::apply).toList());
   }
 
   /** Notes the keys whose sources were installed. */

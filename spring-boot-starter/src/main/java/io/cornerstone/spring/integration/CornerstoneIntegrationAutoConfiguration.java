@@ -9,13 +9,17 @@ import java.util.Set;
 import java.util.UUID;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.Ordered;
 import org.springframework.integration.leader.Candidate;
 import org.springframework.integration.leader.DefaultCandidate;
 import org.springframework.integration.leader.event.DefaultLeaderEventPublisher;
@@ -26,9 +30,10 @@ import org.springframework.integration.support.locks.LockRegistry;
 
 /**
  * Provides Spring Integration's {@link LockRegistry}, leader election and {@link
- * ConcurrentMetadataStore}, each unless the application has its own.
+ * ConcurrentMetadataStore}, each unless the application or another library has one.
  */
 @AutoConfiguration(after = CornerstoneAutoConfiguration.class)
+@AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
 @ConditionalOnClass(LockRegistry.class)
 @ConditionalOnBean(Coordinator.class)
 @ConditionalOnBooleanProperty(
@@ -39,6 +44,8 @@ public final class CornerstoneIntegrationAutoConfiguration {
   CornerstoneIntegrationAutoConfiguration() {}
 
   @Bean
+  @Lazy
+  @Conditional(OtherImplementations.AllowLocks.class)
   @ConditionalOnMissingBean(LockRegistry.class)
   @ConditionalOnBooleanProperty(
       name = "cornerstone.integration.locks.enabled",
@@ -50,6 +57,8 @@ public final class CornerstoneIntegrationAutoConfiguration {
 
   /** Spring Integration's components look for a store of this name. */
   @Bean
+  @Lazy
+  @Conditional(OtherImplementations.AllowMetadata.class)
   @ConditionalOnMissingBean(value = MetadataStore.class, name = "metadataStore")
   @ConditionalOnBooleanProperty(
       name = "cornerstone.integration.metadata.enabled",
@@ -60,6 +69,7 @@ public final class CornerstoneIntegrationAutoConfiguration {
 
   /** Beside another initiator, a role would be granted by two elections. */
   @Bean
+  @Conditional(OtherImplementations.AllowLeader.class)
   @ConditionalOnMissingBean(
       type = {
         "org.springframework.integration.support.leader.LockRegistryLeaderInitiator",
@@ -70,16 +80,17 @@ public final class CornerstoneIntegrationAutoConfiguration {
       name = "cornerstone.integration.leader.enabled",
       matchIfMissing = true)
   LeaderInitiator cornerstoneLeaderInitiator(
-      Coordinator coordinator,
+      ObjectProvider<Coordinator> coordinator,
       IntegrationProperties properties,
       ObjectProvider<Candidate> beans,
       ObjectProvider<LeaderEventPublisher> publisher,
-      ApplicationContext context) {
+      ConfigurableApplicationContext context) {
     String prefix = properties.leader().prefix();
     String application =
         context.getEnvironment().getProperty("spring.application.name", "application");
     return new LeaderInitiator(
-        coordinator,
+        context,
+        coordinator::getObject,
         prefix == null ? "leaders/" + application + "/" : prefix,
         candidates(beans.orderedStream().toList(), properties.leader().roles()),
         publisher.getIfUnique(() -> new DefaultLeaderEventPublisher(context)));

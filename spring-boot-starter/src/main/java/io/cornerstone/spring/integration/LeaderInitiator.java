@@ -4,42 +4,50 @@ import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.LeaderTask;
 import io.cornerstone.spring.internal.Phases;
+import io.cornerstone.spring.internal.ReadyStart;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.integration.leader.Candidate;
 import org.springframework.integration.leader.Context;
 import org.springframework.integration.leader.event.LeaderEventPublisher;
 
 /**
- * Campaigns for each candidate's role while the context runs. Both events of a leadership are
- * published within the leader task, so a successor is elected only after the revocation, unless the
- * session expires first.
+ * Campaigns for each candidate's role once the application is ready. Both events of a leadership
+ * are published within the leader task, so a successor is elected only after the revocation, unless
+ * the session expires first.
  */
 final class LeaderInitiator implements SmartLifecycle {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderInitiator.class);
 
   private static final long RECHECK_MILLIS = 250;
 
-  private final Coordinator coordinator;
+  private final Supplier<Coordinator> coordinator;
+  private final ReadyStart ready;
+  private final @Nullable ClassLoader loader;
   private final String prefix;
   private final List<Role> roles;
   private final LeaderEventPublisher publisher;
 
-  /** Empty while stopped. Only the context's lifecycle calls write it. */
+  /** Empty while no campaign runs. */
   private volatile List<LeaderTask> tasks = List.of();
 
-  private volatile boolean isStopping;
+  private volatile boolean isRunning;
 
   LeaderInitiator(
-      Coordinator coordinator,
+      ConfigurableApplicationContext context,
+      Supplier<Coordinator> coordinator,
       String prefix,
       List<Candidate> candidates,
       LeaderEventPublisher publisher) {
     this.coordinator = coordinator;
+    this.ready = ReadyStart.withTimeout(context, "the campaigns for roles", this::campaign);
+    this.loader = context.getClassLoader();
     this.prefix = prefix;
     this.publisher = publisher;
     this.roles = candidates.stream().map(Role::new).toList();
@@ -47,21 +55,27 @@ final class LeaderInitiator implements SmartLifecycle {
 
   @Override
   public void start() {
-    isStopping = false;
+    isRunning = true;
+    ready.start();
+  }
+
+  private void campaign() {
+    Coordinator connected = coordinator.get();
     tasks =
-        roles.stream().map(role -> coordinator.lead(prefix + role.getRole(), role::lead)).toList();
+        roles.stream().map(role -> connected.lead(prefix + role.getRole(), role::lead)).toList();
   }
 
   @Override
   public void stop() {
-    isStopping = true;
+    ready.cancel();
+    isRunning = false;
     tasks.forEach(LeaderTask::close);
     tasks = List.of();
   }
 
   @Override
   public boolean isRunning() {
-    return !tasks.isEmpty();
+    return isRunning;
   }
 
   @Override
@@ -84,15 +98,16 @@ final class LeaderInitiator implements SmartLifecycle {
     }
 
     void lead(Hold hold) throws InterruptedException {
+      Thread.currentThread().setContextClassLoader(loader);
       setTerm(new Term(hold, Thread.currentThread()));
       try {
         candidate.onGranted(this);
-        if (isLeader() && !isStopping) {
+        if (isLeader() && isRunning) {
           notifyOf(
               "grant", () -> publisher.publishOnGranted(LeaderInitiator.this, this, getRole()));
         }
         // A listener may have consumed the interrupt that ends the leadership.
-        while (isLeader() && !isStopping) {
+        while (isLeader() && isRunning) {
           TimeUnit.MILLISECONDS.sleep(RECHECK_MILLIS);
         }
       } finally {

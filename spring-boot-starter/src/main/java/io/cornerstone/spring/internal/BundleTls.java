@@ -2,6 +2,7 @@ package io.cornerstone.spring.internal;
 
 import io.cornerstone.client.TlsFiles;
 import io.cornerstone.spring.CornerstoneConnectionDetails;
+import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -30,9 +31,14 @@ final class BundleTls {
 
   /** Reads the bundle now, so that a broken one ends the start. */
   static TlsFiles of(CornerstoneConnectionDetails details, SslBundle bundle) {
-    BundleTls tls;
     try {
-      tls = new BundleTls(details, bundle);
+      BundleTls tls = new BundleTls(details, bundle);
+      String[] ciphers = bundle.getOptions().getCiphers();
+      return TlsFiles.DEFAULT
+          .withTrustManager(() -> tls.current().trust())
+          .withKeyManager(() -> tls.current().key())
+          .withProtocols(protocols(bundle))
+          .withCiphers(ciphers == null ? List.of() : List.of(ciphers));
     } catch (RuntimeException e) {
       throw new SetupException(
           "The SSL bundle for the cluster cannot be used: "
@@ -40,9 +46,17 @@ final class BundleTls {
           "Correct the bundle that cornerstone.ssl.bundle names.",
           e);
     }
-    return TlsFiles.DEFAULT
-        .withTrustManager(() -> tls.current().trust())
-        .withKeyManager(() -> tls.current().key());
+  }
+
+  /** The protocol of a bundle names a context of the JDK, which also enables older versions. */
+  private static List<String> protocols(SslBundle bundle) {
+    String[] enabled = bundle.getOptions().getEnabledProtocols();
+    if (enabled != null) {
+      return List.of(enabled);
+    }
+    return bundle.getProtocol().equals(SslBundle.DEFAULT_PROTOCOL)
+        ? List.of()
+        : List.of(bundle.createSslContext().getDefaultSSLParameters().getProtocols());
   }
 
   private Managers current() {

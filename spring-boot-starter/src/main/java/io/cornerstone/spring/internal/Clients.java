@@ -42,13 +42,18 @@ public final class Clients {
    */
   public static Client connect(
       CornerstoneProperties properties, CornerstoneConnectionDetails details) {
-    ClientConfig config = of(properties, details);
+    ClientConfig config = configOf(properties, details);
     return details instanceof EmbeddedMember member
         ? member.newClient(config)
         : Client.connect(config);
   }
 
-  private static ClientConfig of(
+  /**
+   * The configuration of a client. Opens no connection.
+   *
+   * @throws SetupException if a setting is invalid
+   */
+  public static ClientConfig configOf(
       CornerstoneProperties properties, CornerstoneConnectionDetails details) {
     ClientConfig config = ClientConfig.DEFAULT.withKeyPrefix(properties.keyPrefix());
     config = SetupException.set("endpoints", config::withEndpoints, details.getEndpoints());

@@ -26,6 +26,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param selfDescription Whether others can see the application, host and process behind each hold.
  * @param awaitCluster Time that the start waits for the cluster before it fails. By default the
  *     application starts without the cluster.
+ * @param readyTimeout Time after which listeners and campaigns begin although the application's
+ *     runners have not returned.
+ * @param holdUntilCommit Whether a lock or leadership lasts until the end of a caller's transaction
+ *     that the annotated method joins.
  * @param ssl Encryption.
  * @param embedded A member inside the application.
  */
@@ -44,6 +48,8 @@ public record CornerstoneProperties(
     @Nullable String instanceName,
     @DefaultValue("true") boolean selfDescription,
     @Nullable Duration awaitCluster,
+    @DefaultValue("10s") Duration readyTimeout,
+    @DefaultValue("true") boolean holdUntilCommit,
     @DefaultValue Ssl ssl,
     @DefaultValue Embedded embedded) {
 

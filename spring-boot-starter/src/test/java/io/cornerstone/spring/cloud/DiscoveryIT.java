@@ -214,14 +214,13 @@ class DiscoveryIT {
         .withBean(
             "own",
             DiscoveryClient.class,
-            () ->
-                new ClusterDiscoveryClient(new ServiceViews(cluster.client(), "own/", name -> {})))
+            () -> new ClusterDiscoveryClient(new ServiceViews(cluster::client, "own/", name -> {})))
         .withBean(
             "registry",
             ServiceRegistry.class,
             () ->
                 new ClusterServiceRegistry(
-                    cluster.closing(Coordinator.of(cluster.client())), "own/"))
+                    () -> cluster.closing(Coordinator.of(cluster.client())), "own/"))
         .run(
             context ->
                 assertThat(context)

@@ -47,7 +47,7 @@ class DeniedImportIT {
   void doesWithoutTheDefaultProfileAndOptionalLocations() {
     mark("config/shop/", false);
     mark("config/shared/", true);
-    Imports imports = new Imports(environment);
+    Imports imports = new Imports(environment, Decryption.NONE);
 
     imports.load(client);
 
@@ -60,7 +60,7 @@ class DeniedImportIT {
     mark("config/shop/", false);
     environment.setActiveProfiles("prod");
 
-    assertThatThrownBy(() -> new Imports(environment).load(client))
+    assertThatThrownBy(() -> new Imports(environment, Decryption.NONE).load(client))
         .isInstanceOf(SetupException.class)
         .hasMessageContaining("config/shop,prod/");
   }

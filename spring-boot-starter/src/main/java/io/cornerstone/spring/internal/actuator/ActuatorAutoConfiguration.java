@@ -1,11 +1,13 @@
 package io.cornerstone.spring.internal.actuator;
 
+import io.cornerstone.client.Client;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.spring.CornerstoneAutoConfiguration;
 import io.cornerstone.spring.internal.CornerstoneProperties;
 import io.cornerstone.spring.internal.EmbeddedMembers;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Clock;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -31,7 +33,8 @@ final class ActuatorAutoConfiguration {
   static HealthIndicatorFactory cornerstoneHealthIndicator(
       ObjectProvider<Coordinator> coordinator) {
     // A factory is created to learn its type, which is too early for its dependencies.
-    return new HealthIndicatorFactory(() -> ClusterHealth.check(coordinator.getObject()));
+    ClusterHealth health = new ClusterHealth();
+    return new HealthIndicatorFactory(() -> health.check(coordinator.getObject()));
   }
 
   @Bean
@@ -54,8 +57,14 @@ final class ActuatorAutoConfiguration {
     @Bean
     @ConditionalOnAvailableEndpoint(endpoint = HoldsEndpoint.class)
     SmartInitializingSingleton cornerstoneEndpointStart(
-        HoldsEndpoint endpoint, Coordinator coordinator) {
-      return () -> endpoint.observe(coordinator.client());
+        HoldsEndpoint endpoint, ListableBeanFactory beans) {
+      return () -> {
+        if (!beans.containsBeanDefinition("cornerstoneCoordinator")) {
+          endpoint.observe(beans.getBean(Coordinator.class).client());
+        } else if (!beans.containsBeanDefinition("cornerstoneClient")) {
+          endpoint.observe(beans.getBean(Client.class));
+        }
+      };
     }
   }
 

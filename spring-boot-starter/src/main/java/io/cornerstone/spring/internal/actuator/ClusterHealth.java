@@ -7,17 +7,21 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Up while the cluster answers a linearizable read, which needs a majority of its members. */
 final class ClusterHealth {
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-  private ClusterHealth() {}
+  private final AtomicBoolean isFirst = new AtomicBoolean(true);
 
-  static HealthIndicatorFactory.Report check(Coordinator coordinator) {
+  /** The first check may be the first use of the client, and also has to connect. */
+  HealthIndicatorFactory.Report check(Coordinator coordinator) {
     Map<String, Object> details = new LinkedHashMap<>();
+    Duration timeout =
+        isFirst.getAndSet(false) ? coordinator.client().config().callTimeout() : TIMEOUT;
     try {
-      ClusterProbe.failure(coordinator.client(), TIMEOUT)
+      ClusterProbe.failure(coordinator.client(), timeout)
           .ifPresent(failure -> details.put("error", String.valueOf(failure.getMessage())));
       details.put(
           "connected",

@@ -1,133 +1,98 @@
 package io.cornerstone.spring.internal.methods;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElseGet;
+
 import io.cornerstone.client.Registration;
-import io.cornerstone.recipes.Coordinator;
-import io.cornerstone.spring.JsonCodecs;
-import io.cornerstone.spring.QueueListener;
+import io.cornerstone.spring.QueueListeners;
+import io.cornerstone.spring.internal.Connections;
 import io.cornerstone.spring.internal.Phases;
-import java.lang.reflect.Method;
+import io.cornerstone.spring.internal.ReadyStart;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
-import org.springframework.aop.scope.ScopedProxyUtils;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.core.MethodIntrospector;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.env.Environment;
-import org.springframework.core.task.TaskExecutor;
-import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
+import org.springframework.util.function.SingletonSupplier;
 
-/** Finds the annotated methods of all beans, and runs their elections and workers. */
+/** Runs the campaigns and the workers of annotated methods, once the application is ready. */
 final class AnnotatedWork implements SmartInitializingSingleton, SmartLifecycle {
-  private final ConfigurableListableBeanFactory beans;
-  private final Environment environment;
+  private final ConfigurableApplicationContext context;
+  private final Supplier<AnnotatedBeans> annotated;
   private final GuardAdvisor advisor;
-  private final Coordinator coordinator;
+  private final Elections elections;
+  private final Workers workers;
+  private final ReadyStart ready;
   private final Duration grace;
-  private final List<Supplier<Registration>> listeners = new CopyOnWriteArrayList<>();
-  private final List<Registration> started = new CopyOnWriteArrayList<>();
-  private final Set<String> annotated = new LinkedHashSet<>();
-  private volatile boolean isRunning;
 
-  AnnotatedWork(
-      ConfigurableListableBeanFactory beans,
-      Environment environment,
-      GuardAdvisor advisor,
-      Coordinator coordinator,
-      Duration grace) {
-    this.beans = beans;
-    this.environment = environment;
+  /** Null while the context is stopped. */
+  private volatile @Nullable CompletableFuture<Void> stopped;
+
+  AnnotatedWork(ConfigurableApplicationContext context, GuardAdvisor advisor, Duration grace) {
+    this.context = context;
+    this.annotated =
+        SingletonSupplier.of(
+            () -> AnnotatedBeans.find(context.getBeanFactory(), context.getEnvironment(), advisor));
     this.advisor = advisor;
-    this.coordinator = coordinator;
+    this.elections = advisor.elections();
+    this.workers = new Workers(queue -> annotated.get().listensTo(queue));
+    this.ready = ReadyStart.withTimeout(context, "listeners and campaigns", this::begin);
     this.grace = grace;
   }
 
-  /** Reads the definitions, not the instances, so that lazy and scoped beans are found too. */
+  QueueListeners listeners() {
+    return workers;
+  }
+
+  boolean isLeader(String election) {
+    var unused = annotated.get(); // A bean can ask before the start has found the elections.
+    return elections.isLeader(election);
+  }
+
   @Override
   public void afterSingletonsInstantiated() {
-    for (String name : beans.getBeanNamesForType(Object.class)) {
-      if (!ScopedProxyUtils.isScopedTarget(name)) {
-        String target = ScopedProxyUtils.getTargetBeanName(name);
-        Class<?> type =
-            AutoProxyUtils.determineTargetClass(beans, beans.containsBean(target) ? target : name);
-        if (type != null && Methods.isSearched(type)) {
-          search(name, ClassUtils.getUserClass(type));
-        }
-      }
-    }
-    if (!annotated.isEmpty()) {
-      closeCoordinatorAfterItsUsers();
-    }
-  }
-
-  /**
-   * Spring sees no dependency in an annotation, and would close the coordinator first: before a
-   * destroy method calls a locked one, and before an executor has finished its tasks.
-   */
-  private void closeCoordinatorAfterItsUsers() {
-    Set<String> users = new LinkedHashSet<>(annotated);
-    users.addAll(List.of(beans.getBeanNamesForType(TaskExecutor.class, false, false)));
-    for (String name : beans.getBeanNamesForType(Coordinator.class, false, false)) {
-      Set<String> needed = new HashSet<>();
-      addWithDependencies(name, needed);
-      users.stream()
-          .filter(user -> !needed.contains(user))
-          .forEach(user -> beans.registerDependentBean(name, user));
-    }
-  }
-
-  private void addWithDependencies(String name, Set<String> names) {
-    if (names.add(name)) {
-      for (String dependency : beans.getDependenciesForBean(name)) {
-        addWithDependencies(dependency, names);
-      }
-    }
-  }
-
-  private void search(String name, Class<?> type) {
-    ReflectionUtils.MethodFilter isAnnotated =
-        method ->
-            GuardAdvisor.isGuarded(method)
-                || AnnotatedElementUtils.hasAnnotation(method, QueueListener.class);
-    for (Method method : select(type, isAnnotated)) {
-      advisor.prepare(method, type);
-      annotated.add(name);
-      QueueListener annotation =
-          AnnotatedElementUtils.findMergedAnnotation(method, QueueListener.class);
-      if (annotation != null) {
-        if (!beans.isSingleton(name)) {
-          throw Methods.refused(QueueListener.class, method, "the bean must be a singleton");
-        }
-        ListenerMethod listener = new ListenerMethod(type, method, annotation, environment);
-        listeners.add(
-            () ->
-                listener.listen(coordinator, beans.getBean(JsonCodecs.class), beans.getBean(name)));
-      }
-    }
-  }
-
-  private static Set<Method> select(Class<?> type, ReflectionUtils.MethodFilter filter) {
-    try {
-      return MethodIntrospector.selectMethods(type, filter);
-    } catch (IllegalStateException | LinkageError expected) {
-      return Set.of(); // A bean of a library whose methods name classes that are absent.
-    }
+    Connections.closeAfter(context.getBeanFactory(), annotated.get().names());
   }
 
   @Override
   public void start() {
-    isRunning = true;
-    advisor.elections().start((name, gate) -> gate.campaign(coordinator, name, grace));
-    listeners.forEach(listener -> started.add(listener.get()));
+    stopped = new CompletableFuture<>();
+    elections.start();
+    if (!annotated.get().names().isEmpty()) {
+      ready.start();
+    }
+  }
+
+  private void begin() {
+    connect(); // So that the first request does not wait for that.
+    elections.campaign();
+    ConfigurableListableBeanFactory beans = context.getBeanFactory();
+    List<Workers.Listener> listeners =
+        annotated.get().listeners().stream()
+            .map(
+                each ->
+                    new Workers.Listener(
+                        each.method().queueName(), each.method().bind(beans, each.beanName())))
+            .toList();
+    workers.begin(listeners);
+    if (!listeners.isEmpty()) {
+      // The threads of the workers are daemons, and an application may have no others.
+      Thread keeper = new Thread(requireNonNull(stopped)::join, "cornerstone-keep-alive");
+      keeper.setDaemon(false);
+      keeper.start();
+    }
+  }
+
+  private void connect() {
+    if (!annotated.get().names().isEmpty()) {
+      advisor.connect();
+    }
   }
 
   @Override
@@ -142,22 +107,25 @@ final class AnnotatedWork implements SmartInitializingSingleton, SmartLifecycle 
 
   /** Side by side: no worker takes new items while another one finishes. */
   private CompletableFuture<Void> closeAll() {
-    isRunning = false;
-    started.addAll(advisor.elections().stop());
-    CompletableFuture<?>[] closing =
-        started.stream()
-            .map(
-                work ->
-                    CompletableFuture.runAsync(
-                        work::close, task -> new Thread(task, "cornerstone-stop").start()))
-            .toArray(CompletableFuture<?>[]::new);
-    started.clear();
-    return CompletableFuture.allOf(closing);
+    ready.cancel();
+    CompletableFuture<Void> end = requireNonNullElseGet(stopped, CompletableFuture::new);
+    stopped = null;
+    List<Registration> work = new ArrayList<>(workers.stop());
+    elections.stop().forEach(campaign -> work.add(() -> campaign.end(grace)));
+    Executor threads = task -> new Thread(task, "cornerstone-stop").start();
+    CompletableFuture<Void> closed =
+        CompletableFuture.allOf(
+                work.stream()
+                    .map(each -> CompletableFuture.runAsync(each::close, threads))
+                    .toArray(CompletableFuture<?>[]::new))
+            .whenComplete((done, failure) -> end.complete(null));
+    connect(); // Destroy methods may need locks, and Spring creates no beans for them.
+    return closed;
   }
 
   @Override
   public boolean isRunning() {
-    return isRunning;
+    return stopped != null;
   }
 
   @Override

@@ -1,54 +1,85 @@
 package io.cornerstone.spring.internal.methods;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.cornerstone.client.Registration;
-import java.util.ArrayList;
-import java.util.HashMap;
+import io.cornerstone.recipes.Coordinator;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Supplier;
 
 /**
- * The gates of the elections, and their campaigns. A gate may appear after the start: the class of
- * a lazy bean is unknown until then if its factory method returns an interface.
+ * The elections of the methods with {@code @LeaderOnly}. A campaign begins when the application is
+ * ready, or at the first call if that comes earlier.
  */
 final class Elections {
-  @GuardedBy("this")
-  private final Map<String, LeaderGate> gates = new HashMap<>();
+  private final Supplier<Coordinator> coordinator;
+  private final Set<String> names = new ConcurrentSkipListSet<>();
+
+  /** An ended campaign stays until the next start, for calls from within its running ones. */
+  private final Map<String, Campaign> campaigns = new ConcurrentHashMap<>();
 
   @GuardedBy("this")
-  private final List<Registration> campaigns = new ArrayList<>();
+  private boolean isStopped;
 
-  /** Null while the context is stopped. */
-  @GuardedBy("this")
-  private @Nullable BiFunction<String, LeaderGate, Registration> campaigner;
-
-  synchronized LeaderGate gate(String election) {
-    LeaderGate gate = gates.get(election);
-    if (gate == null) {
-      gate = new LeaderGate(System::nanoTime);
-      if (campaigner != null) {
-        campaigns.add(campaigner.apply(election, gate));
-      }
-      gates.put(election, gate);
-    }
-    return gate;
+  Elections(Supplier<Coordinator> coordinator) {
+    this.coordinator = coordinator;
   }
 
-  /** Campaigns for all gates, and for later ones. The function does not block. */
-  synchronized void start(BiFunction<String, LeaderGate, Registration> campaigner) {
-    this.campaigner = campaigner;
-    for (Map.Entry<String, LeaderGate> gate : gates.entrySet()) {
-      campaigns.add(campaigner.apply(gate.getKey(), gate.getValue()));
+  void add(String election) {
+    names.add(election);
+  }
+
+  /** Waits for the first result of the election. Empty if the context stopped before it began. */
+  Optional<LeaderGate> gate(String election) {
+    return campaign(election).map(Campaign::gate);
+  }
+
+  boolean isLeader(String election) {
+    if (!names.contains(election)) {
+      throw new IllegalArgumentException(
+          "no method has @LeaderOnly(\"%s\"); the elections are %s".formatted(election, names));
+    }
+    return gate(election).filter(LeaderGate::isLeader).isPresent();
+  }
+
+  /** Campaigns in all known elections. */
+  void campaign() {
+    names.forEach(this::campaign);
+  }
+
+  @CanIgnoreReturnValue
+  private Optional<Campaign> campaign(String election) {
+    Campaign known = campaigns.get(election);
+    if (known != null || isStopped()) {
+      return Optional.ofNullable(known);
+    }
+    Coordinator connected = coordinator.get(); // It can wait for the bean factory.
+    synchronized (this) {
+      return Optional.ofNullable(
+          campaigns.computeIfAbsent(
+              election, absent -> isStopped() ? null : new Campaign(connected, election)));
     }
   }
 
-  /** Begins no more campaigns, and returns the running ones, which the caller closes. */
-  synchronized List<Registration> stop() {
-    campaigner = null;
-    List<Registration> running = List.copyOf(campaigns);
-    campaigns.clear();
-    return running;
+  private synchronized boolean isStopped() {
+    return isStopped;
+  }
+
+  /** Allows campaigns again after a stop. */
+  synchronized void start() {
+    if (isStopped) {
+      isStopped = false;
+      campaigns.clear();
+    }
+  }
+
+  /** Begins no more campaigns, and returns the running ones, which the caller ends. */
+  synchronized List<Campaign> stop() {
+    isStopped = true;
+    return List.copyOf(campaigns.values());
   }
 }

@@ -5,10 +5,14 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.spring.LeaderOnly;
 import io.cornerstone.spring.UnderLock;
+import io.cornerstone.spring.internal.Connections;
+import io.cornerstone.spring.internal.CornerstoneProperties;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.aopalliance.aop.Advice;
@@ -19,19 +23,20 @@ import org.springframework.aop.PointcutAdvisor;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.MethodClassKey;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.env.Environment;
-import org.springframework.util.function.SingletonSupplier;
+import org.springframework.util.ClassUtils;
 
 /** Intercepts the methods with {@link LeaderOnly} and {@link UnderLock}, in this order. */
 final class GuardAdvisor extends StaticMethodMatcherPointcutAdvisor {
   private static final long serialVersionUID = 1;
 
   /** Outside of transactions and caches, which have the lowest precedence, and inside security. */
-  private static final int ORDER = Ordered.LOWEST_PRECEDENCE - 100;
+  static final int ORDER = Ordered.LOWEST_PRECEDENCE - 100;
 
   /** The names of Spring's advisors for these two, to which an application can give an order. */
   private static final List<String> INNER_ADVISORS =
@@ -39,20 +44,32 @@ final class GuardAdvisor extends StaticMethodMatcherPointcutAdvisor {
           "org.springframework.transaction.config.internalTransactionAdvisor",
           "org.springframework.cache.config.internalCacheAdvisor");
 
+  private static final boolean HAS_TRANSACTIONS =
+      ClassUtils.isPresent(
+          "org.springframework.transaction.TransactionDefinition",
+          GuardAdvisor.class.getClassLoader());
+
   private final transient BeanFactory beans;
   private final transient Environment environment;
   private final transient Map<MethodClassKey, Guards> guards = new ConcurrentHashMap<>();
-  private final transient Elections elections = new Elections();
+  private final transient Elections elections;
+  private final transient AsyncLocks asyncLocks;
 
   /** Not injected: what an advisor depends on is created too early to get proxies itself. */
   private final transient Supplier<Coordinator> coordinator;
 
-  private record Guards(@Nullable LeaderGate gate, @Nullable LockedMethod locked) {}
+  private record Guards(
+      @Nullable String election,
+      @Nullable LockedMethod locked,
+      Methods.Completion completion,
+      CallerTransaction transaction) {}
 
-  GuardAdvisor(BeanFactory beans, Environment environment) {
+  GuardAdvisor(ConfigurableListableBeanFactory beans, Environment environment) {
     this.beans = beans;
     this.environment = environment;
-    this.coordinator = SingletonSupplier.of(() -> beans.getBean(Coordinator.class));
+    this.coordinator = Connections.lazily(beans.getBeanProvider(Coordinator.class));
+    this.elections = new Elections(coordinator);
+    this.asyncLocks = new AsyncLocks(beans.getBeanClassLoader());
     setClassFilter(Methods::isSearched);
   }
 
@@ -94,6 +111,10 @@ final class GuardAdvisor extends StaticMethodMatcherPointcutAdvisor {
 
   @Override
   public boolean matches(Method method, Class<?> targetClass) {
+    return isGuarded(method, targetClass);
+  }
+
+  static boolean isGuarded(Method method, Class<?> targetClass) {
     return method.getDeclaringClass() != Object.class
         && isGuarded(AopUtils.getMostSpecificMethod(method, targetClass));
   }
@@ -104,12 +125,17 @@ final class GuardAdvisor extends StaticMethodMatcherPointcutAdvisor {
     return annotations.isPresent(UnderLock.class) || annotations.isPresent(LeaderOnly.class);
   }
 
+  /** Creates the coordinator now, unless a call has done so. */
+  void connect() {
+    var unused = coordinator.get();
+  }
+
   /** The elections of all methods that were prepared or called. */
   Elections elections() {
     return elections;
   }
 
-  /** Checks a method, and creates the gate of its election. */
+  /** Checks a method, and notes its election. */
   void prepare(Method method, Class<?> targetClass) {
     var unused = guardsOf(method, targetClass);
   }
@@ -123,22 +149,28 @@ final class GuardAdvisor extends StaticMethodMatcherPointcutAdvisor {
   private Guards read(Method method, Class<?> targetClass) {
     UnderLock lock = AnnotatedElementUtils.findMergedAnnotation(method, UnderLock.class);
     LeaderOnly leader = AnnotatedElementUtils.findMergedAnnotation(method, LeaderOnly.class);
+    Methods.Completion completion = Methods.Completion.RETURN;
     if (lock != null) {
-      Methods.requireBlocking(UnderLock.class, method, targetClass);
+      completion = Methods.completion(UnderLock.class, method, targetClass);
       requireOutermost(UnderLock.class, method, targetClass);
     }
-    LeaderGate gate = null;
+    String election = null;
     if (leader != null) {
       Methods.requireInterceptable(LeaderOnly.class, method);
       Methods.requireSkippable(LeaderOnly.class, method);
       requireOutermost(LeaderOnly.class, method, targetClass);
-      String election =
+      election =
           Methods.attribute(
               LeaderOnly.class, method, environment, leader.value(), Methods::fixedName);
-      gate = elections.gate(election);
+      elections.add(election);
     }
     return new Guards(
-        gate, lock == null ? null : new LockedMethod(method, lock, beans, environment));
+        election,
+        lock == null ? null : new LockedMethod(method, lock, beans, environment),
+        completion,
+        HAS_TRANSACTIONS && beans.getBean(CornerstoneProperties.class).holdUntilCommit()
+            ? Transactions.ofCaller(method, targetClass)
+            : CallerTransaction.NONE);
   }
 
   private @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
@@ -146,9 +178,31 @@ final class GuardAdvisor extends StaticMethodMatcherPointcutAdvisor {
         guardsOf(
             invocation.getMethod(), AopUtils.getTargetClass(requireNonNull(invocation.getThis())));
     LockedMethod locked = found.locked();
-    LeaderGate gate = found.gate();
-    ThreadHold.Body body =
-        locked == null ? invocation::proceed : () -> locked.invoke(coordinator.get(), invocation);
-    return gate == null ? body.run() : gate.invoke(invocation.getMethod(), body);
+    HeldCall.Body body =
+        locked == null ? invocation::proceed : () -> invokeLocked(found, locked, invocation);
+    if (found.election() == null) {
+      return body.run();
+    }
+    Optional<LeaderGate> gate = elections.gate(found.election());
+    return gate.isPresent()
+        ? gate.get().invoke(invocation.getMethod(), found.transaction(), body)
+        : Methods.skipped(invocation.getMethod());
+  }
+
+  private @Nullable Object invokeLocked(
+      Guards found, LockedMethod locked, MethodInvocation invocation) throws Throwable {
+    String name = locked.name(invocation);
+    AsyncLocks.Locking locking =
+        (call, body) ->
+            locked.invoke(coordinator.get().lock(name), call, found.transaction(), body);
+    return switch (found.completion()) {
+      case RETURN -> locking.run(new HeldCall(), invocation::proceed);
+      case FUTURE -> asyncLocks.start(locking, () -> AsyncLocks.proceed(invocation));
+      case FUTURE_OF_ASYNC ->
+          CompletableFuture.completedFuture(AsyncLocks.await(locking, invocation::proceed));
+      case MONO ->
+          LockedMonos.of(
+              asyncLocks, locking, invocation, found.transaction() != CallerTransaction.NONE);
+    };
   }
 }

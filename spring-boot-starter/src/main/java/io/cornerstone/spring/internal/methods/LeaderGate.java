@@ -1,16 +1,11 @@
 package io.cornerstone.spring.internal.methods;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.CoordinatedHold;
-import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.HoldLostException;
-import io.cornerstone.recipes.LeaderTask;
 import java.lang.reflect.Method;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -48,34 +43,48 @@ final class LeaderGate {
     this.nanos = nanos;
   }
 
-  /** Campaigns. Closing the result lets running calls finish within the grace, and resigns. */
-  Registration campaign(Coordinator coordinator, String election, Duration grace) {
+  boolean isLeader() {
     synchronized (lock) {
-      isDraining = false;
+      return leadership != null && leadership.isHeld() && !isDraining;
     }
-    LeaderTask task = coordinator.lead(election, this::serve);
-    return () -> {
-      drain(grace);
-      task.close();
-    };
   }
 
-  @Nullable Object invoke(Method method, ThreadHold.Body body) throws Throwable {
-    Call call = enter();
-    if (call == null) {
+  @Nullable Object invoke(Method method, CallerTransaction transaction, HeldCall.Body body)
+      throws Throwable {
+    Call admitted = enter();
+    if (admitted == null) {
       return Methods.skipped(method);
     }
+    HeldCall call = new HeldCall();
     try {
-      List<@Nullable Object> result = new ArrayList<>(1);
-      call.hold.call(() -> result.add(ThreadHold.proceed(call.hold, body)));
-      return result.get(0);
-    } catch (ThreadHold.MethodFailure e) {
-      throw e.unwrap();
+      admitted.hold.call(
+          () -> {
+            call.run(
+                admitted.hold,
+                () -> {
+                  transaction.join(call, () -> retain(admitted));
+                  return body.run();
+                });
+            return true;
+          });
     } catch (HoldLostException e) {
-      throw ThreadHold.withOwnCause(e);
+      return call.outcome(e);
     } finally {
-      leave(call);
+      leave(admitted);
     }
+    return call.outcome();
+  }
+
+  /**
+   * Counts the call once more, so that the instance does not resign before its transaction ends.
+   */
+  private Runnable retain(Call call) {
+    Call rest = new Call(call.hold);
+    synchronized (lock) {
+      rest.wasInterrupted = call.wasInterrupted;
+      calls.add(rest);
+    }
+    return () -> leave(rest);
   }
 
   /** While it drains, the gate admits only calls from within a running one. */
@@ -104,11 +113,13 @@ final class LeaderGate {
     }
   }
 
-  private void serve(CoordinatedHold hold) throws InterruptedException {
+  /** Admits calls until the thread is interrupted. */
+  void serve(CoordinatedHold hold, Runnable onOpen) throws InterruptedException {
     synchronized (lock) {
       leadership = hold;
     }
     try {
+      onOpen.run();
       new CountDownLatch(1).await();
     } finally {
       shut();
@@ -132,7 +143,8 @@ final class LeaderGate {
     }
   }
 
-  private void drain(Duration grace) {
+  /** Admits no further calls, and waits for the running ones. */
+  void drain(Duration grace) {
     long end = nanos.getAsLong() + grace.toNanos();
     synchronized (lock) {
       isDraining = true;

@@ -1,19 +1,26 @@
 package io.cornerstone.spring.internal.methods;
 
 import io.cornerstone.client.Registration;
+import io.cornerstone.recipes.CoordinatedQueue;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.spring.JsonCodecs;
 import io.cornerstone.spring.LeaderOnly;
+import io.cornerstone.spring.QueueErrorHandler;
 import io.cornerstone.spring.QueueListener;
 import io.cornerstone.spring.UnderLock;
+import io.cornerstone.spring.internal.Threads;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.GenericTypeResolver;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.Environment;
@@ -27,6 +34,7 @@ final class ListenerMethod {
   private final QueueOptions options;
   private final boolean takesDelivery;
   private final Type payloadType;
+  private final String errorHandler;
 
   ListenerMethod(
       Class<?> beanType, Method method, QueueListener annotation, Environment environment) {
@@ -63,6 +71,9 @@ final class ListenerMethod {
                 environment,
                 annotation.deliveriesMax(),
                 ListenerMethod::positive));
+    this.errorHandler =
+        Methods.attribute(
+            QueueListener.class, method, environment, annotation.errorHandler(), String::trim);
     Type parameter =
         GenericTypeResolver.resolveType(method.getGenericParameterTypes()[0], beanType);
     this.takesDelivery = method.getParameterTypes()[0] == Delivery.class;
@@ -84,21 +95,69 @@ final class ListenerMethod {
     return number;
   }
 
-  /** Starts a worker. Closing the result lets the running calls finish. */
-  Registration listen(Coordinator coordinator, JsonCodecs codecs, Object bean) {
+  String queueName() {
+    return queueName;
+  }
+
+  /** Ends the start now, and not at the first failure. */
+  void requireErrorHandler(BeanFactory beans) {
+    if (!errorHandler.isEmpty()
+        && !(beans.containsBean(errorHandler)
+            && beans.isTypeMatch(errorHandler, QueueErrorHandler.class))) {
+      throw Methods.refused(
+          QueueListener.class, method, "there is no QueueErrorHandler bean named " + errorHandler);
+    }
+  }
+
+  /** Looks the beans up. The result starts a worker; closing that lets its calls finish. */
+  Supplier<Registration> bind(ConfigurableListableBeanFactory beans, String beanName) {
+    Object bean = beans.getBean(beanName);
     Method invocable = AopUtils.selectInvocableMethod(method, bean.getClass());
     ReflectionUtils.makeAccessible(invocable);
-    return coordinator
-        .queue(queueName, codecs.ofType(payloadType), options)
-        .startWorker(
+    QueueErrorHandler onError =
+        errorHandler.isEmpty()
+            ? (item, failure) -> ReflectionUtils.rethrowException(failure)
+            : beans.getBean(errorHandler, QueueErrorHandler.class);
+    CoordinatedQueue<Object> queue =
+        beans
+            .getBean(Coordinator.class)
+            .queue(queueName, beans.getBean(JsonCodecs.class).ofType(payloadType), options);
+    return () ->
+        queue.startWorker(
             concurrency,
             item -> {
-              try {
-                invocable.invoke(bean, takesDelivery ? item : item.payload());
-              } catch (InvocationTargetException e) {
-                ReflectionUtils.rethrowException(e.getTargetException());
+              try (Registration loader = Threads.useLoader(beans.getBeanClassLoader())) {
+                handle(item, () -> invoke(invocable, bean, item), onError);
               }
               return List.of();
             });
+  }
+
+  private @Nullable Object invoke(Method invocable, Object bean, Delivery<?> item)
+      throws Throwable {
+    try {
+      return invocable.invoke(bean, takesDelivery ? item : item.payload());
+    } catch (InvocationTargetException e) {
+      throw e.getTargetException();
+    }
+  }
+
+  /** A lost item and a shutdown are no failures of the item, so they bypass the error handler. */
+  private static void handle(Delivery<?> item, HeldCall.Body body, QueueErrorHandler onError)
+      throws Exception {
+    HeldCall call = new HeldCall();
+    call.run(item, body);
+    try {
+      var unused = call.outcome();
+    } catch (Throwable e) {
+      if (e instanceof Exception failure
+          && !(e instanceof InterruptedException)
+          && !Thread.currentThread().isInterrupted()
+          && item.isHeld()) {
+        onError.handle(item, failure);
+      } else {
+        ReflectionUtils.rethrowException(e);
+      }
+    }
   }
 }

@@ -4,20 +4,21 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.CoordinatedLock;
-import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.spring.LockTimeoutException;
 import io.cornerstone.spring.UnderLock;
 import io.cornerstone.spring.internal.DurationUnits;
 import java.lang.reflect.Method;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.Lock;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.context.expression.BeanFactoryResolver;
@@ -33,6 +34,7 @@ import org.springframework.util.ReflectionUtils;
 
 /** A method with {@link UnderLock}. */
 final class LockedMethod {
+  private static final Logger LOG = LoggerFactory.getLogger(LockedMethod.class);
   private static final SpelExpressionParser PARSER = new SpelExpressionParser();
   private static final ParameterNameDiscoverer PARAMETERS = new DefaultParameterNameDiscoverer();
 
@@ -78,26 +80,40 @@ final class LockedMethod {
     return timeout;
   }
 
-  @Nullable Object invoke(Coordinator coordinator, MethodInvocation invocation) throws Throwable {
-    CoordinatedLock lock = coordinator.lock(name(invocation));
-    List<@Nullable Object> result = new ArrayList<>(1);
-    CoordinatedHold.Work<ThreadHold.MethodFailure> work =
-        hold -> result.add(ThreadHold.proceed(hold, invocation::proceed));
+  /** Runs the body on this thread, under the lock. */
+  @Nullable Object invoke(
+      CoordinatedLock lock, HeldCall call, CallerTransaction transaction, HeldCall.Body body)
+      throws Throwable {
+    CoordinatedHold.Work<RuntimeException> work =
+        hold ->
+            call.run(
+                hold,
+                () -> {
+                  transaction.join(call, () -> retain(lock.asLock()));
+                  return body.run();
+                });
     try {
       if (!skipsIfHeld) {
         lock.run(timeout, work);
       } else if (!lock.runIfFree(work)) {
         return Methods.skipped(method);
       }
-      return result.get(0);
-    } catch (ThreadHold.MethodFailure e) {
-      throw e.unwrap();
-    } catch (HoldLostException e) {
-      throw ThreadHold.withOwnCause(e);
     } catch (TimeoutException e) {
       throw new LockTimeoutException(e);
     } catch (InterruptedException e) {
-      if (ReflectionUtils.declaresException(invocation.getMethod(), InterruptedException.class)) {
+      return outcomeAfterInterrupt(call, e);
+    } catch (RuntimeException e) {
+      return call.outcome(e);
+    }
+    return call.outcome();
+  }
+
+  private @Nullable Object outcomeAfterInterrupt(HeldCall call, InterruptedException interrupt)
+      throws Throwable {
+    try {
+      return call.outcome(interrupt);
+    } catch (InterruptedException e) {
+      if (ReflectionUtils.declaresException(method, InterruptedException.class)) {
         throw e;
       }
       Thread.currentThread().interrupt();
@@ -105,8 +121,22 @@ final class LockedMethod {
     }
   }
 
+  /** Enters the lock once more, so that it outlasts the method. */
+  private static Runnable retain(Lock lock) {
+    if (!lock.tryLock()) {
+      throw new HoldLostException(lock + " was lost before the method began", false);
+    }
+    return () -> {
+      try {
+        lock.unlock();
+      } catch (HoldLostException e) {
+        LOG.warn("a transaction has ended: {}", e.getMessage());
+      }
+    };
+  }
+
   /** Refuses null, which a misspelled argument also gives: unrelated calls would share a lock. */
-  private String name(MethodInvocation invocation) {
+  String name(MethodInvocation invocation) {
     MethodBasedEvaluationContext context =
         new MethodBasedEvaluationContext(
             requireNonNull(invocation.getThis()), method, invocation.getArguments(), PARAMETERS);

@@ -4,9 +4,11 @@ import io.cornerstone.spring.internal.SetupException;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
@@ -14,12 +16,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.KotlinDetector;
+import org.springframework.core.MethodIntrospector;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.Environment;
 import org.springframework.expression.ExpressionException;
 import org.springframework.scheduling.annotation.Async;
+import org.springframework.util.ReflectionUtils;
 
 /** Rules for annotated methods. A method that breaks one ends the start. */
 final class Methods {
@@ -30,14 +34,45 @@ final class Methods {
           "org.springframework.web.servlet.mvc.method.annotation.ResponseBodyEmitter",
           "org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody");
 
+  private static final List<String> LIBRARIES =
+      List.of(
+          "java.",
+          "org.springframework.",
+          "io.micrometer.",
+          "com.fasterxml.jackson.",
+          "tools.jackson.",
+          "io.cornerstone.client.",
+          "io.cornerstone.recipes.",
+          "io.cornerstone.spring.internal.");
+
+  /** When the work of a method ends. */
+  enum Completion {
+    RETURN,
+    FUTURE,
+    /** As {@link #FUTURE}, but the method already has a thread of its own. */
+    FUTURE_OF_ASYNC,
+    MONO
+  }
+
   private Methods() {}
 
-  /** False for the classes of Spring and the JDK, whose search would only slow the start down. */
+  /** False for the classes of the JDK and of libraries, whose search would only slow the start. */
   static boolean isSearched(Class<?> type) {
     String name = type.getName();
-    return !name.startsWith("java.")
-        && (!name.startsWith("org.springframework.")
-            || name.startsWith("org.springframework.samples."));
+    for (String library : LIBRARIES) {
+      if (name.startsWith(library)) {
+        return name.startsWith("org.springframework.samples.");
+      }
+    }
+    return true;
+  }
+
+  static Set<Method> select(Class<?> type, ReflectionUtils.MethodFilter filter) {
+    try {
+      return MethodIntrospector.selectMethods(type, filter);
+    } catch (IllegalStateException | LinkageError expected) {
+      return Set.of(); // A bean of a library whose methods name classes that are absent.
+    }
   }
 
   static SetupException refused(
@@ -59,15 +94,25 @@ final class Methods {
     }
   }
 
-  /** The work of a future or a publisher would go on after the hold has ended. */
-  static void requireBlocking(
+  /** Refuses other deferred results, whose work would go on after the hold has ended. */
+  static Completion completion(
       Class<? extends Annotation> annotation, Method method, Class<?> beanType) {
     ResolvableType result = ResolvableType.forMethodReturnType(method, beanType);
-    if ((isDeferred(result) && !isAsync(method, beanType))
-        || KotlinDetector.isSuspendingFunction(method)) {
-      throw refused(
-          annotation, method, "the method must finish its work before it returns, or have @Async");
+    Class<?> type = result.toClass();
+    boolean isAsync = isAsync(method, beanType);
+    if (type == CompletableFuture.class || type == CompletionStage.class) {
+      return isAsync ? Completion.FUTURE_OF_ASYNC : Completion.FUTURE;
     }
+    if (type.getName().equals("reactor.core.publisher.Mono")) {
+      return Completion.MONO;
+    }
+    if ((isDeferred(result) && !isAsync) || KotlinDetector.isSuspendingFunction(method)) {
+      throw refused(
+          annotation,
+          method,
+          "the method must finish its work before it returns, return a CompletableFuture or a Mono, or have @Async");
+    }
+    return Completion.RETURN;
   }
 
   private static boolean isDeferred(ResolvableType type) {

@@ -3,16 +3,20 @@ package io.cornerstone.spring.internal.methods;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.spring.CornerstoneAutoConfiguration;
 import io.cornerstone.spring.JsonCodecs;
+import io.cornerstone.spring.LeaderStatus;
+import io.cornerstone.spring.QueueListeners;
 import io.cornerstone.spring.internal.CornerstoneProperties;
 import org.springframework.aop.config.AopConfigUtils;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
 import org.springframework.context.annotation.Lazy;
@@ -34,21 +38,43 @@ final class MethodsAutoConfiguration {
     }
   }
 
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = "org.springframework.transaction.ConfigurableTransactionManager")
+  static final class WithTransactions {
+    @Bean
+    static Transactions.ListenerInstaller cornerstoneTransactionListenerInstaller() {
+      return new Transactions.ListenerInstaller();
+    }
+  }
+
   @Bean
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-  static GuardAdvisor cornerstoneGuardAdvisor(BeanFactory beans, Environment environment) {
+  static GuardAdvisor cornerstoneGuardAdvisor(
+      ConfigurableListableBeanFactory beans, Environment environment) {
     return new GuardAdvisor(beans, environment);
   }
 
   @Bean
+  static CallbackCheck cornerstoneCallbackCheck() {
+    return new CallbackCheck();
+  }
+
+  @Bean
   AnnotatedWork cornerstoneAnnotatedWork(
-      ConfigurableListableBeanFactory beans,
-      Environment environment,
+      ConfigurableApplicationContext context,
       GuardAdvisor advisor,
-      Coordinator coordinator,
       CornerstoneProperties properties) {
-    return new AnnotatedWork(
-        beans, environment, advisor, coordinator, properties.closeTimeout().dividedBy(2));
+    return new AnnotatedWork(context, advisor, properties.closeTimeout().dividedBy(2));
+  }
+
+  @Bean
+  LeaderStatus cornerstoneLeaderStatus(AnnotatedWork work) {
+    return work::isLeader;
+  }
+
+  @Bean
+  QueueListeners cornerstoneQueueListeners(AnnotatedWork work) {
+    return work.listeners();
   }
 
   @Bean

@@ -1,0 +1,16 @@
+package io.cornerstone.spring;
+
+/**
+ * Tells whether this instance leads an election of {@link LeaderOnly}. The starter provides the
+ * bean. Thread-safe.
+ */
+public interface LeaderStatus {
+  /**
+   * Whether a method with {@code @LeaderOnly} and this name would run now. Like a call of it, this
+   * waits for the first result of the election. The answer can be outdated at once, so use it for
+   * display, and the annotation for work. Always true with {@code cornerstone.enabled=false}.
+   *
+   * @throws IllegalArgumentException if no method names the election
+   */
+  boolean isLeader(String election);
+}

@@ -1,0 +1,16 @@
+package io.cornerstone.spring;
+
+import io.cornerstone.recipes.queue.Delivery;
+
+/** A bean that {@link QueueListener#errorHandler} names. It decides what a failure means. */
+@FunctionalInterface
+public interface QueueErrorHandler {
+  /**
+   * Called on the listener's thread when the method has thrown or the payload cannot be read, and
+   * after the method's transaction has ended. Not called for an item that was lost, or for an
+   * interrupt. If the handler returns, the item is done.
+   *
+   * @throws Exception if the item should be delivered again, or become a dead letter
+   */
+  void handle(Delivery<?> item, Exception failure) throws Exception;
+}

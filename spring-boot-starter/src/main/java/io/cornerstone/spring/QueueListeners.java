@@ -1,0 +1,20 @@
+package io.cornerstone.spring;
+
+/**
+ * Pauses and resumes the methods with {@link QueueListener} on this instance. The starter provides
+ * the bean. Thread-safe. Each method throws {@link IllegalArgumentException} for a queue without
+ * such a listener.
+ */
+public interface QueueListeners {
+  /**
+   * Lets the listeners of a queue take no further items, and waits for their running calls, at most
+   * for {@code cornerstone.close-timeout}. If the application is not ready yet, they do not begin.
+   */
+  void pause(String queue);
+
+  /** Ends a pause. Does nothing if there is none. */
+  void resume(String queue);
+
+  /** Whether the listeners of a queue are paused. */
+  boolean isPaused(String queue);
+}

@@ -1,0 +1,38 @@
+package io.cornerstone.spring.internal;
+
+import static java.util.Objects.requireNonNull;
+
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.ConfigurationCondition;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/**
+ * What the adapters ask before they step in. Their auto-configurations come last, so that they see
+ * the beans of all other libraries, and no other library backs off for theirs.
+ */
+public final class AdapterConditions {
+  private AdapterConditions() {}
+
+  /** A condition on beans. It is checked when those of all earlier configurations are known. */
+  public abstract static class OnBeans implements ConfigurationCondition {
+    @Override
+    public final ConfigurationPhase getConfigurationPhase() {
+      return ConfigurationPhase.REGISTER_BEAN;
+    }
+
+    @Override
+    public final boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+      return matches(requireNonNull(context.getBeanFactory()), context.getEnvironment());
+    }
+
+    protected abstract boolean matches(
+        ConfigurableListableBeanFactory beans, Environment environment);
+  }
+
+  /** Whether the switch of an adapter is set to true, and not only true by default. */
+  public static boolean isAskedFor(Environment environment, String adapter) {
+    return environment.getProperty("cornerstone." + adapter + ".enabled", Boolean.class, false);
+  }
+}

@@ -1,0 +1,122 @@
+package io.cornerstone.spring.internal.methods;
+
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.core.PriorityOrdered;
+import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+import org.springframework.transaction.interceptor.TransactionAttribute;
+import org.springframework.transaction.reactive.TransactionContext;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** Ties Spring's transactions to the holds of annotated methods. Needs spring-tx. */
+final class Transactions {
+  private static final Set<Integer> NOT_JOINING =
+      Set.of(
+          TransactionDefinition.PROPAGATION_REQUIRES_NEW,
+          TransactionDefinition.PROPAGATION_NOT_SUPPORTED,
+          TransactionDefinition.PROPAGATION_NEVER);
+
+  private Transactions() {}
+
+  static CallerTransaction ofCaller(Method method, Class<?> targetClass) {
+    TransactionAttribute own =
+        new AnnotationTransactionAttributeSource(false)
+            .getTransactionAttribute(method, targetClass);
+    return own != null && NOT_JOINING.contains(own.getPropagationBehavior())
+        ? CallerTransaction.NONE
+        : Transactions::join;
+  }
+
+  private static void join(HeldCall call, Supplier<Runnable> retain) {
+    if (TransactionSynchronizationManager.isSynchronizationActive()
+        && TransactionSynchronizationManager.isActualTransactionActive()) {
+      TransactionSynchronizationManager.registerSynchronization(new Guard(call, retain.get()));
+    }
+  }
+
+  /** Whether the subscriber of a publisher is in a reactive transaction. */
+  static boolean isReactiveActive(Function<Class<?>, Optional<Object>> subscriberContext) {
+    return subscriberContext.apply(TransactionContext.class).orElse(null)
+            instanceof TransactionContext context
+        && context.isActualTransactionActive();
+  }
+
+  /** Refuses the commit of one transaction after the loss of one call's hold. */
+  private record Guard(HeldCall call, Runnable atEnd) implements TransactionSynchronization {
+    @Override
+    public void beforeCommit(boolean readOnly) {
+      call.requireHeld();
+    }
+
+    @Override
+    public void afterCompletion(int status) {
+      if (status != STATUS_ROLLED_BACK) {
+        call.markCommitted();
+      }
+      atEnd.run();
+    }
+  }
+
+  /** Guards the transactions that begin within annotated methods. Others it leaves alone. */
+  private static final class Listener implements TransactionExecutionListener {
+    @Override
+    public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
+      if (failure == null && isOutermost(transaction) && !transaction.isReadOnly()) {
+        for (HeldCall call : HeldCall.running()) {
+          TransactionSynchronizationManager.registerSynchronization(new Guard(call, () -> {}));
+        }
+      }
+    }
+
+    /** Checks again, since the application's own callbacks before the commit can take long. */
+    @Override
+    public void beforeCommit(TransactionExecution transaction) {
+      if (isOutermost(transaction)) {
+        for (var each : TransactionSynchronizationManager.getSynchronizations()) {
+          if (each instanceof Guard guard) {
+            guard.call().requireHeld();
+          }
+        }
+      }
+    }
+
+    private static boolean isOutermost(TransactionExecution transaction) {
+      return transaction.isNewTransaction()
+          && !transaction.isNested()
+          && TransactionSynchronizationManager.isSynchronizationActive();
+    }
+  }
+
+  /** Boot adds listener beans only to the transaction managers that it creates itself. */
+  static final class ListenerInstaller implements BeanPostProcessor, PriorityOrdered {
+    @Override
+    public Object postProcessBeforeInitialization(Object bean, String name) {
+      if (bean instanceof PlatformTransactionManager
+          && bean instanceof ConfigurableTransactionManager manager) {
+        List<TransactionExecutionListener> listeners =
+            new ArrayList<>(manager.getTransactionExecutionListeners());
+        listeners.add(new Listener());
+        manager.setTransactionExecutionListeners(listeners);
+      }
+      return bean;
+    }
+
+    @Override
+    public int getOrder() {
+      return LOWEST_PRECEDENCE;
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package io.cornerstone.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.cornerstone.client.codec.Codec;
+import io.cornerstone.recipes.CoordinatedQueue;
+import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.queue.DeadLetter;
+import io.cornerstone.testkit.namespace.TestNamespace;
+import java.io.IOException;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.annotation.AliasFor;
+
+class ListenerControlIT {
+  @RegisterExtension
+  static final SharedApplication APP = new SharedApplication(Mailer.class, Handlers.class);
+
+  private final Mailer mailer = APP.bean(Mailer.class);
+  private final QueueListeners listeners = APP.bean(QueueListeners.class);
+
+  /** An annotation of the application, composed of two of the starter. */
+  @Retention(RetentionPolicy.RUNTIME)
+  @QueueListener("")
+  @UnderLock("mailbox")
+  @interface MailListener {
+    @AliasFor(annotation = QueueListener.class, attribute = "value")
+    String queue();
+  }
+
+  static class Mailer {
+    private final BlockingQueue<String> seen = new LinkedBlockingQueue<>();
+
+    @MailListener(queue = "paused")
+    public void send(String mail) {
+      seen.add(mail + " under " + CurrentHold.get().key().utf8().replaceAll("/.*", ""));
+    }
+
+    @QueueListener(value = "failing", errorHandler = "forgiving", deliveriesMax = "1")
+    public void fail(Integer number) throws IOException {
+      throw new IOException("no " + number);
+    }
+
+    public void note(String event) {
+      seen.add(event);
+    }
+
+    public @Nullable String next() throws InterruptedException {
+      return seen.poll(30, TimeUnit.SECONDS);
+    }
+  }
+
+  static class Handlers {
+    /** Forgives a payload that cannot be read, and no failure of the method. */
+    @Bean
+    QueueErrorHandler forgiving(Mailer mailer) {
+      return (item, failure) -> {
+        boolean isOfMethod = failure.getClass() == IOException.class;
+        mailer.note(isOfMethod ? String.valueOf(failure.getMessage()) : "unreadable");
+        if (isOfMethod) {
+          throw failure;
+        }
+      };
+    }
+  }
+
+  @Test
+  void aPausedListenerLeavesItemsToOthers() throws Exception {
+    CoordinatedQueue<String> queue = APP.other().queue("paused", Codec.UTF8);
+
+    listeners.pause("paused");
+    assertThat(listeners.isPaused("paused")).isTrue();
+    assertThat(queue.cancel(queue.put("\"dropped\""))).isTrue();
+    queue.put("\"kept\"");
+    listeners.resume("paused");
+
+    assertThat(mailer.next()).isEqualTo("kept under mailbox");
+    assertThat(listeners.isPaused("paused")).isFalse();
+    assertThatThrownBy(() -> listeners.pause("pased")).hasMessageContaining("no method has");
+  }
+
+  @Test
+  void theErrorHandlerDecidesWhetherAnItemIsDone() throws Exception {
+    CoordinatedQueue<String> queue = APP.other().queue("failing", Codec.UTF8);
+
+    queue.put("junk");
+    String refused = queue.put("7");
+
+    assertThat(mailer.next()).isEqualTo("unreadable");
+    assertThat(mailer.next()).isEqualTo("no 7");
+    Contexts.until(() -> !queue.deadLetters(9).isEmpty());
+    assertThat(queue.deadLetters(9)).extracting(DeadLetter::itemId).containsExactly(refused);
+  }
+
+  static class LoaderProbe {
+    private final CompletableFuture<ClassLoader> seen = new CompletableFuture<>();
+
+    @QueueListener("probes")
+    public void receive(String item) {
+      seen.complete(Thread.currentThread().getContextClassLoader());
+    }
+  }
+
+  /** Devtools loads the application with a child of the libraries' loader. */
+  @Test
+  void listenersAndCallbacksHaveTheClassLoaderOfTheApplication() {
+    ClassLoader restart = new ClassLoader(getClass().getClassLoader()) {};
+    LoaderProbe probe = new LoaderProbe();
+    try (TestNamespace keys = TestNamespace.open()) {
+      Contexts.on(keys)
+          .withClassLoader(restart)
+          .withBean(LoaderProbe.class, () -> probe)
+          .run(
+              context -> {
+                Coordinator coordinator = context.getBean(Coordinator.class);
+                CompletableFuture<ClassLoader> ofHandler = new CompletableFuture<>();
+                CoordinatedQueue<String> own = coordinator.queue("own", Codec.UTF8);
+                own.onItem(
+                    1, item -> ofHandler.complete(Thread.currentThread().getContextClassLoader()));
+                own.put("a");
+                coordinator.queue("probes", Codec.UTF8).put("\"a\"");
+
+                assertThat(probe.seen.get(30, TimeUnit.SECONDS)).isSameAs(restart);
+                assertThat(ofHandler.get(30, TimeUnit.SECONDS)).isSameAs(restart);
+              });
+    }
+  }
+}
