@@ -1,6 +1,7 @@
 spring:
   application.name: shop
   config.import: optional:cornerstone:config/shop/
+  sql.init.mode: always
   task.scheduling.pool.size: 2
 
 cornerstone:

@@ -8,10 +8,15 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 @SpringBootApplication
 public class Plain {
   public static void main(String[] arguments) {
-    SpringApplication.run(Plain.class, arguments);
+    var context = SpringApplication.run(Plain.class, arguments);
+    if ("connect".equals(System.getProperty("demo.use"))
+        && context.containsBean("cornerstoneCoordinator")) {
+      context.getBean("cornerstoneCoordinator");
+    }
     long now = System.currentTimeMillis();
     long cpuMillis = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() / 1_000_000;
-    System.out.println("started: " + now + " " + cpuMillis);
+    long allMillis = ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis();
+    System.out.println("started: " + now + " " + cpuMillis + " " + allMillis);
     Runtime.getRuntime().halt(0);
   }
 }

@@ -13,6 +13,12 @@ import org.springframework.stereotype.Component;
 public class Jobs {
   private static final Logger LOG = LoggerFactory.getLogger(Jobs.class);
 
+  private final Stock stock;
+
+  Jobs(Stock stock) {
+    this.stock = stock;
+  }
+
   /** Runs every two seconds, on whichever instance asks first. */
   @Scheduled(fixedDelay = 250)
   @SchedulerLock(name = "report", lockAtLeastFor = "2s")
@@ -27,6 +33,7 @@ public class Jobs {
     LOG.info("count begins with token {}", CurrentHold.get().fencingToken());
     try {
       Thread.sleep(500); // The work.
+      stock.save("apples", 42, CurrentHold.get().fencingToken());
     } finally {
       LOG.info("count ends");
     }

@@ -26,7 +26,12 @@ final class Instance {
   /** A line of the log, with the first group of the pattern that found it. */
   record Event(Instance instance, Instant time, String detail) {}
 
+  /** With a database in its own memory. */
   Instance(String name, List<String> endpoints) throws IOException {
+    this(name, endpoints, "jdbc:h2:mem:shop");
+  }
+
+  Instance(String name, List<String> endpoints, String database) throws IOException {
     log = Path.of("target", name + ".log");
     process =
         new ProcessBuilder(
@@ -38,6 +43,8 @@ final class Instance {
                 "target/shop.jar",
                 "--server.address=127.0.0.1",
                 "--server.port=0",
+                "--spring.datasource.url=" + database,
+                "--spring.datasource.username=sa",
                 "--cornerstone.endpoints=" + String.join(",", endpoints),
                 "--cornerstone.discovery.drain-delay=3s", // For callers on a busy machine.
                 "--logging.level.net.javacrumbs.shedlock.core=debug",
@@ -70,8 +77,14 @@ final class Instance {
     if (started.isEmpty()) {
       return Optional.empty();
     }
+    return ask("127.0.0.1:" + started.get(0).detail(), method, path);
+  }
+
+  /** As {@link #ask(String, String)}, at an address that discovery has given. */
+  static Optional<String> ask(String address, String method, String path)
+      throws InterruptedException {
     HttpRequest request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + started.get(0).detail() + path))
+        HttpRequest.newBuilder(URI.create("http://" + address + path))
             .method(method, HttpRequest.BodyPublishers.noBody())
             .timeout(Duration.ofSeconds(30))
             .build();
