@@ -67,6 +67,8 @@
     <archunit.version>1.5.0</archunit.version>
     <google-java-format.version>1.28.0</google-java-format.version>
 
+    <!-- ErrorProne's warnings fail nothing, and take two fifths of its time. -Derrorprone.warnings= shows them. -->
+    <errorprone.warnings>-XepDisableAllWarnings</errorprone.warnings>
     <errorprone.flags>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir -Xep:MissingOverride:ERROR -Xep:GuardedBy:ERROR -Xep:UnusedVariable:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:MissingSummary:OFF</errorprone.flags>
 
     <!-- Plugins -->
@@ -454,7 +456,7 @@
               <compilerArgs combine.children="append">
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne ${errorprone.flags}</arg>
+                <arg>-Xplugin:ErrorProne ${errorprone.warnings} ${errorprone.flags}</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>
