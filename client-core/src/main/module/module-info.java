@@ -39,6 +39,9 @@ module io.cornerstone.client {
   exports io.cornerstone.client.txn;
   exports io.cornerstone.client.view;
   exports io.cornerstone.client.watch;
+  exports io.cornerstone.internal.environment to
+      io.cornerstone.recipes,
+      io.cornerstone.testkit;
   exports io.cornerstone.internal.input to
       io.cornerstone.server;
   exports io.cornerstone.protocol;

@@ -12,9 +12,9 @@ import io.cornerstone.recipes.discovery.Service;
 import io.cornerstone.recipes.discovery.ServiceView;
 import io.cornerstone.recipes.election.Election;
 import io.cornerstone.recipes.group.Group;
-import io.cornerstone.recipes.internal.Identity;
+import io.cornerstone.recipes.internal.KeeperControl;
 import io.cornerstone.recipes.internal.Names;
-import io.cornerstone.recipes.internal.SessionControl;
+import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.internal.coordinator.Deadline;
 import io.cornerstone.recipes.internal.coordinator.Futures;
 import io.cornerstone.recipes.internal.coordinator.LeaderLoop;
@@ -70,12 +70,13 @@ public final class Coordinator implements AutoCloseable {
   }
 
   private static SessionKeeper sessions(Client client, CoordinatorOptions options) {
-    if (!options.hasSelfDescription()) {
-      return SessionKeeper.start(client, options.sessionTtl());
+    SessionKeeper sessions = SessionKeeper.start(client, options.sessionTtl());
+    if (options.hasSelfDescription()) {
+      KeeperControl.of(sessions)
+          .describeAs(
+              ThisProcess.identity(options.applicationName().orElse(""), options.instanceName()));
     }
-    Identity identity =
-        ThisProcess.identity(options.applicationName().orElse(""), options.instanceName());
-    return SessionControl.keepDescribed(client, options.sessionTtl(), identity);
+    return sessions;
   }
 
   /**
@@ -150,9 +151,7 @@ public final class Coordinator implements AutoCloseable {
    */
   @CanIgnoreReturnValue
   public LeaderTask runEvery(String name, Duration period, CoordinatedHold.Work<Exception> job) {
-    if (requireNonNull(period, "period").isNegative() || period.isZero()) {
-      throw new IllegalArgumentException("period must be positive: " + period);
-    }
+    Timeouts.requirePositive(period, "period");
     PeriodicRuns runs =
         new PeriodicRuns(client(), name, period, asTask(requireNonNull(job, "job")));
     return start(new LeaderLoop(scope, name, runs, true));

@@ -1,7 +1,5 @@
 package io.cornerstone.recipes;
 
-import static java.util.Objects.requireNonNull;
-
 import io.cornerstone.recipes.internal.Names;
 import io.cornerstone.recipes.internal.Timeouts;
 import java.time.Duration;
@@ -36,9 +34,7 @@ public final class CoordinatorOptions {
 
   /** Sets the time after which the cluster frees what a dead process has held; positive. */
   public CoordinatorOptions withSessionTtl(Duration sessionTtl) {
-    if (requireNonNull(sessionTtl, "sessionTtl").isNegative() || sessionTtl.isZero()) {
-      throw new IllegalArgumentException("sessionTtl must be positive: " + sessionTtl);
-    }
+    Timeouts.requirePositive(sessionTtl, "sessionTtl");
     return new CoordinatorOptions(
         sessionTtl, closeTimeout, instanceName, applicationName, hasSelfDescription);
   }

@@ -9,8 +9,8 @@ import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.protocol.StatusCode;
+import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.KeyParts;
-import io.cornerstone.recipes.internal.Retry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -125,7 +125,7 @@ final class Reads {
   }
 
   static boolean isDenied(Throwable failure) {
-    return Retry.unwrap(failure) instanceof EtcdException refused
+    return Failures.unwrap(failure) instanceof EtcdException refused
         && refused.code() == StatusCode.PERMISSION_DENIED;
   }
 
@@ -134,7 +134,8 @@ final class Reads {
     try {
       return future.get();
     } catch (ExecutionException e) {
-      throw Retry.unwrap(e.getCause() == null ? e : e.getCause()) instanceof RuntimeException known
+      throw Failures.unwrap(e.getCause() == null ? e : e.getCause())
+              instanceof RuntimeException known
           ? known
           : new IllegalStateException("the cluster has not answered; a change may still happen", e);
     } catch (InterruptedException e) {

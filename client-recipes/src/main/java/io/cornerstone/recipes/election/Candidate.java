@@ -5,8 +5,10 @@ import static java.util.Objects.requireNonNull;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseRequest;
+import io.cornerstone.recipes.internal.Backoff;
 import io.cornerstone.recipes.internal.Blocking;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.Slot;
@@ -115,7 +117,7 @@ public final class Candidate implements AutoCloseable {
     this.election = election;
     this.value = value;
     this.listener = listener;
-    this.steps = new SerialExecutor(election.client().callbackExecutor());
+    this.steps = new SerialExecutor(Environment.of(election.client()));
   }
 
   /**
@@ -204,7 +206,7 @@ public final class Candidate implements AutoCloseable {
 
   private void campaignLater() {
     state = State.PAUSED;
-    pause.put(steps.schedule(FAILURE_PAUSE, this::campaign));
+    pause.put(steps.schedule(Backoff.about(FAILURE_PAUSE, election.client()), this::campaign));
   }
 
   private void elected(LeaderKey key) {
@@ -239,10 +241,7 @@ public final class Candidate implements AutoCloseable {
         key.over()
             .thenRun(
                 () -> {
-                  CompletableFuture<LossCause> lost = key.lost();
-                  if (lost.isDone()) {
-                    reportLoss(key, lost.join());
-                  }
+                  key.loss().ifPresent(cause -> reportLoss(key, cause));
                   reportEnd(key);
                   steps.execute(this::campaign);
                 });

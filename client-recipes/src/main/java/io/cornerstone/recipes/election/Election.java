@@ -5,8 +5,9 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.ReleaseRequest;
-import io.cornerstone.recipes.internal.Delays;
+import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.Names;
 import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.Retry;
@@ -143,7 +144,7 @@ public final class Election {
                   if (failure == null) {
                     askLeader(session, request, elected);
                   } else {
-                    elected.completeExceptionally(Retry.unwrap(failure));
+                    elected.completeExceptionally(Failures.unwrap(failure));
                   }
                 });
   }
@@ -155,8 +156,9 @@ public final class Election {
   }
 
   private CompletableFuture<Boolean> pause() {
-    return CompletableFuture.supplyAsync(
-        () -> true, Delays.after(PAUSE, client.callbackExecutor()));
+    CompletableFuture<Boolean> over = new CompletableFuture<>();
+    Environment.of(client).after(PAUSE, () -> over.complete(true));
+    return over;
   }
 
   /** The current leader; empty if there is no candidate. */

@@ -2,15 +2,14 @@ package io.cornerstone.recipes.election;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.lease.LeaseState;
-import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
-import io.cornerstone.recipes.internal.contention.OwnedKey;
+import io.cornerstone.recipes.internal.contention.WritableKey;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The key of a leader. Its value is the proclaimed one. */
-final class LeaderKey extends OwnedKey implements Leadership {
+final class LeaderKey extends WritableKey implements Leadership {
   private static final Logger LOG = LoggerFactory.getLogger(Election.class);
 
   private LeaderKey(ContenderKey place, long fencingToken) {
@@ -21,13 +20,13 @@ final class LeaderKey extends OwnedKey implements Leadership {
   static LeaderKey won(ContenderKey place, long fencingToken) {
     LeaderKey leader = new LeaderKey(place, fencingToken);
     LOG.info("leadership won: key={} fencingToken={}", leader.key(), fencingToken);
-    var unused = leader.over().thenRun(() -> leader.logEnd(leader.lost()));
+    var unused = leader.over().thenRun(leader::logEnd);
     return leader;
   }
 
-  private void logEnd(CompletableFuture<LossCause> lost) {
-    if (lost.isDone() && !(session().state() instanceof LeaseState.Closed)) {
-      LOG.warn("leadership lost: key={} cause={}", key(), lost.join());
+  private void logEnd() {
+    if (loss().isPresent() && !(session().state() instanceof LeaseState.Closed)) {
+      LOG.warn("leadership lost: key={} cause={}", key(), loss().get());
     } else if (session().state() instanceof LeaseState.Lost) { // Before the release arrived.
       LOG.warn("leadership lost: key={} cause=the session was lost", key());
     } else {

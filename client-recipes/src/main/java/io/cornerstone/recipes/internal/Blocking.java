@@ -1,32 +1,35 @@
 package io.cornerstone.recipes.internal;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
-import io.cornerstone.recipes.ReleaseOutcome;
-import java.lang.StackWalker.StackFrame;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletionException;
 
 /** Waits for asynchronous calls, for the blocking methods of the API. */
 public final class Blocking {
-  private static final String CLIENT_INTERNALS = Client.class.getPackageName() + ".internal.";
-
   private Blocking() {}
 
-  /**
-   * Whether this thread may wait for a response: it runs neither a simulation nor a callback of a
-   * client or a recipe. Only the stack shows that, since the user may supply the callback executor.
-   */
-  public static boolean mayWait(Client client) {
-    return !Delays.isSimulated(client.callbackExecutor())
-        && StackWalker.getInstance()
-            .walk(
-                frames -> frames.map(StackFrame::getClassName).noneMatch(Blocking::runsCallbacks));
+  /** Waits for a call, and throws its failure unwrapped. An interrupt cancels the call. */
+  @CanIgnoreReturnValue
+  public static <T> T get(Client client, CompletableFuture<T> call) throws InterruptedException {
+    try {
+      Deadline.never(client).await(call);
+      return call.join();
+    } catch (InterruptedException e) {
+      call.cancel(true);
+      throw e;
+    } catch (CompletionException e) {
+      throw unchecked(e);
+    }
   }
 
-  private static boolean runsCallbacks(String className) {
-    return className.startsWith(CLIENT_INTERNALS)
-        || className.equals(SerialExecutor.class.getName())
-        || className.equals(Listeners.class.getName());
+  /** The failure of a future, for a method that throws it unwrapped. */
+  public static RuntimeException unchecked(Throwable failure) {
+    Throwable cause = Failures.unwrap(failure);
+    if (cause instanceof Error error) {
+      throw error;
+    }
+    return cause instanceof RuntimeException runtime ? runtime : new IllegalStateException(cause);
   }
 
   /**
@@ -34,25 +37,17 @@ public final class Blocking {
    * remaining keys are deleted with the session's lease.
    */
   public static void awaitEnd(Client client, CompletableFuture<?> closing) {
-    long timeoutMillis = client.config().callTimeout().toMillis();
-    var unused =
-        closing
-            .handle((done, failure) -> true)
-            .completeOnTimeout(false, timeoutMillis, TimeUnit.MILLISECONDS)
-            .join();
+    Deadline.ofCall(client).awaitUninterruptibly(closing);
   }
 
   /**
    * Waits for a release, at most for the client's call timeout.
    *
-   * @throws java.util.concurrent.CompletionException if the cluster refuses it
+   * @throws CompletionException if the cluster refuses it
    */
-  public static void awaitRelease(Client client, CompletableFuture<ReleaseOutcome> release) {
-    long timeoutMillis = client.config().callTimeout().toMillis();
-    var unused =
-        release
-            .thenApply(outcome -> true)
-            .completeOnTimeout(false, timeoutMillis, TimeUnit.MILLISECONDS)
-            .join();
+  public static void awaitRelease(Client client, CompletableFuture<?> release) {
+    if (Deadline.ofCall(client).awaitUninterruptibly(release)) {
+      release.join();
+    }
   }
 }

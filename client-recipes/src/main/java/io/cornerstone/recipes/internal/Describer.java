@@ -1,11 +1,9 @@
 package io.cornerstone.recipes.internal;
 
 import io.cornerstone.client.Bytes;
-import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.kv.PutOptions;
+import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.txn.Op;
-import io.cornerstone.protocol.StatusCode;
-import io.cornerstone.recipes.session.Session;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -24,26 +22,18 @@ public final class Describer {
   private final Identity identity;
   private final Set<String> refusedNames = ConcurrentHashMap.newKeySet();
 
-  public Describer(Identity identity) {
+  Describer(Identity identity) {
     this.identity = identity;
   }
 
-  /** The note for a key that is requested now; empty if the session writes none for that recipe. */
-  public static Optional<Draft> draft(Session session, Subject subject, String suffix) {
-    return SessionControl.of(session)
-        .describer()
-        .filter(describer -> describer.mayDescribe(subject))
-        .map(describer -> describer.new Draft(session, subject, suffix));
+  Optional<Draft> draft(Subject subject, String suffix, LeaseId lease, Instant now) {
+    return mayDescribe(subject)
+        ? Optional.of(new Draft(subject, suffix, lease, now))
+        : Optional.empty();
   }
 
   private boolean mayDescribe(Subject subject) {
     return refusedNames.size() < REFUSED_MAX && !refusedNames.contains(subject.name());
-  }
-
-  /** Whether a note may be why a request has failed. */
-  public static boolean isDenied(Throwable failure) {
-    return Retry.unwrap(failure) instanceof EtcdException refused
-        && refused.code() == StatusCode.PERMISSION_DENIED;
   }
 
   /** The note of one key, to be written and deleted with it. */
@@ -53,15 +43,14 @@ public final class Describer {
     private final Op put;
     private volatile boolean mayExist;
 
-    private Draft(Session session, Subject subject, String suffix) {
-      Instant now = Delays.clock(session.client().callbackExecutor()).instant();
+    private Draft(Subject subject, String suffix, LeaseId lease, Instant now) {
       this.subject = subject;
       this.key = Note.key(subject.name(), suffix);
       this.put =
           Op.put(
               key,
               new Note(subject.kind(), identity, now).encode(),
-              PutOptions.DEFAULT.withLease(session.leaseId()));
+              PutOptions.DEFAULT.withLease(lease));
     }
 
     /** False once a note of its recipe was refused, unless this one may have to be deleted. */

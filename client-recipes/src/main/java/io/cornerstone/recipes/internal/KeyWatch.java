@@ -11,12 +11,11 @@ import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.protocol.StatusCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -79,24 +78,12 @@ public final class KeyWatch implements Registration {
                 revision -> {
                   long missed = revision - (from - 1);
                   if (missed > 0 && missed <= calmRevisions) {
-                    recheckLater(key, from);
+                    pause.put(
+                        Environment.of(client).after(RECHECK_PAUSE, () -> recheck(key, from)));
                   } else if (missed != 0) {
                     recheck(key, from);
                   }
                 });
-  }
-
-  private void recheckLater(Bytes key, long from) {
-    Executor callbacks = client.callbackExecutor();
-    CompletableFuture<Boolean> timer = Delays.timer(RECHECK_PAUSE, callbacks);
-    pause.put(() -> timer.complete(false));
-    var unused =
-        timer.thenAccept(
-            isDue -> {
-              if (isDue) {
-                callbacks.execute(() -> recheck(key, from));
-              }
-            });
   }
 
   /** The failure that the end of a watcher means; empty if a new read and watcher can follow. */

@@ -1,16 +1,16 @@
 package io.cornerstone.recipes.internal;
 
 import io.cornerstone.client.Client;
-import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.client.observe.RecipeObserver;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.LossCause;
-import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,7 @@ public final class Meters {
   private Meters(Client client, RecipeObserver observer) {
     this.client = client;
     this.observer = observer;
-    this.startNanos = Delays.nanos(client.callbackExecutor());
+    this.startNanos = Environment.of(client).nanos();
   }
 
   private static Optional<Meters> start(Client client) {
@@ -31,7 +31,7 @@ public final class Meters {
   }
 
   private Duration elapsed() {
-    return Duration.ofNanos(Delays.nanos(client.callbackExecutor()) - startNanos);
+    return Duration.ofNanos(Environment.of(client).nanos() - startNanos);
   }
 
   /**
@@ -59,7 +59,7 @@ public final class Meters {
     if (failure == null) {
       return isBlocked ? "busy" : "acquired";
     }
-    Throwable cause = Retry.unwrap(failure);
+    Throwable cause = Failures.unwrap(failure);
     return cause instanceof TimeoutException || cause instanceof CancellationException
         ? "abandoned"
         : "failed";
@@ -72,43 +72,26 @@ public final class Meters {
     }
   }
 
-  /**
-   * Measures a hold from now on.
-   *
-   * @param lost completes before {@code over}, if the hold is lost before its release begins
-   * @param deleted true before {@code over} completes, if the release has found and deleted the key
-   */
-  public static void hold(
-      Session session,
-      Subject subject,
-      CompletableFuture<?> over,
-      CompletableFuture<LossCause> lost,
-      CompletableFuture<Boolean> deleted) {
-    Meters meters = start(session.client()).orElse(null);
-    if (meters != null) {
-      meters.observer.holdBegan(subject.kind().label(), subject.name());
-      var unused =
-          over.thenRun(
-              () ->
-                  meters.observer.holdEnded(
-                      subject.kind().label(),
-                      subject.name(),
-                      meters.elapsed(),
-                      loss(session, lost, deleted.getNow(false)).map(LossCause::name)));
-    }
+  /** The end of a hold. Only the first call counts. */
+  public interface HoldEnd {
+    void ended(Optional<LossCause> loss);
   }
 
-  /** In an outage the release begins first, and the session is lost while it is on its way. */
-  private static Optional<LossCause> loss(
-      Session session, CompletableFuture<LossCause> lost, boolean wasDeleted) {
-    if (lost.isDone()) {
-      return Optional.of(lost.join());
+  /** Measures a hold from now on. */
+  public static HoldEnd hold(Client client, Subject subject) {
+    Meters meters = start(client).orElse(null);
+    if (meters == null) {
+      return loss -> {};
     }
-    LeaseState state = session.state();
-    if (!wasDeleted && state instanceof LeaseState.Lost) {
-      return Optional.of(LossCause.SESSION_ENDED);
-    }
-    return wasDeleted || state.isFinal() ? Optional.empty() : Optional.of(LossCause.KEY_DELETED);
+    String kind = subject.kind().label();
+    meters.observer.holdBegan(kind, subject.name());
+    AtomicBoolean hasEnded = new AtomicBoolean();
+    return loss -> {
+      if (hasEnded.compareAndSet(false, true)) {
+        meters.observer.holdEnded(
+            kind, subject.name(), meters.elapsed(), loss.map(LossCause::name));
+      }
+    };
   }
 
   /** The end of a handler's run. */

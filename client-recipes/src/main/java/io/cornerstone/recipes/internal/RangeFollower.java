@@ -14,6 +14,7 @@ import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.protocol.StatusCode;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -48,15 +49,15 @@ import org.slf4j.LoggerFactory;
  */
 public final class RangeFollower implements Registration {
   private static final Logger LOG = LoggerFactory.getLogger(RangeFollower.class);
-  private static final long PAUSE_MILLIS = 500;
-  private static final long PAUSE_MILLIS_MAX = 30_000;
+  private static final Duration PAUSE_FIRST = Duration.ofMillis(500);
+  private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
 
   private final Client client;
   private final KeyRange range;
   private final Listener listener;
   private final Slot watcher = new Slot();
   private final Map<Bytes, KeyValue> keys = new TreeMap<>(); // Calls come one after the other.
-  private long pauseMillis = PAUSE_MILLIS; // After the next refusal. Owned with the copy.
+  private final Backoff refusals; // Owned with the copy.
 
   @GuardedBy("this")
   private State state = State.IDLE;
@@ -106,6 +107,7 @@ public final class RangeFollower implements Registration {
     this.client = client;
     this.range = range;
     this.listener = listener;
+    this.refusals = new Backoff(Environment.of(client), PAUSE_FIRST, PAUSE_MAX);
   }
 
   /**
@@ -180,7 +182,7 @@ public final class RangeFollower implements Registration {
                     events.listed(found);
                   } else if (moveTo(State.IDLE, null)) {
                     own.close();
-                    end(asRefusal(Retry.unwrap(failure)));
+                    end(asRefusal(Failures.unwrap(failure)));
                   }
                 },
                 client.callbackExecutor());
@@ -237,9 +239,7 @@ public final class RangeFollower implements Registration {
       call(() -> listener.onEnded(cause));
       return;
     }
-    Duration pause = Duration.ofMillis(pauseMillis);
-    pauseMillis = Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX);
-    Delays.after(pause, client.callbackExecutor()).execute(this::list);
+    Environment.of(client).after(refusals.next(), this::list);
   }
 
   private void call(Runnable listenerCall) {
@@ -289,7 +289,7 @@ public final class RangeFollower implements Registration {
       if (events.isEmpty()) {
         return;
       }
-      pauseMillis = PAUSE_MILLIS;
+      refusals.reset();
       long revision = 0;
       for (WatchEvent event : events) {
         if (listener.needsEachRevision() && isNext(event, revision)) {

@@ -3,52 +3,68 @@ package io.cornerstone.recipes.internal;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.IndeterminateException;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.protocol.EtcdError;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Repeats an idempotent request until the cluster responds. The client itself only retries reads
- * and requests that were never sent; the writes of the recipes are idempotent, so they are retried
- * here.
+ * Repeats an idempotent request until the cluster responds, with a {@link Backoff}. The client
+ * itself only retries reads and requests that were never sent; the writes of the recipes are
+ * idempotent, so they are retried here.
  */
 public final class Retry<T> {
-  private static final long PAUSE_MILLIS = 50;
-  private static final long PAUSE_MILLIS_MAX = 1_600;
+  private static final Duration PAUSE_FIRST = Duration.ofMillis(50);
+  private static final Duration PAUSE_MAX = Duration.ofMillis(1_600);
 
-  private final Client client;
+  private final Environment environment;
   private final Supplier<CompletableFuture<T>> request;
   private final Predicate<Throwable> shouldAbort;
-  private final CompletableFuture<T> result = new CompletableFuture<>();
-  private long pauseMillis = PAUSE_MILLIS; // Attempts follow one another.
+  private final Consumer<Outcome<T>> onOutcome;
+
+  // Attempts follow one another.
+  private @Nullable Backoff backoff;
+  private @Nullable IndeterminateException doubt;
 
   private Retry(
-      Client client, Supplier<CompletableFuture<T>> request, Predicate<Throwable> shouldAbort) {
-    this.client = client;
+      Client client,
+      Supplier<CompletableFuture<T>> request,
+      Predicate<Throwable> shouldAbort,
+      Consumer<Outcome<T>> onOutcome) {
+    this.environment = Environment.of(client);
     this.request = request;
     this.shouldAbort = shouldAbort;
+    this.onOutcome = onOutcome;
   }
 
   /**
-   * Sends a request, and repeats it after transient failures and unknown outcomes.
+   * Sends a request, and repeats it after transient failures and unknown outcomes. The returned
+   * future never fails.
    *
-   * @param shouldAbort asked after a transient failure, and again before the next attempt; if true,
-   *     the returned future fails with that failure
+   * @param shouldAbort asked after a transient failure, and again before the next attempt
    */
-  public static <T> CompletableFuture<T> untilAnswered(
+  public static <T> CompletableFuture<Outcome<T>> outcome(
       Client client, Supplier<CompletableFuture<T>> request, Predicate<Throwable> shouldAbort) {
-    Retry<T> retry = new Retry<>(client, request, shouldAbort);
-    retry.attempt();
-    return retry.result;
+    CompletableFuture<Outcome<T>> result = new CompletableFuture<>();
+    new Retry<>(client, request, shouldAbort, result::complete).attempt();
+    return result;
   }
 
-  /** Returns the original failure of a future, without {@link CompletionException}. */
-  public static Throwable unwrap(Throwable failure) {
-    Throwable cause = failure.getCause();
-    return failure instanceof CompletionException && cause != null ? cause : failure;
+  /** As {@link #outcome}, for a caller that needs only the response or the last failure. */
+  public static <T> CompletableFuture<T> untilAnswered(
+      Client client, Supplier<CompletableFuture<T>> request, Predicate<Throwable> shouldAbort) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    new Retry<>(
+            client,
+            request,
+            shouldAbort,
+            outcome -> outcome.accept(result::complete, result::completeExceptionally))
+        .attempt();
+    return result;
   }
 
   private void attempt() {
@@ -56,39 +72,45 @@ public final class Retry<T> {
         request
             .get()
             .whenComplete(
-                (answer, failure) -> {
+                (response, failure) -> {
                   if (failure == null) {
-                    result.complete(answer);
+                    onOutcome.accept(new Outcome.Answered<>(response, doubt));
                   } else {
-                    failed(unwrap(failure));
+                    failed(Failures.unwrap(failure));
                   }
                 });
   }
 
   private void failed(Throwable failure) {
+    if (failure instanceof IndeterminateException unknown) {
+      doubt = unknown;
+    }
     if (!mayRepeat(failure) || shouldAbort.test(failure)) {
-      result.completeExceptionally(failure);
+      end(failure);
       return;
     }
-    long pause = pauseMillis;
-    pauseMillis = Math.min(2 * pause, PAUSE_MILLIS_MAX);
-    Delays.after(Duration.ofMillis(pause), client.callbackExecutor())
-        .execute(
-            () -> {
-              if (shouldAbort.test(failure)) {
-                result.completeExceptionally(failure);
-              } else {
-                attempt();
-              }
-            });
+    if (backoff == null) {
+      backoff = new Backoff(environment, PAUSE_FIRST, PAUSE_MAX);
+    }
+    environment.after(
+        backoff.next(),
+        () -> {
+          if (shouldAbort.test(failure)) {
+            end(failure);
+          } else {
+            attempt();
+          }
+        });
+  }
+
+  private void end(Throwable failure) {
+    onOutcome.accept(
+        doubt == null ? new Outcome.NotApplied<>(failure) : new Outcome.Unknown<>(failure, doubt));
   }
 
   private static boolean mayRepeat(Throwable failure) {
     return failure instanceof EtcdException e
-        && (e.isTransient() || (e instanceof IndeterminateException && !isFull(e)));
-  }
-
-  private static boolean isFull(EtcdException failure) {
-    return failure.error().filter(error -> error == EtcdError.NO_SPACE).isPresent();
+        && (e.isTransient()
+            || (e instanceof IndeterminateException && !Failures.is(e, EtcdError.NO_SPACE)));
   }
 }

@@ -1,8 +1,11 @@
 package io.cornerstone.recipes.internal;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.environment.Environment;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -10,8 +13,8 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,9 +26,7 @@ import org.slf4j.LoggerFactory;
  * <p>A step must not block, and must not run code of the user: it passes such code, and the
  * completion of a future that the user holds, to {@link #deliver}.
  *
- * <p>The thread that finds the executor idle runs the step itself, which saves a hand-off. In a
- * simulation each step is a task of its own, so that all orders with the steps of other owners
- * occur.
+ * <p>The thread that finds the executor idle runs the step itself, which saves a hand-off.
  */
 public final class SerialExecutor implements Executor {
   private static final Logger LOG = LoggerFactory.getLogger(SerialExecutor.class);
@@ -33,8 +34,8 @@ public final class SerialExecutor implements Executor {
   /** After so many steps a thread returns to its caller, and the callback executor continues. */
   private static final int STEPS_PER_TURN = 64;
 
+  private final Environment environment;
   private final Executor callbacks;
-  private final boolean isSimulated;
   private final List<Runnable> deliveries = new ArrayList<>(0); // Owned by the running step.
 
   @GuardedBy("this")
@@ -43,12 +44,21 @@ public final class SerialExecutor implements Executor {
   @GuardedBy("this")
   private boolean isRunning;
 
-  /**
-   * @param callbacks the callback executor of the client
-   */
-  public SerialExecutor(Executor callbacks) {
+  public SerialExecutor(Environment environment) {
+    this(environment, environment);
+  }
+
+  private SerialExecutor(Environment environment, Executor callbacks) {
+    this.environment = environment;
     this.callbacks = callbacks;
-    this.isSimulated = Delays.isSimulated(callbacks);
+  }
+
+  /**
+   * Runs deliveries on the thread of the last step, for paths whose latency counts. Responses and
+   * events arrive on the callback executor already, and a second hand-off would delay each holder.
+   */
+  public static SerialExecutor withoutHandOff(Environment environment) {
+    return new SerialExecutor(environment, Runnable::run);
   }
 
   /**
@@ -63,11 +73,7 @@ public final class SerialExecutor implements Executor {
       }
       isRunning = true;
     }
-    if (isSimulated) {
-      callbacks.execute(this::runTurn);
-    } else {
-      runTurn();
-    }
+    runTurn();
   }
 
   /** Runs one of two steps when a future completes. The second gets the unwrapped failure. */
@@ -79,21 +85,29 @@ public final class SerialExecutor implements Executor {
                 execute(
                     failure == null
                         ? () -> onResult.accept(result)
-                        : () -> onFailure.accept(Retry.unwrap(failure))));
+                        : () -> onFailure.accept(Failures.unwrap(failure))));
+  }
+
+  /** Runs a step when a future completes in any way. */
+  public void whenDone(CompletableFuture<?> future, Runnable step) {
+    var unused = future.whenComplete((result, failure) -> execute(step));
+  }
+
+  /** Runs a step with the outcome of a {@linkplain Retry#outcome repeated request}. */
+  public <T> void whenDone(CompletableFuture<Outcome<T>> request, Consumer<Outcome<T>> step) {
+    var unused = request.thenAccept(outcome -> execute(() -> step.accept(outcome)));
   }
 
   /** Runs a step after a delay. If another step closes the registration, it never runs. */
   @CanIgnoreReturnValue
   public Registration schedule(Duration delay, Runnable step) {
-    Timer timer = new Timer(Delays.timer(delay, callbacks), step);
-    var unused =
-        timer.due.thenAccept(
-            isDue -> {
-              if (isDue) { // All timers of the JVM share this thread.
-                callbacks.execute(() -> execute(timer));
-              }
-            });
-    return timer;
+    AtomicReference<Runnable> due = new AtomicReference<>(step);
+    Registration timer =
+        environment.after(delay, () -> execute(() -> requireNonNull(due.get()).run()));
+    return () -> {
+      due.set(() -> {});
+      timer.close();
+    };
   }
 
   /**
@@ -105,7 +119,7 @@ public final class SerialExecutor implements Executor {
   }
 
   private void runTurn() {
-    int left = isSimulated ? 1 : STEPS_PER_TURN;
+    int left = STEPS_PER_TURN;
     List<Runnable> due = List.of();
     boolean hasMore = true;
     while (hasMore && left-- > 0) {
@@ -141,30 +155,6 @@ public final class SerialExecutor implements Executor {
     } catch (
         Throwable failure) { // Also checked exceptions, which other JVM languages throw freely.
       LOG.error("a task of a recipe threw; the recipe continues", failure);
-    }
-  }
-
-  private static final class Timer implements Runnable, Registration {
-    final CompletableFuture<Boolean> due;
-    private volatile @Nullable Runnable step;
-
-    Timer(CompletableFuture<Boolean> due, Runnable step) {
-      this.due = due;
-      this.step = step;
-    }
-
-    @Override
-    public void run() {
-      Runnable current = step;
-      if (current != null) {
-        current.run();
-      }
-    }
-
-    @Override
-    public void close() {
-      step = null;
-      due.complete(false);
     }
   }
 }

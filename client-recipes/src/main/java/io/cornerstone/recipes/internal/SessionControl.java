@@ -1,66 +1,47 @@
 package io.cornerstone.recipes.internal;
 
-import static java.util.Objects.requireNonNull;
-
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
-import io.cornerstone.client.Client;
-import io.cornerstone.recipes.session.Session;
-import io.cornerstone.recipes.session.SessionExpiredException;
-import io.cornerstone.recipes.session.SessionKeeper;
-import java.lang.invoke.MethodHandles;
-import java.time.Duration;
+import io.cornerstone.client.lease.LeaseId;
+import io.cornerstone.internal.environment.Environment;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What recipes need of a {@link Session} beyond its public API. Thread-safe. */
+/** What recipes need of a session beyond its public API. Thread-safe. */
 public abstract class SessionControl {
-  /** Set while the class {@link Session} is initialized, so before any session exists. */
-  private static volatile @Nullable Function<Session, SessionControl> accessor;
-
-  private static volatile @Nullable Keepers keepers;
-
+  private final Environment environment;
+  private final LeaseId lease;
+  private final Suffixes suffixes;
   private final Map<Bytes, Object> lastWriters = new ConcurrentHashMap<>();
-  private volatile @Nullable Describer describer;
+  private volatile @Nullable KeeperControl keeper;
 
-  /** Starts a keeper that prepares each session before anybody else sees it. */
-  public interface Keepers {
-    SessionKeeper start(Client client, Duration ttl, Consumer<Session> prepare);
-  }
-
-  /** Called once, by {@link SessionKeeper}. */
-  public static void registerKeepers(Keepers starter) {
-    keepers = starter;
-  }
-
-  /** Starts a keeper whose sessions write {@linkplain Note notes}. */
-  public static SessionKeeper keepDescribed(Client client, Duration ttl, Identity identity) {
-    try {
-      MethodHandles.lookup().ensureInitialized(SessionKeeper.class);
-    } catch (IllegalAccessException e) {
-      throw new AssertionError("the class is public", e);
-    }
-    Describer describer = new Describer(identity);
-    return requireNonNull(keepers).start(client, ttl, session -> of(session).describer = describer);
-  }
-
-  /** Empty for a session that writes no notes. */
-  final Optional<Describer> describer() {
-    return Optional.ofNullable(describer);
-  }
-
-  /** For {@link Session} alone, which so shares a private field with other packages. */
-  public static void register(Function<Session, SessionControl> controls) {
-    accessor = controls;
+  /**
+   * @param firstSuffix 0 unless the session was resumed
+   */
+  protected SessionControl(Environment environment, LeaseId lease, long firstSuffix) {
+    this.environment = environment;
+    this.lease = lease;
+    this.suffixes = new Suffixes(lease, firstSuffix);
   }
 
   /** The control of a session. */
-  public static SessionControl of(Session session) {
-    return requireNonNull(accessor).apply(session);
+  public static SessionControl of(Controlled<SessionControl> session) {
+    return session.control();
+  }
+
+  /** Called by a keeper before it hands out the session. */
+  public final void belongTo(KeeperControl owner) {
+    keeper = owner;
+  }
+
+  /** The note for a key that is requested now; empty if the session writes none for that recipe. */
+  public final Optional<Describer.Draft> draftNote(Subject subject, String suffix) {
+    return Optional.ofNullable(keeper)
+        .flatMap(KeeperControl::describer)
+        .flatMap(
+            describer -> describer.draft(subject, suffix, lease, environment.clock().instant()));
   }
 
   /**
@@ -76,21 +57,13 @@ public abstract class SessionControl {
     return lastWriters.remove(key, writer);
   }
 
-  /**
-   * Returns a unique key suffix: the lease id in hexadecimal and a number. Suffixes are reused
-   * because deleted keys slow down range reads until the next compaction.
-   */
-  public abstract String takeSuffix();
-
-  /** Makes a suffix available again, once no pending request can still change its key. */
-  public abstract void returnSuffix(String suffix);
-
-  /** Whether a key with this suffix belongs to the previous process of a resumed session. */
-  public abstract boolean isInherited(String suffix);
+  public final Suffixes suffixes() {
+    return suffixes;
+  }
 
   /** Ends the session, because the cluster has refused a request for lack of its lease. */
   public abstract void leaseIsGone();
 
   /** Creates the exception for operations that need the session after it has ended. */
-  public abstract SessionExpiredException expired();
+  public abstract RuntimeException expired();
 }

@@ -2,7 +2,10 @@ package io.cornerstone.recipes.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.Registration;
+import io.cornerstone.internal.environment.Environment;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
@@ -12,11 +15,17 @@ import org.jspecify.annotations.Nullable;
 public final class Timeouts {
   private Timeouts() {}
 
+  @CanIgnoreReturnValue
   public static Duration requirePositive(Duration timeout) {
-    if (requireNonNull(timeout, "timeout").isNegative() || timeout.isZero()) {
-      throw new IllegalArgumentException("timeout must be positive: " + timeout);
+    return requirePositive(timeout, "timeout");
+  }
+
+  @CanIgnoreReturnValue
+  public static Duration requirePositive(Duration duration, String parameter) {
+    if (requireNonNull(duration, parameter).isNegative() || duration.isZero()) {
+      throw new IllegalArgumentException(parameter + " must be positive: " + duration);
     }
-    return timeout;
+    return duration;
   }
 
   /**
@@ -38,14 +47,16 @@ public final class Timeouts {
    */
   public static void limit(
       Client client, CompletableFuture<?> result, Duration timeout, Runnable whenLate) {
-    CompletableFuture<Boolean> timer = Delays.timer(timeout, client.callbackExecutor());
-    var unused =
-        timer.thenAccept(
-            isLate -> {
-              if (isLate) {
-                client.callbackExecutor().execute(whenLate);
-              }
-            });
-    var unusedToo = result.whenComplete((value, failure) -> timer.complete(false));
+    closeWith(result, Environment.of(client).after(timeout, whenLate));
+  }
+
+  /** Completes a future with a value after a delay, on the thread of the timers. */
+  public static <T> void complete(
+      Client client, CompletableFuture<T> future, @Nullable T value, Duration delay) {
+    closeWith(future, Environment.of(client).timer(delay, () -> future.complete(value)));
+  }
+
+  private static void closeWith(CompletableFuture<?> result, Registration timer) {
+    var unused = result.whenComplete((value, failure) -> timer.close());
   }
 }

@@ -4,6 +4,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchListener;
+import io.cornerstone.internal.environment.Environment;
 import java.time.Duration;
 
 /**
@@ -40,7 +41,7 @@ public record WatchRetry(Client client, WatchListener recipe, Runnable poll)
   @Override
   public void onClosed(WatchEnd end) {
     if (end instanceof WatchEnd.Refused refused && refused.reason().startsWith(NO_ROOM)) {
-      Delays.after(PAUSE, client.callbackExecutor()).execute(poll);
+      Environment.of(client).after(Backoff.about(PAUSE, client), poll);
     } else {
       recipe.onClosed(end);
     }

@@ -6,6 +6,7 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.Names;
 import io.cornerstone.recipes.internal.RecipeKind;
+import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.internal.contention.Acquirer;
 import io.cornerstone.recipes.internal.contention.Cohort;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
@@ -63,9 +64,7 @@ public final class CohortMutex {
    */
   public CohortMutex(Session session, String name, Duration turn) {
     requireNonNull(session, "session");
-    if (requireNonNull(turn, "turn").isNegative() || turn.isZero()) {
-      throw new IllegalArgumentException("turn must be positive: " + turn);
-    }
+    Timeouts.requirePositive(turn, "turn");
     QueueRule rule = QueueRule.exclusive(RecipeKind.LOCK, Names.requireName(name), Bytes.EMPTY);
     this.cohort =
         new Cohort(session.client(), name, new Acquirer<>(session, rule, OwnedKey::new), turn);

@@ -3,12 +3,12 @@ package io.cornerstone.recipes.lock;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.recipes.internal.KeyParts;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
-import io.cornerstone.recipes.internal.contention.OwnedKey;
+import io.cornerstone.recipes.internal.contention.WritableKey;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The key of a writer. Its value records that the writer has become a reader. */
-final class DowngradableKey extends OwnedKey implements WriteHold {
+final class DowngradableKey extends WritableKey implements WriteHold {
   static final Bytes DOWNGRADED = KeyParts.DOWNGRADED;
 
   private final AtomicBoolean isDowngrading = new AtomicBoolean();

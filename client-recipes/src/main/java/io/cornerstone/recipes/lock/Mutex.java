@@ -9,6 +9,7 @@ import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.internal.Names;
 import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.SessionControl;
+import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.internal.contention.Acquirer;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.Contenders;
@@ -106,7 +107,7 @@ public final class Mutex {
    * @throws IllegalArgumentException if the time is not positive
    */
   public Mutex withMinimumHold(Duration minimum) {
-    requirePositive(minimum, "minimum");
+    Timeouts.requirePositive(minimum, "minimum");
     return new Mutex(this, () -> AfterHold.minimum(session, rule, minimum));
   }
 
@@ -120,14 +121,8 @@ public final class Mutex {
    * @throws IllegalArgumentException if the delay is not positive
    */
   public Mutex withDelayAfterLoss(Duration delay) {
-    requirePositive(delay, "delay");
+    Timeouts.requirePositive(delay, "delay");
     return new Mutex(this, () -> AfterHold.delay(session, rule, delay));
-  }
-
-  private static void requirePositive(Duration duration, String parameter) {
-    if (requireNonNull(duration, parameter).isNegative() || duration.isZero()) {
-      throw new IllegalArgumentException(parameter + " must be positive: " + duration);
-    }
   }
 
   /**
@@ -177,7 +172,7 @@ public final class Mutex {
       KeyValue kv = contenders.get(i);
       String suffix = kv.key().substring(prefix.size()).utf8();
       if (!kv.lease().equals(session.leaseId())
-          || !SessionControl.of(session).isInherited(suffix)) {
+          || !SessionControl.of(session).suffixes().isInherited(suffix)) {
         continue;
       }
       ContenderKey place = ContenderKey.existing(session, prefix, kv.key());

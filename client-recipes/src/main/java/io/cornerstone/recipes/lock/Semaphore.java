@@ -3,10 +3,10 @@ package io.cornerstone.recipes.lock;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.KeyParts;
 import io.cornerstone.recipes.internal.Names;
 import io.cornerstone.recipes.internal.RecipeKind;
-import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.internal.contention.Acquirer;
 import io.cornerstone.recipes.internal.contention.Contention;
@@ -127,7 +127,7 @@ public final class Semaphore {
               if (failure instanceof TimeoutException) {
                 result.complete(Optional.empty());
               } else if (failure != null) {
-                result.completeExceptionally(Retry.unwrap(failure));
+                result.completeExceptionally(Failures.unwrap(failure));
               } else if (!result.complete(Optional.of(hold))) {
                 hold.release();
               }

@@ -3,13 +3,11 @@ package io.cornerstone.recipes.pubsub;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.kv.GetResult;
-import io.cornerstone.recipes.internal.Blocking;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * message that has overtaken the read.
  */
 final class StartingPoint {
-  private static final long WAIT_SECONDS = 2;
+  private static final Duration WAIT = Duration.ofSeconds(2);
 
   private final Client client;
   private final Bytes key;
@@ -30,7 +28,7 @@ final class StartingPoint {
   StartingPoint(Client client, Bytes key) {
     this.client = client;
     this.key = key;
-    this.serial = new SerialExecutor(client.callbackExecutor());
+    this.serial = new SerialExecutor(Environment.of(client));
   }
 
   /** The result. Cancelling it ends the search. */
@@ -49,15 +47,14 @@ final class StartingPoint {
           finishIfComplete();
         },
         failure -> serial.deliver(() -> found.completeExceptionally(failure)));
-    if (!Blocking.mayWait(client)) {
+    if (!Environment.of(client).mayBlock()) {
       return;
     }
     try {
-      reading.get(WAIT_SECONDS, TimeUnit.SECONDS);
+      // The subscriber is told of a failure, and a slow read continues.
+      boolean unused = Environment.of(client).await(reading, WAIT.toNanos());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    } catch (ExecutionException | TimeoutException e) {
-      // The subscriber is told of a failure, and a slow read continues.
     }
   }
 

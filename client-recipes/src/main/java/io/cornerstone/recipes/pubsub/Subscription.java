@@ -14,6 +14,7 @@ import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.protocol.StatusCode;
+import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.Slot;
 import java.util.concurrent.CompletableFuture;
@@ -67,7 +68,7 @@ final class Subscription<T> implements Registration {
             (value, failure) -> {
               if (failure == null) {
                 then.accept(value);
-              } else if (Retry.unwrap(failure) instanceof EtcdException e
+              } else if (Failures.unwrap(failure) instanceof EtcdException e
                   && e.code() != StatusCode.CANCELLED) {
                 end(new WatchEnd.Refused(String.valueOf(e.getMessage()), e.error()));
               } else {

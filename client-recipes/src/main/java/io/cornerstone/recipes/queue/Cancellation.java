@@ -2,7 +2,6 @@ package io.cornerstone.recipes.queue;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
-import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.GetOptions;
@@ -13,6 +12,7 @@ import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.Retry;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -103,12 +103,10 @@ final class Cancellation {
                   : CompletableFuture.completedFuture(false);
             })
         .exceptionallyCompose(
-            failure -> isCompacted(failure) ? run() : CompletableFuture.failedFuture(failure));
-  }
-
-  private static boolean isCompacted(Throwable failure) {
-    return Retry.unwrap(failure) instanceof EtcdException refused
-        && refused.error().equals(Optional.of(EtcdError.COMPACTED));
+            failure ->
+                Failures.is(failure, EtcdError.COMPACTED)
+                    ? run()
+                    : CompletableFuture.failedFuture(failure));
   }
 
   private CompletableFuture<Boolean> delete(KeyValue entry) {
@@ -118,15 +116,13 @@ final class Cancellation {
             .when(Compare.modRevision(entry.key(), Relation.EQUAL, entry.modRevision()))
             .then(Op.delete(entry.key()))
             .then(layout.deleteContent(id));
-    return Retry.untilAnswered(
-            client, () -> txn.commit().whenComplete(this::noteDoubt), failure -> false)
+    return Retry.outcome(client, txn::commit, failure -> false)
+        .thenCompose(
+            outcome -> {
+              doubt = outcome.doubt() == null ? doubt : outcome.doubt();
+              return outcome.toFuture();
+            })
         .thenCompose(done -> done.succeeded() ? CompletableFuture.completedFuture(true) : run());
-  }
-
-  private void noteDoubt(@Nullable TxnResult answer, @Nullable Throwable failure) {
-    if (failure != null && Retry.unwrap(failure) instanceof IndeterminateException unknown) {
-      doubt = unknown;
-    }
   }
 
   private CompletableFuture<TxnResult> commit(Txn read) {

@@ -3,7 +3,6 @@ package io.cornerstone.recipes.queue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
-import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.txn.Compare;
@@ -11,7 +10,8 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
-import io.cornerstone.recipes.internal.Delays;
+import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.recipes.internal.Outcome;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -100,7 +99,7 @@ final class Claims<T> {
       this.session = session;
       this.client = session.client();
       this.count = count;
-      this.startNanos = Delays.nanos(client.callbackExecutor());
+      this.startNanos = Environment.of(client).nanos();
       this.isLastTry = isLastTry;
       this.onResult = onResult;
     }
@@ -215,31 +214,34 @@ final class Claims<T> {
               .then(floor.raise())
               .otherwise(Op.get(key))
               .otherwise(slots.stream().map(Op::get).toList());
-      AtomicReference<@Nullable IndeterminateException> doubt = new AtomicReference<>();
       await(
-          Retry.untilAnswered(
-              client,
-              () -> txn.commit().whenComplete((answer, failure) -> TakenItem.note(failure, doubt)),
-              this::isOver),
-          answer -> {
-            if (answer.succeeded()) {
-              fence = new Fence(own.place(), answer.revision());
-              List<Won> won = chain.won(answer.nested(1), answer.revision());
-              spec.recent().note(answer.revision());
-              adapt(chain, won);
-              pauseIfCrowded(chain, won, () -> finish(places, won));
-            } else {
-              recover(own, chain, places, answer);
-            }
-          },
-          failure -> {
-            if (doubt.get() == null && failure instanceof EtcdException) {
-              places.forEach(ContenderKey::abandon);
-              fail(failure);
-            } else {
-              revoke(places, failure);
-            }
-          });
+          Retry.outcome(client, txn::commit, this::isOver),
+          outcome ->
+              outcome.accept(
+                  answer -> claimed(own, chain, places, answer),
+                  failure -> notClaimed(places, failure, outcome)),
+          failure -> revoke(places, failure));
+    }
+
+    private void claimed(Fence own, ClaimChain chain, List<ContenderKey> places, TxnResult answer) {
+      if (!answer.succeeded()) {
+        recover(own, chain, places, answer);
+        return;
+      }
+      fence = new Fence(own.place(), answer.revision());
+      List<Won> won = chain.won(answer.nested(1), answer.revision());
+      spec.recent().note(answer.revision());
+      adapt(chain, won);
+      pauseIfCrowded(chain, won, () -> finish(places, won));
+    }
+
+    private void notClaimed(List<ContenderKey> places, Throwable failure, Outcome<?> outcome) {
+      if (outcome instanceof Outcome.NotApplied && failure instanceof EtcdException) {
+        places.forEach(ContenderKey::abandon);
+        fail(failure);
+      } else {
+        revoke(places, failure);
+      }
     }
 
     /** Chains grow quickly with the competition, and shrink slowly. */
@@ -262,7 +264,7 @@ final class Claims<T> {
         next.run();
         return;
       }
-      long attemptNanos = Delays.nanos(client.callbackExecutor()) - startNanos;
+      long attemptNanos = Environment.of(client).nanos() - startNanos;
       owner.schedule(Duration.ofNanos(Math.min(PAUSE_NANOS_MAX, defeats * attemptNanos)), next);
     }
 

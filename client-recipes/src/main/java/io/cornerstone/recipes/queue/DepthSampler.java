@@ -3,14 +3,12 @@ package io.cornerstone.recipes.queue;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Client;
-import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.observe.QueueDepth;
-import io.cornerstone.protocol.StatusCode;
-import io.cornerstone.recipes.internal.Delays;
+import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.KeyParts;
 import io.cornerstone.recipes.internal.OldestItem;
-import io.cornerstone.recipes.internal.Retry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -97,16 +95,16 @@ final class DepthSampler {
 
   private void measureLater(Client client, @Nullable Throwable failure) {
     if (failure != null) {
-      if (Retry.unwrap(failure) instanceof EtcdException e && e.code() == StatusCode.CANCELLED) {
-        return; // The client is closed.
+      if (Failures.isClientClosed(failure)) {
+        return;
       }
       LOG.debug("a queue was not measured", failure);
     }
-    Delays.after(PERIOD, client.callbackExecutor()).execute(() -> measure(client));
+    Environment.of(client).after(PERIOD, () -> measure(client));
   }
 
   private void report(Client client, QueueCounts counts, Optional<KeyValue> oldest) {
-    Instant now = Delays.clock(client.callbackExecutor()).instant();
+    Instant now = Environment.of(client).clock().instant();
     Optional<Duration> age =
         oldest.isEmpty() ? Optional.of(Duration.ZERO) : age(Layout.idOf(oldest.get().key()), now);
     QueueDepth depth =

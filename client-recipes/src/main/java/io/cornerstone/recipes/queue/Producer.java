@@ -1,18 +1,19 @@
 package io.cornerstone.recipes.queue;
 
 import io.cornerstone.client.Client;
-import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.SessionControl;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
-import io.cornerstone.recipes.queue.PutBatch.Outcome;
+import io.cornerstone.recipes.queue.PutBatch.Effect;
 import io.cornerstone.recipes.queue.PutBatch.Writer;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionExpiredException;
@@ -84,13 +85,10 @@ final class Producer {
   /** The batch of the state WRITING. */
   private List<PendingPut> sent = List.of();
 
-  /** Why an attempt to write the batch may have had an effect. */
-  private @Nullable IndeterminateException doubt;
-
   Producer(SessionKeeper sessions, QueueSpec<?> spec) {
     this.sessions = sessions;
     this.spec = spec;
-    this.owner = new SerialExecutor(sessions.client().callbackExecutor());
+    this.owner = new SerialExecutor(Environment.of(sessions.client()));
   }
 
   /** Completes the future of the put later. Cancelling it discards an item that was not sent. */
@@ -136,7 +134,7 @@ final class Producer {
     sessionWait.forEach(Registration::close);
     sessionWait.clear();
     sent = List.of();
-    doubt = null;
+
     if (isClosing) {
       finish();
       return;
@@ -266,31 +264,24 @@ final class Producer {
     Client client = session.client();
     Txn txn = batch.transaction(spec);
     owner.whenDone(
-        Retry.untilAnswered(
-            client,
-            () -> txn.commit().whenComplete((answer, failure) -> noteDoubt(failure)),
-            failure -> session.state().isFinal()),
-        answer -> written(batch, answer),
-        failure -> notWritten(batch, failure));
+        Retry.outcome(client, txn::commit, failure -> session.state().isFinal()),
+        outcome ->
+            outcome.accept(
+                answer -> written(batch, answer, outcome.doubt()),
+                failure -> notWritten(batch, failure, outcome.doubt())));
   }
 
-  private void noteDoubt(@Nullable Throwable failure) {
-    if (failure != null && Retry.unwrap(failure) instanceof IndeterminateException unknown) {
-      owner.execute(() -> doubt = unknown);
-    }
-  }
-
-  private void written(PutBatch batch, TxnResult answer) {
+  private void written(PutBatch batch, TxnResult answer, @Nullable IndeterminateException doubt) {
     spec.recent().note(answer.revision());
-    Outcome outcome = batch.outcome(answer);
-    if (outcome instanceof Outcome.Stored stored) {
+    Effect effect = batch.effect(answer);
+    if (effect instanceof Effect.Stored stored) {
       writer = stored.next();
       debt = Math.max(0, debt - 1);
       for (int i = 0; i < sent.size(); i++) {
         complete(sent.get(i), Optional.of(batch.id(i)));
       }
       leaveLine(); // The next room is for another producer.
-    } else if (outcome instanceof Outcome.Conflict conflict) {
+    } else if (effect instanceof Effect.Conflict conflict) {
       writer = conflict.next();
       debt += batch.seen().isGuess() ? DEBT_PER_CONFLICT : 0;
     } else {
@@ -302,9 +293,10 @@ final class Producer {
     next();
   }
 
-  private void notWritten(PutBatch batch, Throwable failure) {
-    if (doubt
-        != null) { // The items must not be sent again, and the revision of the key is unknown.
+  private void notWritten(
+      PutBatch batch, Throwable failure, @Nullable IndeterminateException doubt) {
+    // The items must not be sent again, and the revision of the key is unknown.
+    if (doubt != null) {
       fail(sent, doubt);
       writer = null;
       batch.writer().key().abandon();
@@ -314,10 +306,7 @@ final class Producer {
 
   /** Another session follows one that was lost, and the puts continue with it. */
   private void failed(Session session, Iterable<PendingPut> affected, Throwable failure) {
-    boolean isLeaseGone =
-        failure instanceof EtcdException refused
-            && refused.error().equals(Optional.of(EtcdError.LEASE_NOT_FOUND));
-    if (isLeaseGone) {
+    if (Failures.is(failure, EtcdError.LEASE_NOT_FOUND)) {
       SessionControl.of(session).leaseIsGone();
     } else if (!session.state().isFinal()) {
       fail(affected, failure);

@@ -39,17 +39,17 @@ record PutBatch(Writer writer, Admission seen, List<PendingPut> puts) {
   record Writer(ContenderKey key, long modRevision) {}
 
   /** What became of the transaction, in this attempt or in one whose response was lost. */
-  sealed interface Outcome {
+  sealed interface Effect {
     /** The items are in the queue. */
-    record Stored(Writer next) implements Outcome {}
+    record Stored(Writer next) implements Effect {}
 
     /**
      * Another producer took the room, a deduplication key or a later position; nothing was stored.
      */
-    record Conflict(Writer next) implements Outcome {}
+    record Conflict(Writer next) implements Effect {}
 
     /** The key was deleted, or restored from a backup; this attempt stored nothing. */
-    record WriterGone() implements Outcome {}
+    record WriterGone() implements Effect {}
   }
 
   /** The first candidates that fit into the queue and into one transaction. */
@@ -117,15 +117,15 @@ record PutBatch(Writer writer, Admission seen, List<PendingPut> puts) {
     return txn.otherwise(Op.get(key));
   }
 
-  Outcome outcome(TxnResult answer) {
+  Effect effect(TxnResult answer) {
     if (answer.succeeded()) {
-      return new Outcome.Stored(new Writer(writer.key(), answer.revision()));
+      return new Effect.Stored(new Writer(writer.key(), answer.revision()));
     }
     Optional<KeyValue> key = answer.get(answer.results().size() - 1).first();
     if (key.isEmpty() || key.get().modRevision() <= writer.modRevision()) {
-      return new Outcome.WriterGone();
+      return new Effect.WriterGone();
     }
     Writer next = new Writer(writer.key(), key.get().modRevision());
-    return key.get().value().isEmpty() ? new Outcome.Stored(next) : new Outcome.Conflict(next);
+    return key.get().value().isEmpty() ? new Effect.Stored(next) : new Effect.Conflict(next);
   }
 }

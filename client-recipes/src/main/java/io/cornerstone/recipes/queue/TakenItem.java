@@ -12,13 +12,16 @@ import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.ReleaseRequest;
+import io.cornerstone.recipes.internal.Blocking;
+import io.cornerstone.recipes.internal.Outcome;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
-import io.cornerstone.recipes.internal.Steps;
+import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.HeldWork;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
@@ -29,11 +32,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -107,8 +109,8 @@ final class TakenItem<T> implements Delivery<T> {
     this.deliveries = (int) deliveries;
     this.body = body;
     this.work = new WorkGroup(client());
-    this.steps = Steps.withoutHandOff(session.client());
-    this.visibility = new Visibility(client().callbackExecutor(), this::timeOut);
+    this.steps = SerialExecutor.withoutHandOff(Environment.of(session.client()));
+    this.visibility = new Visibility(Environment.of(client()), this::timeOut);
   }
 
   /** Starts the visibility timeout, if there is one. */
@@ -157,7 +159,7 @@ final class TakenItem<T> implements Delivery<T> {
 
   @Override
   public <R> R call(Callable<? extends R> task) throws Exception {
-    return HeldWork.call(this, List.of(work), task);
+    return HeldWork.call(Environment.of(client()), this, List.of(work), task);
   }
 
   @Override
@@ -214,11 +216,7 @@ final class TakenItem<T> implements Delivery<T> {
 
   @Override
   public void extend(Duration visibilityTimeout) {
-    if (requireNonNull(visibilityTimeout, "visibilityTimeout").isNegative()
-        || visibilityTimeout.isZero()) {
-      throw new IllegalArgumentException(
-          "visibilityTimeout must be positive: " + visibilityTimeout);
-    }
+    Timeouts.requirePositive(visibilityTimeout, "visibilityTimeout");
     visibility.limit(visibilityTimeout);
   }
 
@@ -296,9 +294,7 @@ final class TakenItem<T> implements Delivery<T> {
 
   @Override
   public void close() {
-    release()
-        .completeOnTimeout(null, client().config().callTimeout().toMillis(), TimeUnit.MILLISECONDS)
-        .join();
+    Blocking.awaitRelease(client(), release());
   }
 
   /** Does not wait for the work: the timeout is meant for work that hangs. */
@@ -382,29 +378,27 @@ final class TakenItem<T> implements Delivery<T> {
   /** Sends the transaction of deliveries of one session; {@code part} finds the result of each. */
   static void send(Txn txn, List<Ending> endings, BiFunction<TxnResult, Integer, TxnResult> part) {
     Session session = endings.get(0).item().session;
-    AtomicReference<@Nullable IndeterminateException> doubt = new AtomicReference<>();
     var unused =
-        Retry.untilAnswered(
-                session.client(),
-                () -> txn.commit().whenComplete((answer, failure) -> note(failure, doubt)),
-                failure -> session.state().isFinal())
-            .whenComplete(
-                (answer, failure) -> {
-                  if (failure == null) {
-                    endings.get(0).item().spec.recent().note(answer.revision());
-                  }
+        Retry.outcome(session.client(), txn::commit, failure -> session.state().isFinal())
+            .thenAccept(
+                outcome -> {
                   for (int i = 0; i < endings.size(); i++) {
-                    Ending ending = endings.get(i);
-                    TakenItem<?> item = ending.item();
                     int index = i;
-                    item.steps.execute(
-                        failure == null
-                            ? () ->
-                                item.answered(
-                                    part.apply(answer, index), doubt.get(), ending.settlement())
-                            : () -> item.failed(failure, doubt.get(), ending));
+                    Ending ending = endings.get(i);
+                    ending.item().ended(ending, outcome, answer -> part.apply(answer, index));
                   }
                 });
+  }
+
+  private void ended(Ending ending, Outcome<TxnResult> outcome, UnaryOperator<TxnResult> part) {
+    steps.execute(
+        () ->
+            outcome.accept(
+                answer -> {
+                  spec.recent().note(answer.revision());
+                  answered(part.apply(answer), outcome.doubt(), ending.settlement());
+                },
+                failure -> failed(failure, outcome.doubt(), ending)));
   }
 
   private void failed(Throwable failure, @Nullable IndeterminateException doubt, Ending ending) {
@@ -421,13 +415,6 @@ final class TakenItem<T> implements Delivery<T> {
         ackDoubt = doubt;
       }
       reopen(next, doubt == null ? failure : doubt);
-    }
-  }
-
-  static void note(
-      @Nullable Throwable failure, AtomicReference<@Nullable IndeterminateException> doubt) {
-    if (failure != null && Retry.unwrap(failure) instanceof IndeterminateException unknown) {
-      doubt.set(unknown);
     }
   }
 

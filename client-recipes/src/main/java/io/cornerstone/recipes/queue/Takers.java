@@ -1,9 +1,10 @@
 package io.cornerstone.recipes.queue;
 
-import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.lease.LeaseState;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.SessionControl;
 import io.cornerstone.recipes.session.Session;
@@ -76,7 +77,7 @@ final class Takers<T> implements TakerLine.Listener {
   Takers(SessionKeeper sessions, QueueSpec<T> spec) {
     this.sessions = sessions;
     this.spec = spec;
-    this.owner = new SerialExecutor(sessions.client().callbackExecutor());
+    this.owner = new SerialExecutor(Environment.of(sessions.client()));
     this.claims = new Claims<>(spec, owner);
   }
 
@@ -109,7 +110,7 @@ final class Takers<T> implements TakerLine.Listener {
 
   private <R> CompletableFuture<R> add(Caller<R> caller) {
     owner.execute(() -> arrived(caller));
-    owner.whenDone(caller.result, result -> left(caller), failure -> left(caller));
+    owner.whenDone(caller.result, () -> left(caller));
     return caller.result;
   }
 
@@ -253,8 +254,7 @@ final class Takers<T> implements TakerLine.Listener {
 
   /** Another session follows one that was lost, but none follows one that was closed. */
   private void failed(Session session, Throwable failure) {
-    if (failure instanceof EtcdException refused
-        && refused.error().filter(error -> error == EtcdError.LEASE_NOT_FOUND).isPresent()) {
+    if (Failures.is(failure, EtcdError.LEASE_NOT_FOUND)) {
       SessionControl.of(session).leaseIsGone();
     }
     if (!(session.state() instanceof LeaseState.Lost)) {
@@ -278,7 +278,7 @@ final class Takers<T> implements TakerLine.Listener {
 
   private void closeAfter(CompletableFuture<?> cleanup) {
     cleanups++;
-    owner.whenDone(cleanup, done -> cleanedUp(), failure -> cleanedUp());
+    owner.whenDone(cleanup, () -> cleanedUp());
   }
 
   private void cleanedUp() {

@@ -2,11 +2,9 @@ package io.cornerstone.recipes.queue;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Registration;
-import io.cornerstone.recipes.internal.Delays;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.internal.Slot;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -16,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 final class Visibility implements Registration {
   private static final Duration UNLIMITED = Duration.ofSeconds(Long.MAX_VALUE);
 
-  private final Executor executor;
+  private final Environment environment;
   private final Runnable onOver;
   private final Slot timer = new Slot();
 
@@ -27,20 +25,18 @@ final class Visibility implements Registration {
   private long endNanos;
 
   /** Unlimited until it is {@linkplain #limit limited}. */
-  Visibility(Executor executor, Runnable onOver) {
-    this.executor = executor;
+  Visibility(Environment environment, Runnable onOver) {
+    this.environment = environment;
     this.onOver = onOver;
   }
 
   /** Ends the time after this duration, counted from now, instead of any earlier limit. */
   synchronized void limit(Duration duration) {
-    endNanos =
-        Delays.nanos(executor) + TimeUnit.NANOSECONDS.convert(duration); // At most 292 years.
+    endNanos = environment.nanos() + TimeUnit.NANOSECONDS.convert(duration); // At most 292 years.
     long number = ++limits;
     timer.put(
-        after(
+        environment.after(
             duration,
-            executor,
             () -> {
               if (isLast(number)) {
                 onOver.run();
@@ -52,23 +48,8 @@ final class Visibility implements Registration {
     return number == limits;
   }
 
-  /** Runs a task after a time, unless the registration is closed before. */
-  static Registration after(Duration duration, Executor executor, Runnable task) {
-    CompletableFuture<Boolean> pause = Delays.timer(duration, executor);
-    var unused =
-        pause.thenAccept(
-            isOver -> {
-              if (isOver) {
-                executor.execute(task);
-              }
-            });
-    return () -> pause.complete(false);
-  }
-
   synchronized Duration remaining() {
-    return limits > 0
-        ? Duration.ofNanos(Math.max(0, endNanos - Delays.nanos(executor)))
-        : UNLIMITED;
+    return limits > 0 ? Duration.ofNanos(Math.max(0, endNanos - environment.nanos())) : UNLIMITED;
   }
 
   /** Ends the timer. */

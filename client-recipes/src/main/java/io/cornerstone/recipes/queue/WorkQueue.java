@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
-import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.txn.Op;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.internal.Blocking;
-import io.cornerstone.recipes.internal.Delays;
+import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.lang.ref.Reference;
 import java.time.Duration;
@@ -94,7 +94,7 @@ public final class WorkQueue<T> implements AutoCloseable {
             new Layout(name),
             requireNonNull(codec, "codec"),
             requireNonNull(options, "options"),
-            Delays.clock(sessions.client().callbackExecutor()));
+            Environment.of(sessions.client()).clock());
     this.producer = new Producer(sessions, spec);
     this.takers = new Takers<>(sessions, spec);
     this.sampler = new DepthSampler(spec.layout());
@@ -219,9 +219,7 @@ public final class WorkQueue<T> implements AutoCloseable {
    * @throws IllegalStateException if the queue object is closed
    */
   public CompletableFuture<Delivery<T>> take(Duration timeout) {
-    if (requireNonNull(timeout, "timeout").isNegative() || timeout.isZero()) {
-      throw new IllegalArgumentException("timeout must be positive: " + timeout);
-    }
+    Timeouts.requirePositive(timeout, "timeout");
     return limited(take(), timeout);
   }
 
@@ -251,12 +249,11 @@ public final class WorkQueue<T> implements AutoCloseable {
   }
 
   private <F> CompletableFuture<F> limited(CompletableFuture<F> future, Duration timeout) {
-    Registration timer =
-        Visibility.after(
-            timeout,
-            sessions.client().callbackExecutor(),
-            () -> future.completeExceptionally(new TimeoutException("no item in " + timeout)));
-    var unused = future.whenComplete((done, failure) -> timer.close());
+    Timeouts.limit(
+        client(),
+        future,
+        timeout,
+        () -> future.completeExceptionally(new TimeoutException("no item in " + timeout)));
     return future;
   }
 

@@ -6,9 +6,10 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Op;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.internal.Backoff;
 import io.cornerstone.recipes.internal.Blocking;
-import io.cornerstone.recipes.internal.Delays;
 import io.cornerstone.recipes.internal.Meters;
 import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.SerialExecutor;
@@ -17,9 +18,6 @@ import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -96,36 +94,17 @@ public final class Worker<T> implements AutoCloseable {
     this.client = queue.client();
     this.executor = requireNonNull(executor, "executor");
     this.handler = requireNonNull(handler, "handler");
-    this.steps = new SerialExecutor(client.callbackExecutor());
+    this.steps = new SerialExecutor(Environment.of(client));
     this.lanes = Stream.generate(Lane::new).limit(concurrency).toList();
   }
 
   /**
-   * Starts a worker whose handler runs on daemon threads of its own, at most {@code concurrency}.
-   * In a simulation, it runs on the client's callback executor.
+   * Starts a worker whose handler runs on daemon threads of its own, for at most {@code
+   * concurrency} items at a time.
    */
   public static <T> Worker<T> start(WorkQueue<T> queue, int concurrency, Handler<T> handler) {
-    Executor callbacks = queue.client().callbackExecutor();
     return start(
-        queue,
-        concurrency,
-        Delays.isSimulated(callbacks) ? callbacks : threads(Math.max(1, concurrency)),
-        handler);
-  }
-
-  /** Idle threads end by themselves, so the pool needs no shutdown. */
-  private static Executor threads(int count) {
-    ThreadPoolExecutor pool =
-        new ThreadPoolExecutor(
-            count, count, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), Worker::newThread);
-    pool.allowCoreThreadTimeOut(true);
-    return pool;
-  }
-
-  private static Thread newThread(Runnable task) {
-    Thread thread = new Thread(task, "cornerstone-worker");
-    thread.setDaemon(true);
-    return thread;
+        queue, concurrency, Environment.of(queue.client()).threads("cornerstone-worker"), handler);
   }
 
   /**
@@ -147,7 +126,7 @@ public final class Worker<T> implements AutoCloseable {
   private void begin() {
     lanes.forEach(Lane::next);
     Registration keeperEnd = queue.sessions().onEnded(this::closeAsync);
-    steps.whenDone(allEnded(), done -> keeperEnd.close(), failure -> keeperEnd.close());
+    steps.whenDone(allEnded(), () -> keeperEnd.close());
   }
 
   /**
@@ -229,7 +208,7 @@ public final class Worker<T> implements AutoCloseable {
       } else {
         LOG.warn("no item can be taken; trying again", failure);
         state = State.PAUSING;
-        wait = steps.schedule(REFUSAL_PAUSE, this::next);
+        wait = steps.schedule(Backoff.about(REFUSAL_PAUSE, client), this::next);
       }
     }
 

@@ -1,98 +1,54 @@
 package io.cornerstone.recipes.session;
 
 import io.cornerstone.client.Client;
-import io.cornerstone.client.EtcdException;
-import io.cornerstone.client.IndeterminateException;
-import io.cornerstone.client.Registration;
 import io.cornerstone.client.lease.KeepAlive;
-import io.cornerstone.recipes.internal.SerialExecutor;
-import java.time.Duration;
+import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.Slot;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * Revokes a lease whose guaranteed lifetime has passed, so that its keys block nobody. In a
  * restored cluster the lease stays: its keys keep locks closed whose later holders may not have
  * noticed the restore yet.
- *
- * <pre>
- * IN_USE   -> REVOKING  the lease was not renewed in time
- * REVOKING -> SETTLED   the cluster has responded to the revocation, or has another history
- * all      -> SETTLED   the session is detached, or has ended in another way
- * </pre>
  */
 final class LostLease {
-  private static final Duration PAUSE = Duration.ofMillis(200);
-
   private final Client client;
   private final KeepAlive keepAlive;
-  private final SerialExecutor serial;
+  private final Slot historyCheck = new Slot();
   private final CompletableFuture<Void> settled = new CompletableFuture<>();
-  private State state = State.IN_USE;
-  private Registration wait = () -> {};
-
-  private enum State {
-    IN_USE,
-    REVOKING,
-    SETTLED
-  }
+  private volatile boolean isLeft;
 
   LostLease(Client client, KeepAlive keepAlive) {
     this.client = client;
     this.keepAlive = keepAlive;
-    this.serial = new SerialExecutor(client.callbackExecutor());
   }
 
-  /** Revokes the lease once the cluster responds. */
+  /** Revokes the lease once the cluster responds. Call it once at most. */
   void revoke() {
-    serial.execute(
-        () -> {
-          if (state == State.IN_USE) {
-            state = State.REVOKING;
-            checkHistory();
-          }
-        });
+    if (!isLeft) {
+      var unused = Retry.outcome(client, this::attempt, failure -> isLeft).thenRun(this::leave);
+    }
+  }
+
+  private CompletableFuture<Boolean> attempt() {
+    CompletableFuture<Boolean> check = keepAlive.isSameHistory();
+    historyCheck.put(() -> check.cancel(false));
+    return check.thenCompose(
+        isSameHistory ->
+            isSameHistory && !isLeft
+                ? client.leases().revoke(keepAlive.id()).thenApply(header -> true)
+                : CompletableFuture.completedFuture(false));
   }
 
   /** Leaves the lease as it is from now on. */
   void leave() {
-    serial.execute(this::settle);
+    isLeft = true;
+    historyCheck.close();
+    settled.complete(null);
   }
 
-  /** Completes when no further request follows. */
+  /** Completes when no further request follows. Its stages must be short. */
   CompletableFuture<Void> settled() {
     return settled.copy();
-  }
-
-  private void checkHistory() {
-    CompletableFuture<Boolean> check = keepAlive.isSameHistory();
-    wait = () -> check.cancel(false);
-    serial.whenDone(check, this::checked, failure -> settle());
-  }
-
-  private void checked(boolean isSameHistory) {
-    if (isSameHistory && state == State.REVOKING) {
-      serial.whenDone(client.leases().revoke(keepAlive.id()), header -> settle(), this::failed);
-    } else {
-      settle();
-    }
-  }
-
-  private void failed(Throwable failure) {
-    boolean mayRepeat =
-        failure instanceof EtcdException e
-            && (e.isTransient() || e instanceof IndeterminateException);
-    if (mayRepeat && state == State.REVOKING) {
-      wait = serial.schedule(PAUSE, this::checkHistory);
-    } else {
-      settle();
-    }
-  }
-
-  private void settle() {
-    if (state != State.SETTLED) {
-      state = State.SETTLED;
-      wait.close();
-      serial.deliver(() -> settled.complete(null));
-    }
   }
 }

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
-import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.GetOptions;
@@ -12,13 +11,16 @@ import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.lease.KeepAlive;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.lease.LeaseState;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.internal.Blocking;
-import io.cornerstone.recipes.internal.Delays;
+import io.cornerstone.recipes.internal.Controlled;
+import io.cornerstone.recipes.internal.Deadline;
+import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.Listeners;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SessionControl;
+import io.cornerstone.recipes.internal.Timeouts;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -42,19 +44,15 @@ import java.util.function.Consumer;
  * after an outage. The session revokes it once the cluster responds, unless the session is detached
  * or the cluster was restored. Thread-safe.
  */
-public final class Session implements AutoCloseable {
+public final class Session extends Controlled<SessionControl> implements AutoCloseable {
   /** The default TTL, as in etcd's Go client. */
   public static final Duration TTL_DEFAULT = Duration.ofSeconds(60);
 
   /** A resumed session starts its key suffixes at the revision of the store, times 2^20. */
   private static final int SUFFIXES_PER_REVISION_LOG = 20;
 
-  static {
-    SessionControl.register(session -> session.control);
-  }
-
   private final Lifecycle lifecycle = new Lifecycle();
-  private final SessionControl control = new Control();
+  private final Control control;
   private final Client client;
   private final KeepAlive keepAlive;
   private final StateListeners states;
@@ -64,13 +62,13 @@ public final class Session implements AutoCloseable {
   private final CompletableFuture<Void> lost = new CompletableFuture<>();
   private final CompletableFuture<Void> revoked = new CompletableFuture<>();
   private final LostLease lostLease;
-  private final Suffixes suffixes;
 
   private Session(Client client, KeepAlive keepAlive, StateListeners states, long firstSuffix) {
     this.client = client;
     this.keepAlive = keepAlive;
     this.states = states;
-    this.suffixes = new Suffixes(keepAlive.id(), firstSuffix);
+    this.control = new Control(Environment.of(client), keepAlive.id(), firstSuffix);
+    setControl(control);
     this.endListeners = new Listeners<>(client.callbackExecutor());
     this.lostLease = new LostLease(client, keepAlive);
     this.log = new SessionLog(keepAlive.id());
@@ -96,7 +94,7 @@ public final class Session implements AutoCloseable {
    */
   public static CompletableFuture<Session> open(Client client, Duration ttl) {
     requireNonNull(client, "client");
-    requireTtl(ttl);
+    Timeouts.requirePositive(ttl, "ttl");
     CompletableFuture<Session> result = new CompletableFuture<>();
     grant(client, ttl, result, true);
     return result;
@@ -116,7 +114,7 @@ public final class Session implements AutoCloseable {
             .whenComplete(
                 (keepAlive, failure) -> {
                   if (failure != null) {
-                    result.completeExceptionally(Retry.unwrap(failure));
+                    result.completeExceptionally(Failures.unwrap(failure));
                     return;
                   }
                   Session session = new Session(client, keepAlive, states, 0);
@@ -128,13 +126,6 @@ public final class Session implements AutoCloseable {
                     session.closeAsync();
                   }
                 });
-  }
-
-  static Duration requireTtl(Duration ttl) {
-    if (requireNonNull(ttl, "ttl").isNegative() || ttl.isZero()) {
-      throw new IllegalArgumentException("ttl must be positive: " + ttl);
-    }
-    return ttl;
   }
 
   /**
@@ -157,7 +148,7 @@ public final class Session implements AutoCloseable {
             .whenComplete(
                 (revision, failure) -> {
                   if (failure != null) {
-                    result.completeExceptionally(Retry.unwrap(failure));
+                    result.completeExceptionally(Failures.unwrap(failure));
                   } else if (!result.isDone()) {
                     resume(client, lease, revision << SUFFIXES_PER_REVISION_LOG, result);
                   }
@@ -173,7 +164,7 @@ public final class Session implements AutoCloseable {
         .thenApply(GetResult::revision)
         .exceptionallyCompose(
             failure ->
-                has(failure, StatusCode.PERMISSION_DENIED)
+                Failures.isDenied(failure)
                     ? client
                         .leases()
                         .grant(Duration.ofSeconds(1))
@@ -316,7 +307,7 @@ public final class Session implements AutoCloseable {
    */
   @Deprecated
   public String takeSuffix() {
-    return control.takeSuffix();
+    return control.suffixes().take();
   }
 
   /**
@@ -325,7 +316,7 @@ public final class Session implements AutoCloseable {
    */
   @Deprecated
   public String uniqueSuffix() {
-    return suffixes.takeUnused();
+    return control.suffixes().takeUnused();
   }
 
   /**
@@ -336,7 +327,7 @@ public final class Session implements AutoCloseable {
    */
   @Deprecated
   public void returnSuffix(String suffix) {
-    control.returnSuffix(suffix);
+    control.suffixes().giveBack(suffix);
   }
 
   /**
@@ -346,7 +337,7 @@ public final class Session implements AutoCloseable {
    */
   @Deprecated
   public boolean isInherited(String suffix) {
-    return control.isInherited(suffix);
+    return control.suffixes().isInherited(suffix);
   }
 
   /**
@@ -402,31 +393,22 @@ public final class Session implements AutoCloseable {
   }
 
   private void revoke() {
-    CompletableFuture<Boolean> timeout =
-        Delays.timer(client.config().callTimeout(), client.callbackExecutor());
+    Deadline deadline = Deadline.ofCall(client);
     var unused =
         Retry.untilAnswered(
-                client, () -> client.leases().revoke(leaseId()), failure -> timeout.isDone())
+                client,
+                () -> client.leases().revoke(leaseId()),
+                failure -> deadline.leftNanos() == 0)
             .whenComplete(
                 (answer, failure) -> {
-                  timeout.complete(false);
                   if (failure == null
-                      || isUnknownLease(failure)
-                      || has(failure, StatusCode.CANCELLED)) {
+                      || Failures.is(failure, EtcdError.LEASE_NOT_FOUND)
+                      || Failures.isClientClosed(failure)) {
                     revoked.complete(null);
                   } else {
                     revoked.completeExceptionally(failure);
                   }
                 });
-  }
-
-  private static boolean has(Throwable failure, StatusCode code) {
-    return Retry.unwrap(failure) instanceof EtcdException e && e.code() == code;
-  }
-
-  private static boolean isUnknownLease(Throwable failure) {
-    return failure instanceof EtcdException refused
-        && refused.error().filter(error -> error == EtcdError.LEASE_NOT_FOUND).isPresent();
   }
 
   /**
@@ -440,19 +422,8 @@ public final class Session implements AutoCloseable {
   }
 
   private final class Control extends SessionControl {
-    @Override
-    public String takeSuffix() {
-      return suffixes.take();
-    }
-
-    @Override
-    public void returnSuffix(String suffix) {
-      suffixes.giveBack(suffix);
-    }
-
-    @Override
-    public boolean isInherited(String suffix) {
-      return suffixes.isInherited(suffix);
+    Control(Environment environment, LeaseId lease, long firstSuffix) {
+      super(environment, lease, firstSuffix);
     }
 
     @Override

@@ -4,14 +4,17 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
-import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Registration;
-import io.cornerstone.protocol.StatusCode;
+import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.recipes.internal.Backoff;
 import io.cornerstone.recipes.internal.Blocking;
-import io.cornerstone.recipes.internal.Delays;
+import io.cornerstone.recipes.internal.Controlled;
+import io.cornerstone.recipes.internal.Failures;
+import io.cornerstone.recipes.internal.KeeperControl;
 import io.cornerstone.recipes.internal.Listeners;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.SessionControl;
+import io.cornerstone.recipes.internal.Timeouts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,22 +32,18 @@ import org.slf4j.LoggerFactory;
  * <p>Locks and other holds of a lost session stay lost. The listeners receive each new session and
  * acquire what they need again. Thread-safe.
  */
-public final class SessionKeeper implements AutoCloseable {
+public final class SessionKeeper extends Controlled<KeeperControl> implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SessionKeeper.class);
 
-  private static final long PAUSE_MILLIS = 50;
-  private static final long PAUSE_MILLIS_MAX = 5_000;
+  private static final Duration PAUSE_FIRST = Duration.ofMillis(50);
+  private static final Duration PAUSE_MAX = Duration.ofSeconds(5);
 
   /** The longest time for which a new session waits until the lease of the lost one is revoked. */
   private static final Duration REVOCATION_WAIT = Duration.ofSeconds(10);
 
-  static {
-    SessionControl.registerKeepers(SessionKeeper::start);
-  }
-
   private final Client client;
   private final Duration ttl;
-  private final Consumer<Session> prepare;
+  private final Backoff failures;
   private final Listeners<Boolean> endListeners;
   private final SerialExecutor steps;
   private final List<Consumer<? super Session>> listeners = new ArrayList<>();
@@ -72,14 +71,15 @@ public final class SessionKeeper implements AutoCloseable {
   private State state = State.OPENING;
   private CompletableFuture<Session> lastOpening = new CompletableFuture<>();
   private @Nullable Session previous; // The last session that was lost.
-  private long pauseMillis = PAUSE_MILLIS; // After the next failure.
+
   private volatile @Nullable Session current; // Only steps write it.
 
-  private SessionKeeper(Client client, Duration ttl, Consumer<Session> prepare) {
-    this.prepare = prepare;
+  private SessionKeeper(Client client, Duration ttl) {
+    setControl(new KeeperControl());
+    this.failures = new Backoff(Environment.of(client), PAUSE_FIRST, PAUSE_MAX);
     this.client = client;
     this.ttl = ttl;
-    this.steps = new SerialExecutor(client.callbackExecutor());
+    this.steps = new SerialExecutor(Environment.of(client));
     this.endListeners = new Listeners<>(client.callbackExecutor());
   }
 
@@ -91,12 +91,8 @@ public final class SessionKeeper implements AutoCloseable {
    * @throws IllegalArgumentException if the TTL is not positive
    */
   public static SessionKeeper start(Client client, Duration ttl) {
-    return start(client, ttl, session -> {});
-  }
-
-  private static SessionKeeper start(Client client, Duration ttl, Consumer<Session> prepare) {
     requireNonNull(client, "client");
-    SessionKeeper keeper = new SessionKeeper(client, Session.requireTtl(ttl), prepare);
+    SessionKeeper keeper = new SessionKeeper(client, Timeouts.requirePositive(ttl, "ttl"));
     keeper.steps.execute(keeper::open);
     return keeper;
   }
@@ -161,7 +157,7 @@ public final class SessionKeeper implements AutoCloseable {
     }
     state = State.REVOKING;
     CompletableFuture<Void> settled = previous.settled();
-    Delays.limit(settled, null, REVOCATION_WAIT, client.callbackExecutor());
+    Timeouts.complete(client, settled, null, REVOCATION_WAIT);
     var unused =
         settled.thenRunAsync(() -> steps.execute(() -> opened(session)), client.callbackExecutor());
   }
@@ -170,13 +166,13 @@ public final class SessionKeeper implements AutoCloseable {
     if (state == State.ENDED) {
       return; // The close or the detach has taken over the session.
     }
-    prepare.accept(session);
+    SessionControl.of(session).belongTo(KeeperControl.of(this));
     state = State.OPEN;
     current = session;
-    if (previous != null || pauseMillis > PAUSE_MILLIS) {
+    if (previous != null || failures.hasFailed()) {
       LOG.info("recovered with the new session {}", session.leaseId());
     }
-    pauseMillis = PAUSE_MILLIS;
+    failures.reset();
     var unused = session.onEnded(last -> steps.execute(this::reopen));
     listeners.forEach(listener -> inform(listener, session));
   }
@@ -199,15 +195,14 @@ public final class SessionKeeper implements AutoCloseable {
   }
 
   private void failed(Throwable failure) {
-    if (failure instanceof EtcdException e && e.code() == StatusCode.CANCELLED) {
-      end(); // The client is closed.
+    if (Failures.isClientClosed(failure)) {
+      end();
     } else if (state != State.ENDED) {
-      if (pauseMillis == PAUSE_MILLIS) { // The first failure of a series.
+      if (!failures.hasFailed()) {
         LOG.warn("no session can be opened: {}; trying again", failure.getMessage());
       }
       state = State.PAUSING;
-      steps.schedule(Duration.ofMillis(pauseMillis), this::open);
-      pauseMillis = Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX);
+      steps.schedule(failures.next(), this::open);
     }
   }
 

@@ -11,6 +11,7 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +61,7 @@ final class Additions {
     this.client = client;
     this.range = range;
     this.layout = layout;
-    this.serial = new SerialExecutor(client.callbackExecutor());
+    this.serial = new SerialExecutor(Environment.of(client));
   }
 
   CompletableFuture<Long> add(long delta) {

@@ -12,6 +12,7 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.internal.KeyParts;
 import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.internal.RecipeKind;
@@ -76,7 +77,7 @@ final class Round {
     this.mark = prefix.concat(Bytes.of(KeyParts.COMPLETE));
     this.members = members;
     this.place = new ContenderKey(session, prefix, new Subject(RecipeKind.DOUBLE_BARRIER, name));
-    this.steps = new SerialExecutor(client.callbackExecutor());
+    this.steps = new SerialExecutor(Environment.of(client));
   }
 
   /** Frees the name of the key, for a round that is never entered. */
@@ -102,11 +103,11 @@ final class Round {
     Registration sessionEnd =
         session.onEnded(
             last -> entered.completeExceptionally(SessionControl.of(session).expired()));
-    steps.whenDone(entered, done -> entryEnded(sessionEnd), failure -> entryEnded(sessionEnd));
+    steps.whenDone(entered, () -> entryEnded(sessionEnd));
     if (earlier == null) {
       steps.execute(this::createKey);
     } else {
-      steps.whenDone(earlier.reverted, gone -> createKey(), failure -> createKey());
+      steps.whenDone(earlier.reverted, () -> createKey());
     }
     return entered;
   }
@@ -238,7 +239,7 @@ final class Round {
 
   private void awaitStragglers() {
     CompletableFuture<Void> gone = new Stragglers(client, prefix, mark, markedAt).await();
-    steps.whenDone(left, done -> gone.cancel(false), failure -> gone.cancel(false));
+    steps.whenDone(left, () -> gone.cancel(false));
     steps.whenDone(gone, done -> removeMark(), this::failLeave);
   }
 

@@ -6,6 +6,7 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
@@ -45,7 +46,7 @@ final class Stragglers {
     this.prefix = prefix;
     this.mark = mark;
     this.markedAt = markedAt;
-    this.serial = new SerialExecutor(client.callbackExecutor());
+    this.serial = new SerialExecutor(Environment.of(client));
   }
 
   /** Completes when all have left. Cancelling the future ends the wait. Call it once. */
@@ -53,7 +54,7 @@ final class Stragglers {
     if (markedAt == 0) { // The mark was deleted from outside.
       return CompletableFuture.completedFuture(null);
     }
-    serial.whenDone(gone, done -> stop(), failure -> stop());
+    serial.whenDone(gone, () -> stop());
     serial.execute(() -> find(PAGE_FIRST));
     return gone;
   }

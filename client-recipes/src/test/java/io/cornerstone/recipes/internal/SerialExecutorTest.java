@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.environment.Environment;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ class SerialExecutorTest {
 
   @Test
   void aStepThatAStepSubmitsRunsAfterIt() {
-    SerialExecutor owner = new SerialExecutor(Runnable::run);
+    SerialExecutor owner = new SerialExecutor(Environment.around(Runnable::run));
     owner.execute(
         () -> {
           owner.execute(() -> seen.add("second"));
@@ -33,7 +34,7 @@ class SerialExecutorTest {
 
   @Test
   void stepsGoOnAfterAnError() {
-    SerialExecutor owner = new SerialExecutor(Runnable::run);
+    SerialExecutor owner = new SerialExecutor(Environment.around(Runnable::run));
     owner.execute(
         () -> {
           owner.execute(() -> seen.add("next"));
@@ -44,7 +45,7 @@ class SerialExecutorTest {
 
   @Test
   void aDeliveryDoesNotOccupyTheOwnerEvenOnADirectExecutor() {
-    SerialExecutor owner = new SerialExecutor(Runnable::run);
+    SerialExecutor owner = new SerialExecutor(Environment.around(Runnable::run));
     owner.execute(
         () ->
             owner.deliver(
@@ -58,7 +59,7 @@ class SerialExecutorTest {
   @Test
   void aCallerRunsOnlyALimitedNumberOfSteps() {
     Queue<Runnable> callbacks = new ArrayDeque<>();
-    SerialExecutor owner = new SerialExecutor(callbacks::add);
+    SerialExecutor owner = new SerialExecutor(Environment.around(callbacks::add));
     owner.execute(() -> IntStream.range(0, 100).forEach(i -> owner.execute(() -> count++)));
     assertThat(count).isLessThan(100);
     callbacks.remove().run();
@@ -67,7 +68,7 @@ class SerialExecutorTest {
 
   @Test
   void stepsOfManyThreadsNeverOverlap() throws Exception {
-    SerialExecutor owner = new SerialExecutor(ForkJoinPool.commonPool());
+    SerialExecutor owner = new SerialExecutor(Environment.around(ForkJoinPool.commonPool()));
     IntStream.range(0, 50_000).parallel().forEach(i -> owner.execute(() -> count++));
     CompletableFuture<Integer> total = new CompletableFuture<>();
     owner.execute(() -> total.complete(count));
@@ -77,7 +78,7 @@ class SerialExecutorTest {
   @Test
   void aTimerThatIsClosedAfterItWasDueDoesNotRun() throws Exception {
     BlockingQueue<Runnable> callbacks = new LinkedBlockingQueue<>();
-    SerialExecutor owner = new SerialExecutor(callbacks::add);
+    SerialExecutor owner = new SerialExecutor(Environment.around(callbacks::add));
     Registration closed = owner.schedule(Duration.ZERO, () -> seen.add("closed"));
     Runnable due = callbacks.take();
     closed.close();
@@ -89,7 +90,7 @@ class SerialExecutorTest {
 
   @Test
   void aFailureArrivesUnwrapped() {
-    SerialExecutor owner = new SerialExecutor(Runnable::run);
+    SerialExecutor owner = new SerialExecutor(Environment.around(Runnable::run));
     owner.whenDone(
         CompletableFuture.<String>failedFuture(new IllegalStateException("planted"))
             .thenApply(String::trim),

@@ -7,7 +7,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.watch.WatchEnd;
-import io.cornerstone.recipes.internal.Blocking;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.testkit.junit.WithCluster;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -76,12 +76,12 @@ class TopicIT {
               client.kv().put("outer", "1").join().revision(),
               (first, at) -> {
                 topic.subscribe((message, revision) -> received.complete(message));
-                mayWait.complete(Blocking.mayWait(client));
+                mayWait.complete(Environment.of(client).mayBlock());
                 var unused = topic.publish(7L);
               });
 
       assertThat(mayWait.get(30, SECONDS)).isFalse();
-      assertThat(Blocking.mayWait(client)).isTrue();
+      assertThat(Environment.of(client).mayBlock()).isTrue();
       assertThat(received.get(30, SECONDS)).isEqualTo(7);
     } finally {
       callbacks.shutdown();

@@ -8,7 +8,7 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.TappedClient;
-import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.session.SessionKeeper;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.World;
@@ -68,7 +68,7 @@ final class QueueRig {
   Throwable failureOf(CompletableFuture<?> future) {
     settle();
     assertThat(future).isCompletedExceptionally();
-    return future.handle((result, failure) -> Retry.unwrap(failure)).join();
+    return future.handle((result, failure) -> Failures.unwrap(failure)).join();
   }
 
   long commits() {

@@ -229,6 +229,7 @@ class RestoreSimulationTest {
           world.await(jobs.put("lost"));
           cluster.restore(backup, Disaster.INCREASE);
           cluster.awaitReady();
+          world.advance(Duration.ofMillis(2)); // The client notices that its connection is gone.
 
           world.await(jobs.put("new"));
 

@@ -22,6 +22,8 @@ final class SeedRun {
   private final Simulation.Scenario scenario;
   private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
+  private volatile @Nullable World current;
+
   SeedRun(long seed, Simulation.Scenario scenario) {
     this.log = new EventLog(seed);
     this.scenario = scenario;
@@ -53,12 +55,14 @@ final class SeedRun {
 
   private void runScenario() {
     final World world = new World(log);
+    current = world;
     try {
       scenario.run(world);
       world.end();
     } catch (Throwable e) {
       failure.set(world.firstFailure(e));
     }
+    world.blocking().end();
   }
 
   private void awaitEnd(Thread thread) throws InterruptedException {
@@ -66,12 +70,14 @@ final class SeedRun {
     int looks = 0;
     for (thread.join(LOOK_MILLIS); thread.isAlive(); thread.join(LOOK_MILLIS)) {
       final long events = log.progress();
-      final boolean isStuck = events == seen && WAITING.contains(thread.getState());
+      final World world = current;
+      final Thread running = world == null ? thread : world.blocking().running();
+      final boolean isStuck = events == seen && WAITING.contains(running.getState());
       seen = events;
       looks = isStuck ? looks + 1 : 0;
       if (looks == LOOKS_MAX) {
-        final Throwable where = stackOf(thread);
-        thread.interrupt();
+        final Throwable where = stackOf(running);
+        running.interrupt();
         throw log.failure(
             "The code blocks the only thread of the simulation, so time does not pass."
                 + " Use world.await(future) in the scenario, and compose futures elsewhere.",

@@ -6,6 +6,7 @@ import com.google.errorprone.annotations.FormatMethod;
 import io.cornerstone.testkit.history.History;
 import io.cornerstone.testkit.history.Model;
 import io.cornerstone.testkit.history.client.ClientHistory;
+import io.cornerstone.testkit.simulation.internal.BlockingThreads;
 import io.cornerstone.testkit.simulation.internal.ClientNetwork;
 import io.cornerstone.testkit.simulation.internal.ProcessThreads;
 import io.cornerstone.testkit.simulation.internal.env.SimEvents;
@@ -32,7 +33,7 @@ public final class World {
   private final RandomGenerator random;
   private final SimEvents events = new SimEvents();
   private final ClientNetwork clients;
-  private final Thread thread = Thread.currentThread();
+  private final BlockingThreads blocking = new BlockingThreads(this::awaitInRecipe);
   private final List<SimulatedCluster> clusters = new ArrayList<>();
   private final List<SimulatedProcess> processes = new ArrayList<>();
   private @Nullable RandomFaults faults;
@@ -117,6 +118,14 @@ public final class World {
               + ". Work on other threads, such as"
               + " CompletableFuture.delayedExecutor, is not part of a simulation.",
           null);
+    }
+  }
+
+  private void awaitInRecipe(long timeoutNanos, BooleanSupplier condition) {
+    if (timeoutNanos > PATIENCE.toNanos()) {
+      await("a blocking call", condition);
+    } else {
+      run(events.now() + timeoutNanos, condition);
     }
   }
 
@@ -277,12 +286,16 @@ public final class World {
     return events.now();
   }
 
+  BlockingThreads blocking() {
+    return blocking;
+  }
+
   ClientNetwork clients() {
     return clients;
   }
 
   ProcessThreads newThreads() {
-    return new ProcessThreads(events, random, new Guard());
+    return new ProcessThreads(events, random, new Guard(), blocking);
   }
 
   /** Marks the run as failed. Returns the first failure of the run. */
@@ -311,7 +324,7 @@ public final class World {
   }
 
   private void checkThread() {
-    if (Thread.currentThread() != thread) {
+    if (Thread.currentThread() != blocking.running()) {
       final String text =
           "code on the thread "
               + Thread.currentThread().getName()

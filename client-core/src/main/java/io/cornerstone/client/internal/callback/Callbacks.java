@@ -1,5 +1,6 @@
 package io.cornerstone.client.internal.callback;
 
+import io.cornerstone.internal.environment.SystemEnvironment;
 import io.cornerstone.protocol.batch.Wakeups;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -15,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * <p>If the supplied executor rejects a task, the task runs on the client's own pool, so that no
  * call hangs. The pool is created on first use.
  */
-public final class Callbacks implements Executor {
+public final class Callbacks extends SystemEnvironment {
   private static final Logger LOG = LoggerFactory.getLogger(Callbacks.class);
 
   private final @Nullable Executor supplied;
@@ -30,7 +31,7 @@ public final class Callbacks implements Executor {
   }
 
   @Override
-  public void execute(Runnable task) {
+  protected void dispatch(Runnable task) {
     Executor first = supplied;
     if (first != null) {
       Wakeups.endBatch(); // The executor may run the task on this thread.

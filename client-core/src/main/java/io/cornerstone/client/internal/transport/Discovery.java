@@ -5,7 +5,7 @@ import io.cornerstone.client.internal.address.EndpointSpec;
 import io.cornerstone.client.internal.address.Names;
 import io.cornerstone.client.internal.env.Env;
 import io.cornerstone.client.internal.env.Loop;
-import io.cornerstone.client.internal.retry.BackoffPolicy;
+import io.cornerstone.internal.environment.BackoffPolicy;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

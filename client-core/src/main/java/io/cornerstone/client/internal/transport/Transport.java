@@ -12,7 +12,7 @@ import io.cornerstone.client.internal.history.HistoryTracker;
 import io.cornerstone.client.internal.local.LocalChannel;
 import io.cornerstone.client.internal.local.LocalMember;
 import io.cornerstone.client.internal.observe.Observers;
-import io.cornerstone.client.internal.retry.BackoffPolicy;
+import io.cornerstone.internal.environment.BackoffPolicy;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.List;

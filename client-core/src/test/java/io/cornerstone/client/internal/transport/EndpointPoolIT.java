@@ -7,7 +7,7 @@ import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.fake.Eventually;
 import io.cornerstone.client.internal.address.Address;
 import io.cornerstone.client.internal.address.EndpointSpec;
-import io.cornerstone.client.internal.retry.BackoffPolicy;
+import io.cornerstone.internal.environment.BackoffPolicy;
 import io.grpc.ConnectivityState;
 import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package io.cornerstone.recipes.internal.contention;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.internal.SerialExecutor;
@@ -71,7 +72,7 @@ public final class Cohort implements Contention<Hold> {
     this.name = name;
     this.cluster = cluster;
     this.turnMax = turnMax;
-    this.steps = new SerialExecutor(client.callbackExecutor());
+    this.steps = new SerialExecutor(Environment.of(client));
   }
 
   @Override
@@ -217,7 +218,7 @@ public final class Cohort implements Contention<Hold> {
     }
 
     boolean isLost() {
-      return key.lost().isDone();
+      return key.loss().isPresent();
     }
 
     void lost() {

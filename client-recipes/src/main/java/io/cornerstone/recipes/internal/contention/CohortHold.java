@@ -5,6 +5,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Relation;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseOutcome;
@@ -106,7 +107,7 @@ final class CohortHold implements Hold {
 
   @Override
   public <T> T call(Callable<? extends T> task) throws Exception {
-    return HeldWork.call(this, List.of(work, key.work()), task);
+    return HeldWork.call(Environment.of(client), this, List.of(work, key.work()), task);
   }
 
   @Override

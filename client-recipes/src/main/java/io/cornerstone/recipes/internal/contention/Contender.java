@@ -9,13 +9,12 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.HoldLostException;
-import io.cornerstone.recipes.internal.Delays;
 import io.cornerstone.recipes.internal.Meters;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.SessionControl;
-import io.cornerstone.recipes.internal.Steps;
 import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.internal.contention.JointAcquirer.Part;
@@ -101,7 +100,7 @@ final class Contender<T> {
     this.keys = parts.stream().map(Part::key).toList();
     this.sessions = keys.stream().map(ContenderKey::session).distinct().toList();
     this.client = sessions.get(0).client();
-    this.steps = Steps.withoutHandOff(client);
+    this.steps = SerialExecutor.withoutHandOff(Environment.of(client));
     this.whenAdmitted = whenAdmitted;
     this.whenBlocked = whenBlocked;
     parts.forEach(part -> queues.putIfAbsent(part.rule(), part.key()));
@@ -115,7 +114,7 @@ final class Contender<T> {
   CompletableFuture<T> start() {
     Meters.request(client, this::subjects, result, whenBlocked);
     steps.execute(this::begin);
-    steps.whenDone(result, value -> withdraw(), failure -> withdraw());
+    steps.whenDone(result, () -> withdraw());
     return result;
   }
 
@@ -321,7 +320,7 @@ final class Contender<T> {
   private void refuse(T none) {
     CompletableFuture<Void> removal = removeKeys();
     Duration limit = client.config().callTimeout().dividedBy(4);
-    Delays.limit(removal, null, limit, client.callbackExecutor());
+    Timeouts.complete(client, removal, null, limit);
     var unused = removal.thenRunAsync(() -> result.complete(none), client.callbackExecutor());
   }
 

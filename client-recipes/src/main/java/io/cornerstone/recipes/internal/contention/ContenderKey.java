@@ -3,9 +3,6 @@ package io.cornerstone.recipes.internal.contention;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
-import io.cornerstone.client.EtcdException;
-import io.cornerstone.client.IndeterminateException;
-import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.DeleteResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.PutOptions;
@@ -14,23 +11,21 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.OpResult;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.StatusCode;
-import io.cornerstone.recipes.internal.Delays;
 import io.cornerstone.recipes.internal.Describer;
+import io.cornerstone.recipes.internal.Failures;
+import io.cornerstone.recipes.internal.Outcome;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.SessionControl;
-import io.cornerstone.recipes.internal.Steps;
 import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.session.Session;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,15 +44,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ContenderKey {
   private static final Logger LOG = LoggerFactory.getLogger(ContenderKey.class);
-
-  /**
-   * If a delayed request could create the key after its removal, the key is deleted again after
-   * pauses that double from the first to the last value. Together they last two hours: TCP
-   * retransmits for about 15 minutes, and a suspended server can process a request even later.
-   */
-  private static final long LATE_SECONDS_FIRST = 1;
-
-  private static final long LATE_SECONDS_LAST = 4_096;
 
   /** The default limit of a server for each branch of a transaction. */
   static final int OPERATIONS_MAX = 128;
@@ -85,7 +71,7 @@ public final class ContenderKey {
 
   /** A place whose key, {@code prefix} and a suffix of the session, does not exist yet. */
   public ContenderKey(Session session, Bytes prefix, Bytes value) {
-    this(session, prefix, SessionControl.of(session).takeSuffix(), value, Optional.empty());
+    this(session, prefix, SessionControl.of(session).suffixes().take(), value, Optional.empty());
   }
 
   /** The place that stands for a request in its recipe: it has a note, and observers hear of it. */
@@ -93,7 +79,7 @@ public final class ContenderKey {
     this(
         session,
         rule.ownPrefix(),
-        SessionControl.of(session).takeSuffix(),
+        SessionControl.of(session).suffixes().take(),
         rule.value(),
         rule.subject());
   }
@@ -103,7 +89,7 @@ public final class ContenderKey {
     this(
         session,
         prefix,
-        SessionControl.of(session).takeSuffix(),
+        SessionControl.of(session).suffixes().take(),
         Bytes.EMPTY,
         Optional.of(subject));
   }
@@ -111,13 +97,13 @@ public final class ContenderKey {
   private ContenderKey(
       Session session, Bytes prefix, String suffix, Bytes value, Optional<Subject> subject) {
     this.subject = subject;
-    this.note = subject.flatMap(recipe -> Describer.draft(session, recipe, suffix));
+    this.note = subject.flatMap(recipe -> SessionControl.of(session).draftNote(recipe, suffix));
     this.session = session;
     this.client = session.client();
     this.suffix = suffix;
     this.key = prefix.concat(Bytes.of(suffix));
     this.value = value;
-    this.steps = Steps.withoutHandOff(client);
+    this.steps = SerialExecutor.withoutHandOff(Environment.of(client));
   }
 
   /** A place for the only key of a session, which has the lease id alone as its suffix. */
@@ -157,7 +143,9 @@ public final class ContenderKey {
   boolean isOfSameProcess(KeyValue other) {
     String name = other.key().utf8();
     return other.lease().equals(session.leaseId())
-        && !SessionControl.of(session).isInherited(name.substring(name.lastIndexOf('/') + 1));
+        && !SessionControl.of(session)
+            .suffixes()
+            .isInherited(name.substring(name.lastIndexOf('/') + 1));
   }
 
   /**
@@ -225,7 +213,7 @@ public final class ContenderKey {
     return send.apply(entry.then(notes.stream().map(Describer.Draft::put).toList()))
         .exceptionallyCompose(
             failure ->
-                !notes.isEmpty() && Describer.isDenied(failure)
+                !notes.isEmpty() && Failures.isDenied(failure)
                     ? send.apply(entry)
                         .whenComplete(
                             (entered, refusal) -> {
@@ -246,21 +234,20 @@ public final class ContenderKey {
     if (over.isPresent()) {
       return CompletableFuture.failedFuture(SessionControl.of(over.get()).expired());
     }
-    return Retry.untilAnswered(
-            keys.get(0).client,
-            () ->
-                entry
-                    .commit()
-                    .whenComplete(
-                        (result, failure) -> {
-                          if (failure == null ? showsKeys.test(result) : isInDoubt(failure)) {
-                            keys.forEach(own -> own.steps.execute(() -> own.created(failure)));
-                          }
-                        }),
-            shouldAbort)
+    return Retry.outcome(keys.get(0).client, entry::commit, shouldAbort)
+        .thenCompose(
+            outcome -> {
+              boolean isInDoubt = outcome.doubt() != null;
+              if (isInDoubt
+                  || (outcome instanceof Outcome.Answered<TxnResult> last
+                      && showsKeys.test(last.response()))) {
+                keys.forEach(own -> own.steps.execute(() -> own.created(isInDoubt)));
+              }
+              return outcome.toFuture();
+            })
         .exceptionallyCompose(
             failure ->
-                isLeaseGone(failure)
+                Failures.is(failure, EtcdError.LEASE_NOT_FOUND)
                     ? endSessionsWithoutLease(sessions)
                         .thenCompose(ended -> CompletableFuture.<TxnResult>failedFuture(failure))
                     : CompletableFuture.failedFuture(failure));
@@ -283,7 +270,7 @@ public final class ContenderKey {
         .keepAliveOnce(session.leaseId())
         .handle(
             (renewed, failure) -> {
-              if (isLeaseGone(failure)) {
+              if (Failures.is(failure, EtcdError.LEASE_NOT_FOUND)) {
                 SessionControl.of(session).leaseIsGone();
               }
               return null;
@@ -295,9 +282,9 @@ public final class ContenderKey {
     return Op.put(key, value, PutOptions.DEFAULT.withLease(session.leaseId()));
   }
 
-  private void created(@Nullable Throwable unknownOutcome) {
+  private void created(boolean isInDoubt) {
     state = State.PRESENT;
-    isPutInDoubt |= unknownOutcome != null;
+    isPutInDoubt |= isInDoubt;
   }
 
   /** When the keys were created, from the result of {@link #enter}. */
@@ -309,17 +296,6 @@ public final class ContenderKey {
             .mapToLong(KeyValue::createRevision)
             .findFirst()
             .orElseThrow(); // At least one key exists, or the transaction had succeeded.
-  }
-
-  private static boolean isInDoubt(@Nullable Throwable failure) {
-    return failure != null && Retry.unwrap(failure) instanceof IndeterminateException;
-  }
-
-  /** The server may report the end of the lease before the session notices it. */
-  private static boolean isLeaseGone(@Nullable Throwable failure) {
-    return failure != null
-        && Retry.unwrap(failure) instanceof EtcdException refused
-        && refused.error().filter(error -> error == EtcdError.LEASE_NOT_FOUND).isPresent();
   }
 
   /**
@@ -341,28 +317,25 @@ public final class ContenderKey {
       return;
     }
     steps.whenDone(
-        Retry.untilAnswered(client, this::delete, failure -> isSessionOver()),
+        Retry.outcome(client, this::deleteWithNote, failure -> isSessionOver()),
+        outcome -> deleted(outcome, removed));
+    if (isPutInDoubt) {
+      LateDeletion.start(session, this::deleteWithNote);
+    }
+  }
+
+  private void deleted(Outcome<DeleteResult> outcome, CompletableFuture<Boolean> removed) {
+    isDeleteInDoubt |= outcome.doubt() != null;
+    outcome.accept(
         deleted -> gone(removed, deleted.deleted() > 0 || isDeleteInDoubt),
         failure -> {
-          if (isSessionOver() || isClientClosed(failure)) {
+          // When a client is closed, its sessions end, but their state may change a moment later.
+          if (isSessionOver() || Failures.isClientClosed(failure)) {
             steps.deliver(() -> removed.complete(false));
           } else {
             steps.deliver(() -> removed.completeExceptionally(failure));
           }
         });
-    if (isPutInDoubt) {
-      removeLater(LATE_SECONDS_FIRST);
-    }
-  }
-
-  private CompletableFuture<DeleteResult> delete() {
-    return deleteWithNote()
-        .whenComplete(
-            (deleted, failure) -> {
-              if (isInDoubt(failure)) {
-                steps.execute(() -> isDeleteInDoubt = true);
-              }
-            });
   }
 
   private CompletableFuture<DeleteResult> deleteWithNote() {
@@ -376,16 +349,16 @@ public final class ContenderKey {
         .thenApply(deleted -> deleted.delete(0))
         .exceptionallyCompose(
             failure ->
-                Describer.isDenied(failure)
+                Failures.isDenied(failure)
                     ? client.kv().delete(key)
-                    : CompletableFuture.failedFuture(Retry.unwrap(failure)));
+                    : CompletableFuture.failedFuture(Failures.unwrap(failure)));
   }
 
   private void gone(CompletableFuture<Boolean> removed, boolean hasExisted) {
     state = State.REMOVED;
     if (ownsSuffix && !isPutInDoubt && !isDeleteInDoubt) {
       ownsSuffix = false;
-      SessionControl.of(session).returnSuffix(suffix);
+      SessionControl.of(session).suffixes().giveBack(suffix);
     }
     steps.deliver(() -> removed.complete(hasExisted));
   }
@@ -407,31 +380,7 @@ public final class ContenderKey {
             });
   }
 
-  private void removeLater(long seconds) {
-    CompletableFuture<Boolean> pause =
-        Delays.timer(Duration.ofSeconds(seconds), client.callbackExecutor());
-    // Otherwise the timer would keep a closed client in memory.
-    Registration sessionEnd = session.onEnded(last -> pause.complete(false));
-    var unused =
-        pause.thenAcceptAsync(
-            isSessionAlive -> {
-              sessionEnd.close();
-              if (isSessionAlive) {
-                var unusedToo = deleteWithNote(); // After a failure there are further attempts.
-                if (seconds < LATE_SECONDS_LAST) {
-                  removeLater(2 * seconds);
-                }
-              }
-            },
-            client.callbackExecutor());
-  }
-
   private boolean isSessionOver() {
     return session.state().isFinal();
-  }
-
-  /** When a client is closed, its sessions end, but their state may change a moment later. */
-  private static boolean isClientClosed(Throwable failure) {
-    return failure instanceof EtcdException e && e.code() == StatusCode.CANCELLED;
   }
 }

@@ -3,7 +3,7 @@ package io.cornerstone.recipes.internal.contention;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.lease.LeaseState;
-import io.cornerstone.recipes.internal.Delays;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 
@@ -85,6 +85,6 @@ final class Guarantee {
   }
 
   private long now() {
-    return Delays.nanos(session.client().callbackExecutor());
+    return Environment.of(session.client()).nanos();
   }
 }

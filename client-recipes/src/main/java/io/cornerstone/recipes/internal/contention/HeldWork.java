@@ -5,10 +5,10 @@ import static java.util.Objects.requireNonNullElseGet;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
-import io.cornerstone.recipes.internal.Delays;
-import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.Slot;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -16,7 +16,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +41,7 @@ public final class HeldWork {
   private final Hold hold;
   private final Duration margin;
   private final Runnable stop;
-  private final Executor timers;
+  private final Environment environment;
   private final ReentrantLock lock = new ReentrantLock();
   private final Slot lossListener = new Slot();
   private final Slot timer = new Slot();
@@ -62,12 +61,12 @@ public final class HeldWork {
     FINISHED
   }
 
-  private HeldWork(Hold hold, List<WorkGroup> groups, Runnable stop, Executor timers) {
+  private HeldWork(Hold hold, List<WorkGroup> groups, Runnable stop, Environment environment) {
     this.hold = hold;
     this.groups = groups;
     this.margin = marginFor(hold.remaining());
     this.stop = stop;
-    this.timers = timers;
+    this.environment = environment;
   }
 
   /**
@@ -79,16 +78,18 @@ public final class HeldWork {
     return share.compareTo(MARGIN_MAX) < 0 ? share : MARGIN_MAX;
   }
 
-  /** See {@link Hold#call}. */
+  /** See {@link Hold#call}. For a hold of the user, which has no client. */
   public static <T> T call(Hold hold, Callable<? extends T> work) throws Exception {
-    return call(hold, List.of(), work);
+    return call(Environment.around(Runnable::run), hold, List.of(), work);
   }
 
   /** As {@link #call(Hold, Callable)}; the release of each group waits for the work. */
-  public static <T> T call(Hold hold, List<WorkGroup> groups, Callable<? extends T> work)
+  public static <T> T call(
+      Environment environment, Hold hold, List<WorkGroup> groups, Callable<? extends T> work)
       throws Exception {
     Thread caller = Thread.currentThread();
-    HeldWork watchdog = new HeldWork(hold, groups, caller::interrupt, Runnable::run);
+    HeldWork watchdog =
+        new HeldWork(hold, groups, () -> environment.interrupt(caller), environment);
     Deque<HeldWork> nested = requireNonNullElseGet(NESTED.get(), ArrayDeque::new);
     NESTED.set(nested);
     nested.push(watchdog);
@@ -147,13 +148,7 @@ public final class HeldWork {
     throw watchdog.lost(null);
   }
 
-  /** See {@link Hold#callAsync}. */
-  public static <T> CompletableFuture<T> callAsync(
-      Client client, Hold hold, Supplier<? extends CompletableFuture<T>> work) {
-    return callAsync(client, hold, List.of(), work);
-  }
-
-  /** As {@link #callAsync(Client, Hold, Supplier)}; the release of each group waits for it. */
+  /** See {@link Hold#callAsync}. The release of each group waits for the work. */
   public static <T> CompletableFuture<T> callAsync(
       Client client,
       Hold hold,
@@ -166,7 +161,7 @@ public final class HeldWork {
             hold,
             groups,
             () -> client.callbackExecutor().execute(() -> stopped.complete(null)),
-            client.callbackExecutor());
+            Environment.of(client));
     watchdog.start();
     if (watchdog.isStopped()) {
       watchdog.end();
@@ -188,7 +183,7 @@ public final class HeldWork {
               if (!watchdog.end()) {
                 result.completeExceptionally(watchdog.lost(failure));
               } else if (failure != null) {
-                Throwable cause = Retry.unwrap(failure);
+                Throwable cause = Failures.unwrap(failure);
                 result.completeExceptionally(
                     isBeforeNestedWork(cause) ? afterWorkBegan(cause) : cause);
               } else {
@@ -214,15 +209,7 @@ public final class HeldWork {
       stop();
       return;
     }
-    CompletableFuture<Boolean> pause = Delays.timer(slack, timers);
-    var unused =
-        pause.thenAccept(
-            isOver -> {
-              if (isOver) {
-                check();
-              }
-            });
-    timer.put(() -> pause.complete(false));
+    timer.put(environment.timer(slack, this::check));
   }
 
   boolean isCaller() {

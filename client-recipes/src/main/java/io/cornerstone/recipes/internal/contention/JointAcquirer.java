@@ -1,10 +1,10 @@
 package io.cornerstone.recipes.internal.contention;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.SerialExecutor;
-import io.cornerstone.recipes.internal.Steps;
 import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.session.SessionExpiredException;
 import java.time.Duration;
@@ -85,7 +85,7 @@ public final class JointAcquirer implements Contention<Hold> {
    * </pre>
    */
   private final class Request<T> {
-    private final SerialExecutor steps = Steps.withoutHandOff(client);
+    private final SerialExecutor steps = SerialExecutor.withoutHandOff(Environment.of(client));
     private final Function<Hold, T> whenAdmitted;
     private final @Nullable T whenBlocked; // Null for a request that waits.
     private final CompletableFuture<T> result = new CompletableFuture<>();
@@ -101,7 +101,7 @@ public final class JointAcquirer implements Contention<Hold> {
 
     CompletableFuture<T> start() {
       steps.execute(this::open);
-      steps.whenDone(result, value -> cancel(), failure -> cancel());
+      steps.whenDone(result, () -> cancel());
       return result;
     }
 

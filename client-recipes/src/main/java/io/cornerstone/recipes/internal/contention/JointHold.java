@@ -5,6 +5,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Relation;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseOutcome;
@@ -115,7 +116,7 @@ public final class JointHold implements Hold {
 
   @Override
   public <T> T call(Callable<? extends T> work) throws Exception {
-    return HeldWork.call(this, groups(), work);
+    return HeldWork.call(Environment.of(client), this, groups(), work);
   }
 
   private List<WorkGroup> groups() {

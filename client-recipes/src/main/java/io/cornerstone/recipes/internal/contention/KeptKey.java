@@ -4,7 +4,6 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
-import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.PutOptions;
@@ -13,10 +12,12 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.StatusCode;
+import io.cornerstone.recipes.internal.Backoff;
 import io.cornerstone.recipes.internal.Blocking;
 import io.cornerstone.recipes.internal.Describer;
+import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.KeyWatch;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
@@ -58,9 +59,6 @@ public final class KeptKey implements AutoCloseable {
   /** Between two attempts that the cluster refuses. */
   private static final Duration REFUSAL_PAUSE = Duration.ofSeconds(5);
 
-  /** The last pause before a key is deleted again; see {@link ContenderKey}. */
-  private static final long LATE_SECONDS_LAST = 4_096;
-
   private final Client client;
   private final Bytes name;
   private final boolean isPrefix;
@@ -91,7 +89,7 @@ public final class KeptKey implements AutoCloseable {
     this.isPrefix = subject.isPresent();
     this.subject = subject;
     this.value = value;
-    this.serial = new SerialExecutor(client.callbackExecutor());
+    this.serial = new SerialExecutor(Environment.of(client));
   }
 
   /**
@@ -211,15 +209,6 @@ public final class KeptKey implements AutoCloseable {
             : () -> future.completeExceptionally(failure));
   }
 
-  private static boolean isClientClosed(Throwable failure) {
-    return failure instanceof EtcdException e && e.code() == StatusCode.CANCELLED;
-  }
-
-  private static boolean isLeaseGone(Throwable failure) {
-    return failure instanceof EtcdException e
-        && e.error().filter(error -> error == EtcdError.LEASE_NOT_FOUND).isPresent();
-  }
-
   /** The key in one session. */
   private final class Incarnation {
     private final Session session;
@@ -236,9 +225,9 @@ public final class KeptKey implements AutoCloseable {
 
     Incarnation(Session session) {
       this.session = session;
-      this.suffix = isPrefix ? SessionControl.of(session).takeSuffix() : "";
+      this.suffix = isPrefix ? SessionControl.of(session).suffixes().take() : "";
       this.key = name.concat(Bytes.of(suffix));
-      this.note = subject.flatMap(recipe -> Describer.draft(session, recipe, suffix));
+      this.note = subject.flatMap(recipe -> SessionControl.of(session).draftNote(recipe, suffix));
     }
 
     void create() {
@@ -273,7 +262,7 @@ public final class KeptKey implements AutoCloseable {
             }
           },
           failure -> {
-            if (state == State.SENDING && !notes.isEmpty() && Describer.isDenied(failure)) {
+            if (state == State.SENDING && !notes.isEmpty() && Failures.isDenied(failure)) {
               note = Optional.empty();
               create();
             } else if (state == State.SENDING) {
@@ -346,14 +335,14 @@ public final class KeptKey implements AutoCloseable {
     }
 
     private void failed(Throwable failure, int covered) {
-      if (isLeaseGone(failure)) {
+      if (Failures.is(failure, EtcdError.LEASE_NOT_FOUND)) {
         SessionControl.of(session).leaseIsGone();
       }
       if (stopped.isDone()) {
         remove();
         return;
       }
-      if (!session.state().isFinal() && !isClientClosed(failure)) {
+      if (!session.state().isFinal() && !Failures.isClientClosed(failure)) {
         LOG.warn("the cluster refuses key {}: {}; trying again", key, failure.getMessage());
         finishUpdates(covered, failure);
         if (covered > 0) {
@@ -367,7 +356,7 @@ public final class KeptKey implements AutoCloseable {
     private void pause() {
       moveTo(State.WAITING);
       if (!session.state().isFinal()) { // Otherwise the keeper opens another session, or ends.
-        wait = serial.schedule(REFUSAL_PAUSE, this::create);
+        wait = serial.schedule(Backoff.about(REFUSAL_PAUSE, client), this::create);
       }
     }
 
@@ -378,7 +367,9 @@ public final class KeptKey implements AutoCloseable {
         return;
       }
       if (isInDoubt) {
-        removeLater(1);
+        Txn ifOurs =
+            isPrefix ? deletion() : deletion().when(Compare.value(key, Relation.EQUAL, value));
+        LateDeletion.start(session, ifOurs::commit);
       }
       send(
           deletion(),
@@ -386,7 +377,8 @@ public final class KeptKey implements AutoCloseable {
           result -> deleted(),
           failure ->
               finish(
-                  removed, session.state().isFinal() || isClientClosed(failure) ? null : failure));
+                  removed,
+                  session.state().isFinal() || Failures.isClientClosed(failure) ? null : failure));
     }
 
     private Txn deletion() {
@@ -399,26 +391,9 @@ public final class KeptKey implements AutoCloseable {
 
     private void deleted() {
       if (isPrefix && !isInDoubt) {
-        SessionControl.of(session).returnSuffix(suffix);
+        SessionControl.of(session).suffixes().giveBack(suffix);
       }
       finish(removed, null);
-    }
-
-    /** Deletes the key that a delayed request may create, while the session lasts. */
-    private void removeLater(long seconds) {
-      Registration timer =
-          serial.schedule(
-              Duration.ofSeconds(seconds),
-              () -> {
-                wait.close();
-                Txn ifOurs = deletion().when(Compare.value(key, Relation.EQUAL, value));
-                serial.whenDone(
-                    (isPrefix ? deletion() : ifOurs).commit(), result -> {}, failure -> {});
-                if (seconds < LATE_SECONDS_LAST) {
-                  removeLater(2 * seconds);
-                }
-              });
-      wait = session.onEnded(last -> timer.close());
     }
 
     private void send(
@@ -427,18 +402,14 @@ public final class KeptKey implements AutoCloseable {
         Consumer<TxnResult> onResult,
         Consumer<Throwable> onFailure) {
       serial.whenDone(
-          Retry.untilAnswered(
+          Retry.outcome(
               client,
-              () -> txn.commit().whenComplete((result, failure) -> noteDoubt(failure)),
+              txn::commit,
               failure -> shouldAbort.getAsBoolean() || session.state().isFinal()),
-          onResult,
-          onFailure);
-    }
-
-    private void noteDoubt(@Nullable Throwable failure) {
-      if (failure != null && Retry.unwrap(failure) instanceof IndeterminateException) {
-        serial.execute(() -> isInDoubt = true);
-      }
+          outcome -> {
+            isInDoubt |= outcome.doubt() != null;
+            outcome.accept(onResult, onFailure);
+          });
     }
 
     void end() {

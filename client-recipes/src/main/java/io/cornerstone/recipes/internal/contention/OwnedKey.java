@@ -1,40 +1,29 @@
 package io.cornerstone.recipes.internal.contention;
 
+import static java.util.Objects.requireNonNull;
+
 import io.cornerstone.client.Bytes;
-import io.cornerstone.client.Client;
-import io.cornerstone.client.EtcdException;
-import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
-import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
-import io.cornerstone.client.kv.KeyValue;
-import io.cornerstone.client.kv.PutOptions;
+import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.client.txn.Compare;
-import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
-import io.cornerstone.client.txn.Txn;
-import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.Hold;
-import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.internal.Blocking;
-import io.cornerstone.recipes.internal.Delays;
-import io.cornerstone.recipes.internal.KeyWatch;
+import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.Listeners;
 import io.cornerstone.recipes.internal.Meters;
-import io.cornerstone.recipes.internal.Retry;
-import io.cornerstone.recipes.internal.SerialExecutor;
-import io.cornerstone.recipes.internal.Slot;
-import io.cornerstone.recipes.internal.Steps;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -43,16 +32,18 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A hold with one key, which is attached to the lease of a session. The hold lasts while the key
- * keeps its create revision and its lease; the value can change. It also ends when it finds the
- * marker of a {@linkplain ReleaseRequester forced release}, and then deletes its key.
+ * keeps its create revision and its lease; the value can change. After a forced release, it deletes
+ * its key itself.
  *
  * <pre>
- * UNWATCHED   a question of the user, or a short time   WATCHED
- * WATCHED     key deleted or marked, session ended      LOST
- * RELEASING   key deleted                               RELEASED
- *             deletion refused                          REFUSED
- * others but RELEASED   release                         RELEASING
+ * Held                  the LossWatch reports      Lost
+ * Held, Lost, Refused   release                    Releasing
+ * Releasing             key deleted                Released
+ *                       deletion refused           Refused
  * </pre>
+ *
+ * <p>The threads of the user need the outcome of a transition at once, so the state is one atomic
+ * value.
  */
 public class OwnedKey implements Hold {
   private static final Logger LOG = LoggerFactory.getLogger(OwnedKey.class);
@@ -60,43 +51,44 @@ public class OwnedKey implements Hold {
   /** A hold watches its key after this time at the latest. Shorter holds cost no watcher. */
   private static final Duration WATCH_DELAY = Duration.ofMillis(100);
 
-  private final WorkGroup work;
-  private final ContenderKey place;
-  private final Session session;
-  private final long fencingToken;
-  private final Guarantee guarantee;
-  private final Listeners<LossCause> lossListeners;
-  private final CompletableFuture<LossCause> lost = new CompletableFuture<>(); // Has no stages.
-  private final CompletableFuture<LossCause> lossReport = new CompletableFuture<>();
-  private final CompletableFuture<Boolean> deleted = new CompletableFuture<>(); // By a release.
-  private final CompletableFuture<Void> over = new CompletableFuture<>();
-
-  private final SerialExecutor steps;
-
-  /** Completes with the first release, which counts before its step has run. */
-  private final CompletableFuture<Void> releaseBegun = new CompletableFuture<>();
-
-  private final CompletableFuture<Void> workStopped = new CompletableFuture<>();
-
-  private enum State {
-    UNWATCHED,
-    WATCHED,
-    LOST,
-    RELEASING,
-    REFUSED,
-    RELEASED
+  private sealed interface State {
+    /** Null unless the hold was lost before its release began. */
+    @Nullable LossCause loss();
   }
 
-  private volatile State state = State.UNWATCHED; // Only steps write it.
-  private CompletableFuture<ReleaseOutcome> release = new CompletableFuture<>(); // The last one.
+  private record Held() implements State {
+    @Override
+    public @Nullable LossCause loss() {
+      return null;
+    }
+  }
 
-  private CompletableFuture<?> lastWrite = CompletableFuture.completedFuture(null);
-  private long modRevision; // Of the key, as far as it is known. Writes follow one another.
+  private record Lost(LossCause loss) implements State {}
 
-  private final Slot watchTimer = new Slot();
-  private final Slot keyWatch = new Slot();
-  private final Slot sessionEnd = new Slot();
-  private final Slot sessionStates = new Slot();
+  /**
+   * @param outcome for further callers of {@link #release}
+   */
+  private record Releasing(@Nullable LossCause loss, CompletableFuture<ReleaseOutcome> outcome)
+      implements State {}
+
+  private record Refused(@Nullable LossCause loss) implements State {}
+
+  private record Released(@Nullable LossCause loss, ReleaseOutcome outcome) implements State {}
+
+  private final ContenderKey place;
+  private final Session session;
+  private final Environment environment;
+  private final long fencingToken;
+  private final WorkGroup work;
+  private final LossWatch watch;
+  private final Registration watchTimer;
+  private final Meters.HoldEnd meter;
+  private final AtomicReference<State> state = new AtomicReference<>(new Held());
+
+  // These tell users. No decision reads them.
+  private final Listeners<LossCause> lossListeners;
+  private final CompletableFuture<LossCause> lossReport = new CompletableFuture<>();
+  private final CompletableFuture<Void> over = new CompletableFuture<>();
 
   /**
    * @param place the key, which exists
@@ -105,27 +97,15 @@ public class OwnedKey implements Hold {
   public OwnedKey(ContenderKey place, long fencingToken) {
     this.place = place;
     this.session = place.session();
+    this.environment = Environment.of(session.client());
     this.fencingToken = fencingToken;
-    this.modRevision = fencingToken;
-    this.lossListeners = new Listeners<>(session.client().callbackExecutor());
-    this.guarantee = new Guarantee(session);
-    this.steps = Steps.withoutHandOff(session.client());
     this.work = new WorkGroup(session.client());
-    place.subject().ifPresent(subject -> Meters.hold(session, subject, over, lost, deleted));
-    watchSoon(); // Last: the timer uses the fields above, and calls no method of a subclass.
-  }
-
-  private void watchSoon() {
-    Executor callbacks = session.client().callbackExecutor();
-    CompletableFuture<Boolean> delay = Delays.timer(WATCH_DELAY, callbacks);
-    watchTimer.put(() -> delay.complete(false));
-    var unused =
-        delay.thenAccept(
-            isDue -> {
-              if (isDue) {
-                callbacks.execute(this::watchOnce);
-              }
-            });
+    this.lossListeners = new Listeners<>(environment);
+    this.meter =
+        place.subject().map(subject -> Meters.hold(session.client(), subject)).orElse(loss -> {});
+    this.watch = new LossWatch(session, place.key(), fencingToken, this::lose);
+    this.watchTimer =
+        environment.after(WATCH_DELAY, watch::start); // Last: it uses the fields above.
   }
 
   final WorkGroup work() {
@@ -152,22 +132,38 @@ public class OwnedKey implements Hold {
     return session;
   }
 
+  /** Empty unless the hold was lost before its release began. */
+  public final Optional<LossCause> loss() {
+    watch.start();
+    return Optional.ofNullable(state().loss());
+  }
+
+  final boolean hasEnded() {
+    return !(state() instanceof Held) || session.state().isFinal();
+  }
+
+  final boolean isOwnKey(GetResult read) {
+    return watch.isOwnKey(read);
+  }
+
+  private State state() {
+    return requireNonNull(state.get());
+  }
+
   @Override
   public final boolean isHeld() {
-    watchOnce();
-    return !isOver() && session.isAlive() && !guarantee.remaining().isZero();
+    return !remaining().isZero() && session.isAlive();
   }
 
   @Override
   public final Duration remaining() {
-    watchOnce();
-    return isOver() ? Duration.ZERO : guarantee.remaining();
+    watch.start();
+    return state() instanceof Held ? watch.remaining() : Duration.ZERO;
   }
 
   @Override
   public final CompletableFuture<LossCause> lost() {
-    watchOnce();
-    return (lost.isDone() ? lost : lossReport).copy();
+    return loss().map(CompletableFuture::completedFuture).orElseGet(lossReport::copy);
   }
 
   @Override
@@ -178,21 +174,21 @@ public class OwnedKey implements Hold {
   @Override
   public final Registration onLost(Consumer<? super LossCause> listener) {
     Registration added = lossListeners.add(listener);
-    watchOnce();
+    watch.start();
     return added;
   }
 
   @Override
   public final Registration onReleaseRequested(Consumer<? super ReleaseRequest> listener) {
-    Slot following = new Slot();
-    following.put(ReleaseRequests.follow(session.client(), key(), fencingToken, listener));
+    Registration following =
+        ReleaseRequests.follow(session.client(), key(), fencingToken, listener);
     var unused = over().thenRun(following::close);
     return following;
   }
 
   @Override
   public final <T> T call(Callable<? extends T> task) throws Exception {
-    return HeldWork.call(this, List.of(work), task);
+    return HeldWork.call(environment, this, List.of(work), task);
   }
 
   @Override
@@ -212,7 +208,7 @@ public class OwnedKey implements Hold {
    * watch the key.
    */
   public final CompletableFuture<Void> over() {
-    watchOnce();
+    watch.start();
     return over.copy();
   }
 
@@ -223,257 +219,92 @@ public class OwnedKey implements Hold {
     return stopAndDelete();
   }
 
-  /** Not in a step: the work of the calling thread is neither stopped nor awaited. */
-  private CompletableFuture<ReleaseOutcome> stopAndDelete() {
-    if (releaseBegun.complete(null)) {
-      var unused = work.stopOthers().thenRun(() -> workStopped.complete(null));
-    }
-    CompletableFuture<ReleaseOutcome> result = new CompletableFuture<>();
-    steps.execute(
-        () -> {
-          if (state != State.RELEASING && state != State.RELEASED) {
-            deleteKey();
-          }
-          steps.whenDone(
-              release,
-              outcome -> steps.deliver(() -> result.complete(outcome)),
-              refusal -> steps.deliver(() -> result.completeExceptionally(refusal)));
-        });
-    return result;
-  }
-
-  private void deleteKey() {
-    state = State.RELEASING;
-    watchTimer.close();
-    stopWatching();
-    CompletableFuture<ReleaseOutcome> next = new CompletableFuture<>();
-    release = next;
-    steps.whenDone(
-        workStopped.thenCompose(stopped -> place.remove()),
-        existed -> {
-          state = State.RELEASED;
-          deleted.complete(existed);
-          ReleaseOutcome outcome =
-              existed && !lost.isDone() ? ReleaseOutcome.RELEASED : ReleaseOutcome.ALREADY_LOST;
-          steps.deliver(
-              () -> {
-                next.complete(outcome);
-                over.complete(null);
-              });
-        },
-        refusal -> {
-          state = State.REFUSED;
-          endWithSession();
-          steps.deliver(() -> next.completeExceptionally(refusal));
-        });
-  }
-
-  /** The key stays until a later release succeeds, or until the session ends. */
-  private void endWithSession() {
-    Registration end = session.onEnded(last -> over.complete(null));
-    var unused = over.thenRun(end::close);
-  }
-
   @Override
   public final void close() {
     Blocking.awaitRelease(session.client(), release());
   }
 
-  /**
-   * Changes the value of the key while the hold lasts. Completes when the cluster has done so;
-   * fails with {@link HoldLostException} if the hold is over, and with {@link EtcdException} if the
-   * cluster refuses. Writes take effect in the order of the calls.
-   */
-  protected final CompletableFuture<Void> write(Bytes value) {
-    CompletableFuture<Void> written = new CompletableFuture<>();
-    steps.execute(
-        () -> {
-          steps.whenDone(
-              lastWrite, done -> write(value, written), failure -> write(value, written));
-          lastWrite = written;
-        });
-    return written.copy();
+  /** The work of the calling thread is neither stopped nor awaited. */
+  private CompletableFuture<ReleaseOutcome> stopAndDelete() {
+    State before = state();
+    if (before instanceof Released released) {
+      return CompletableFuture.completedFuture(released.outcome());
+    }
+    if (before instanceof Releasing releasing) {
+      return releasing.outcome().copy();
+    }
+    Releasing next = new Releasing(before.loss(), new CompletableFuture<>());
+    if (!state.compareAndSet(before, next)) {
+      return stopAndDelete();
+    }
+    watchTimer.close();
+    watch.close();
+    CompletableFuture<ReleaseOutcome> result = new CompletableFuture<>();
+    var unused =
+        work.stopOthers()
+            .thenCompose(stopped -> place.remove())
+            .whenComplete(
+                (existed, refusal) -> {
+                  if (refusal == null) {
+                    deleted(next, existed, result);
+                  } else {
+                    refused(next, Failures.unwrap(refusal), result);
+                  }
+                });
+    return result;
   }
 
-  private void write(Bytes value, CompletableFuture<Void> written) {
-    // The condition prevents that a delayed duplicate of this request overwrites a later value.
-    Txn put =
-        session
-            .client()
-            .txn()
-            .guardedBy(this)
-            .when(Compare.modRevision(key(), Relation.EQUAL, modRevision))
-            .then(Op.put(key(), value, PutOptions.DEFAULT.withLease(session.leaseId())))
-            .otherwise(Op.get(key()));
-    steps.whenDone(
-        Retry.untilAnswered(session.client(), put::commit, failure -> isOver() || isSessionOver()),
-        result -> {
-          if (result.succeeded()) {
-            modRevision = result.revision();
-            notifyUser(() -> written.complete(null));
-          } else {
-            writeAgain(value, written, result.get(0));
-          }
-        },
-        failure -> {
-          Throwable reported = isOver() || isSessionOver() ? over(failure) : failure;
-          notifyUser(() -> written.completeExceptionally(reported));
-        });
+  private void deleted(
+      Releasing release, boolean existed, CompletableFuture<ReleaseOutcome> result) {
+    ReleaseOutcome outcome =
+        existed && release.loss() == null ? ReleaseOutcome.RELEASED : ReleaseOutcome.ALREADY_LOST;
+    state.set(new Released(release.loss(), outcome));
+    meter.ended(existed ? Optional.empty() : lossDuringRelease());
+    release.outcome().complete(outcome);
+    result.complete(outcome);
+    over.complete(null);
   }
 
-  /** Leaves the thread of the step, which may be one that runs work under this hold. */
-  private void notifyUser(Runnable task) {
-    steps.deliver(() -> session.client().callbackExecutor().execute(task));
+  /** The key stays until a later release succeeds, or until the session ends. */
+  private void refused(
+      Releasing release, Throwable refusal, CompletableFuture<ReleaseOutcome> result) {
+    state.set(new Refused(release.loss()));
+    Registration sessionEnd =
+        session.onEnded(
+            last -> {
+              meter.ended(lossDuringRelease());
+              over.complete(null);
+            });
+    var unused = over.thenRun(sessionEnd::close);
+    release.outcome().completeExceptionally(refusal);
+    result.completeExceptionally(refusal);
   }
 
-  private HoldLostException over(@Nullable Throwable cause) {
-    HoldLostException over = new HoldLostException("the hold is over: " + key());
-    over.initCause(cause);
-    return over;
+  /** In an outage the release begins first, and the session is lost while it is on its way. */
+  private Optional<LossCause> lossDuringRelease() {
+    LeaseState lease = session.state();
+    if (lease instanceof LeaseState.Lost) {
+      return Optional.of(LossCause.SESSION_ENDED);
+    }
+    return lease.isFinal() ? Optional.empty() : Optional.of(LossCause.KEY_DELETED);
   }
 
-  /** The key has changed: by an attempt whose response was lost, or by another client. */
-  private void writeAgain(Bytes value, CompletableFuture<Void> written, GetResult read) {
-    if (!isOurs(read)) {
-      notifyUser(() -> written.completeExceptionally(over(null)));
+  private void lose(LossCause cause, boolean isForced) {
+    if (!(state.getAndUpdate(now -> now instanceof Held ? new Lost(cause) : now) instanceof Held)) {
       return;
     }
-    KeyValue present = read.kvs().get(0);
-    modRevision = present.modRevision();
-    if (present.value().equals(value)) {
-      notifyUser(() -> written.complete(null));
-    } else {
-      write(value, written);
+    meter.ended(Optional.of(cause));
+    // Separate tasks, since each may block.
+    environment.execute(() -> lossListeners.notifyListeners(cause));
+    environment.execute(() -> lossReport.complete(cause));
+    environment.execute(() -> over.complete(null));
+    if (isForced) {
+      LOG.warn("{} was released by force: another process or an operator has asked for it", key());
+      environment.execute(this::giveWay);
     }
   }
 
-  private void watchOnce() {
-    if (state == State.UNWATCHED) {
-      steps.execute(this::beginWatching);
-    }
-  }
-
-  private void beginWatching() {
-    if (state == State.UNWATCHED && !releaseBegun.isDone()) {
-      state = State.WATCHED;
-      sessionEnd.put(session.onEnded(last -> steps.execute(() -> lose(LossCause.SESSION_ENDED))));
-      sessionStates.put(guarantee.follow(() -> steps.execute(this::readKey)));
-      watch(fencingToken + 1);
-    }
-  }
-
-  private void stopWatching() {
-    keyWatch.close();
-    sessionEnd.close();
-    sessionStates.close();
-  }
-
-  private void watch(long from) {
-    if (state != State.WATCHED) {
-      return;
-    }
-    KeyWatch next = new KeyWatch(session.client(), new KeyListener());
-    keyWatch.put(next);
-    next.start(key(), from);
-  }
-
-  private void lose(LossCause cause) {
-    stopWatching();
-    if (state == State.WATCHED && !releaseBegun.isDone()) {
-      lost.complete(cause);
-      state = State.LOST;
-      // Separate tasks, since each may block.
-      notifyUser(() -> lossListeners.notifyListeners(cause));
-      notifyUser(() -> lossReport.complete(cause));
-      notifyUser(() -> over.complete(null));
-    }
-  }
-
-  private final class KeyListener implements KeyWatch.Listener {
-    @Override
-    public void onChange(boolean isDeleted) {
-      steps.execute(isDeleted ? () -> lose(LossCause.KEY_DELETED) : OwnedKey.this::readKey);
-    }
-
-    @Override
-    public void onRefused(EtcdException reason) {
-      steps.execute(() -> lose(LossCause.ACCESS_REFUSED));
-    }
-  }
-
-  private void readKey() {
-    Runnable confirm = guarantee.beforeRead();
-    steps.whenDone(
-        read(key(), GetOptions.DEFAULT),
-        read -> {
-          if (!isOurs(read)) {
-            loseAfterRead(null);
-          } else if (read.kvs().get(0).modRevision() == fencingToken) {
-            confirm.run(); // A forced release would have written the key.
-            watch(read.revision() + 1);
-          } else {
-            readMarker(read.revision(), confirm);
-          }
-        },
-        this::loseAfterRead);
-  }
-
-  /** A user who may not read the marker learns of the deletion only. */
-  private void readMarker(long revision, Runnable confirm) {
-    Runnable goOn =
-        () -> {
-          confirm.run();
-          watch(revision + 1);
-        };
-    steps.whenDone(
-        read(ReleaseRequests.markerKey(key()), GetOptions.DEFAULT.withRevision(revision)),
-        marker -> {
-          if (ReleaseRequests.isMarked(marker, fencingToken)) {
-            acknowledge();
-          } else {
-            goOn.run();
-          }
-        },
-        failure -> {
-          if (isRevisionGone(failure)) {
-            readKey();
-          } else {
-            goOn.run();
-          }
-        });
-  }
-
-  private CompletableFuture<GetResult> read(Bytes key, GetOptions options) {
-    Client client = session.client();
-    return Retry.untilAnswered(
-        client,
-        () -> client.kv().get(KeyRange.single(key), options),
-        failure -> isOver() || isSessionOver());
-  }
-
-  private static boolean isRevisionGone(@Nullable Throwable failure) {
-    return failure instanceof EtcdException refused
-        && refused
-            .error()
-            .filter(error -> error == EtcdError.COMPACTED || error == EtcdError.FUTURE_REV)
-            .isPresent();
-  }
-
-  private void loseAfterRead(@Nullable Throwable failure) {
-    if (isSessionOver()) {
-      lose(LossCause.SESSION_ENDED);
-    } else {
-      lose(failure == null ? LossCause.KEY_DELETED : LossCause.ACCESS_REFUSED);
-    }
-  }
-
-  /** Gives way to a forced release. The key goes last, when the work has stopped. */
-  private void acknowledge() {
-    LOG.warn("{} was released by force: another process or an operator has asked for it", key());
-    lose(LossCause.KEY_DELETED);
-    notifyUser(this::giveWay);
-  }
-
+  /** Acknowledges a forced release. The key goes last, when the work has stopped. */
   private void giveWay() {
     var unused =
         stopAndDelete()
@@ -482,19 +313,5 @@ public class OwnedKey implements Hold {
                   LOG.warn("a forced release cannot be acknowledged: {}", key(), refusal);
                   return ReleaseOutcome.ALREADY_LOST;
                 });
-  }
-
-  private boolean isOver() {
-    return releaseBegun.isDone() || lost.isDone();
-  }
-
-  private boolean isSessionOver() {
-    return session.state().isFinal();
-  }
-
-  private boolean isOurs(GetResult read) {
-    return read.kvs().stream()
-        .anyMatch(
-            kv -> kv.createRevision() == fencingToken && kv.lease().equals(session.leaseId()));
   }
 }

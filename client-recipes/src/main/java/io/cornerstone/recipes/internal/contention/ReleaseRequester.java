@@ -3,7 +3,6 @@ package io.cornerstone.recipes.internal.contention;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
-import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.PutOptions;
@@ -12,8 +11,9 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
-import io.cornerstone.protocol.StatusCode;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.ReleaseRequest;
+import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
@@ -88,12 +88,12 @@ final class ReleaseRequester {
     this.requestKey = ReleaseRequests.requestKey(holder.key());
     this.markerKey = ReleaseRequests.markerKey(holder.key());
     this.attached = PutOptions.DEFAULT.withLease(session.leaseId());
-    this.steps = new SerialExecutor(client.callbackExecutor());
+    this.steps = new SerialExecutor(Environment.of(client));
   }
 
   void start() {
     steps.execute(this::ask);
-    steps.whenDone(result, released -> withdraw(), failure -> withdraw());
+    steps.whenDone(result, () -> withdraw());
   }
 
   private void ask() {
@@ -279,13 +279,9 @@ final class ReleaseRequester {
         Retry.untilAnswered(client, delete::commit, failure -> session.state().isFinal()),
         deleted -> {},
         failure -> {
-          if (!session.state().isFinal() && !isClientClosed(failure)) {
+          if (!session.state().isFinal() && !Failures.isClientClosed(failure)) {
             LOG.warn("a withdrawn release request stays until its session ends: {}", key, failure);
           }
         });
-  }
-
-  private static boolean isClientClosed(Throwable failure) {
-    return failure instanceof EtcdException e && e.code() == StatusCode.CANCELLED;
   }
 }

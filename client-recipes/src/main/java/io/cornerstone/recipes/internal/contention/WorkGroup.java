@@ -2,7 +2,7 @@ package io.cornerstone.recipes.internal.contention;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Client;
-import io.cornerstone.recipes.internal.Delays;
+import io.cornerstone.recipes.internal.Timeouts;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -63,7 +63,7 @@ public final class WorkGroup {
                 others.stream().map(HeldWork::left).toArray(CompletableFuture<?>[]::new))
             .thenApply(done -> true);
     Duration bound = client.config().callTimeout();
-    Delays.limit(hasEnded, false, bound, client.callbackExecutor());
+    Timeouts.complete(client, hasEnded, false, bound);
     return hasEnded.thenAcceptAsync(
         isInTime -> {
           if (!isInTime) {

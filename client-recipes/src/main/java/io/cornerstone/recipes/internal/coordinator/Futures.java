@@ -3,7 +3,7 @@ package io.cornerstone.recipes.internal.coordinator;
 import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.Failures;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -51,7 +51,7 @@ public final class Futures {
   }
 
   static RuntimeException unchecked(Throwable failure) {
-    Throwable cause = Retry.unwrap(failure);
+    Throwable cause = Failures.unwrap(failure);
     if (cause instanceof Error error) {
       throw error;
     }

@@ -7,8 +7,8 @@ import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.election.Election;
 import io.cornerstone.recipes.election.Leadership;
-import io.cornerstone.recipes.internal.Delays;
 import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionExpiredException;
 import java.time.Duration;
@@ -78,7 +78,9 @@ public final class LeaderLoop {
 
   /** Sleeps; throws {@link CancellationException} when the loop is stopped. */
   void sleep(Duration time) throws InterruptedException {
-    scope.await(stoppable(Delays.timer(time, scope.client().callbackExecutor())));
+    CompletableFuture<Boolean> pause = new CompletableFuture<>();
+    Timeouts.complete(scope.client(), pause, true, time);
+    scope.await(stoppable(pause));
     if (isOver()) {
       throw new CancellationException();
     }

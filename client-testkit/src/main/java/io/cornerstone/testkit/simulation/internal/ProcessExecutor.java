@@ -2,12 +2,17 @@ package io.cornerstone.testkit.simulation.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.client.Registration;
+import io.cornerstone.internal.environment.Environment;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Delayed;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
@@ -22,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * also provides the time and the randomness of the process, for code that has only this executor.
  */
 public final class ProcessExecutor extends AbstractExecutorService
-    implements ScheduledExecutorService, RandomGenerator, InstantSource {
+    implements ScheduledExecutorService, RandomGenerator, InstantSource, Environment {
   private final ProcessThreads threads;
   private boolean isShutdown;
   private boolean isStopped; // Runs not even the tasks that are queued.
@@ -122,6 +127,46 @@ public final class ProcessExecutor extends AbstractExecutorService
   @Override
   public Instant instant() {
     return Instant.ofEpochMilli(threads.wallMillis());
+  }
+
+  @Override
+  public long nanos() {
+    return threads.nanos();
+  }
+
+  @Override
+  public InstantSource clock() {
+    return this;
+  }
+
+  @Override
+  public RandomGenerator random() {
+    return this;
+  }
+
+  @Override
+  public Registration timer(Duration delay, Runnable task) {
+    return threads.schedule(TimeUnit.NANOSECONDS.convert(delay), task)::run;
+  }
+
+  @Override
+  public Executor threads(String name) {
+    return task -> threads.blocking().start(threads, name, task);
+  }
+
+  @Override
+  public boolean mayBlock() {
+    return threads.blocking().mayBlock();
+  }
+
+  @Override
+  public boolean await(CompletableFuture<?> future, long timeoutNanos) throws InterruptedException {
+    return threads.blocking().await(threads, future, timeoutNanos);
+  }
+
+  @Override
+  public void interrupt(Thread thread) {
+    threads.blocking().interrupt(thread);
   }
 
   /** A task that runs later, once or periodically. */

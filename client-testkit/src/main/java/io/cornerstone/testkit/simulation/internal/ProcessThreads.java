@@ -26,6 +26,7 @@ public final class ProcessThreads implements Executor {
   private final RandomGenerator random;
   private final SimClock clock;
   private final Guard guard;
+  private final BlockingThreads blocking;
   private final List<Runnable> held = new ArrayList<>(); // Tasks that became due during a pause.
   private long pausedUntil;
   private boolean hasEnded;
@@ -40,12 +41,19 @@ public final class ProcessThreads implements Executor {
   }
 
   /** Creates the threads of a new process. Its clock may be slightly fast or slow. */
-  public ProcessThreads(SimEvents events, RandomGenerator random, Guard guard) {
+  public ProcessThreads(
+      SimEvents events, RandomGenerator random, Guard guard, BlockingThreads blocking) {
+
     final double drift = (random.nextDouble() * 2 - 1) * SimClock.DRIFT_MAX;
     this.events = events;
     this.random = random;
     this.clock = new SimClock(events, 0, 1 + drift);
     this.guard = guard;
+    this.blocking = blocking;
+  }
+
+  BlockingThreads blocking() {
+    return blocking;
   }
 
   RandomGenerator random() {

@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.session;
+package io.cornerstone.recipes.internal;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.lease.LeaseId;
@@ -6,7 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /** The key suffixes of one session: its lease id and a number. Thread-safe. */
-final class Suffixes {
+public final class Suffixes {
   private final LeaseId lease;
   private final long first; // 0 unless the session was resumed.
 
@@ -22,21 +22,22 @@ final class Suffixes {
     this.next = first;
   }
 
-  /** Reuses the suffix that was returned last, so that few different keys exist. */
-  synchronized String take() {
+  /** Reuses the suffix that was returned last: deleted keys slow down reads until a compaction. */
+  public synchronized String take() {
     return free.isEmpty() ? takeUnused() : free.pop();
   }
 
-  synchronized String takeUnused() {
+  public synchronized String takeUnused() {
     return lease.hex() + "-" + next++;
   }
 
-  synchronized void giveBack(String suffix) {
+  /** Call it once no pending request can still change the key. */
+  public synchronized void giveBack(String suffix) {
     free.push(suffix);
   }
 
   /** Whether the previous process of a resumed session has made a suffix. */
-  boolean isInherited(String suffix) {
+  public boolean isInherited(String suffix) {
     int dash = suffix.lastIndexOf('-');
     return first > 0 && (dash <= 0 || Long.parseLong(suffix.substring(dash + 1)) < first);
   }

@@ -1,4 +1,4 @@
-package io.cornerstone.client.internal.retry;
+package io.cornerstone.internal.environment;
 
 import io.github.resilience4j.core.IntervalFunction;
 import java.time.Duration;
@@ -23,15 +23,15 @@ public final class BackoffPolicy {
     this.random = random;
   }
 
-  /** The pause after a number of consecutive failures, at least one. Client loop only. */
+  /**
+   * The pause after a number of consecutive failures, at least one. As thread-safe as the source of
+   * randomness.
+   */
   public long pauseNanos(int failures) {
     return jittered(steadyPauseNanos(failures));
   }
 
-  /**
-   * Adds jitter, so that clients that started together do not act at the same time. Client loop
-   * only.
-   */
+  /** Adds jitter, so that clients that started together do not act at the same time. */
   public long jittered(long nanos) {
     return (long) (nanos * (1 + JITTER * (2 * random.nextDouble() - 1)));
   }

@@ -1,0 +1,70 @@
+package io.cornerstone.internal.environment;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.cornerstone.client.Keyspace;
+import io.cornerstone.client.Registration;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.random.RandomGenerator;
+
+/**
+ * The time, the randomness and the threads of the recipes. The system has one implementation and a
+ * simulation another, and a recipe runs the same code on both.
+ *
+ * <p>The callback executor of a client is its environment. So it also reaches the recipes through
+ * each view and wrapper of that client.
+ */
+public interface Environment extends Executor {
+  /** The environment of a client. */
+  static Environment of(Keyspace client) {
+    return around(client.callbackExecutor());
+  }
+
+  /** The environment that a callback executor is; for a plain executor, that of the system. */
+  static Environment around(Executor callbacks) {
+    if (callbacks instanceof Environment environment) {
+      return environment;
+    }
+    return new SystemEnvironment() {
+      @Override
+      protected void dispatch(Runnable task) {
+        callbacks.execute(task);
+      }
+    };
+  }
+
+  /** Monotonic time, whose differences are meaningful. */
+  long nanos();
+
+  /** The wall clock. */
+  InstantSource clock();
+
+  /** For jitter. Thread-safe. */
+  RandomGenerator random();
+
+  /**
+   * Runs a task after a delay, unless the result is closed before. All timers share a thread, so
+   * the task must be short. It runs even while all callbacks block.
+   */
+  Registration timer(Duration delay, Runnable task);
+
+  /** As {@link #timer}, but runs the task as a callback. */
+  @CanIgnoreReturnValue
+  default Registration after(Duration delay, Runnable task) {
+    return timer(delay, () -> execute(task));
+  }
+
+  /** Runs each task at once on a daemon thread, where it may block. Needs no shutdown. */
+  Executor threads(String name);
+
+  /** Whether the calling thread may wait for a response. A callback may not. */
+  boolean mayBlock();
+
+  /** Blocks until a future has completed in any way, and returns whether it has in time. */
+  boolean await(CompletableFuture<?> future, long timeoutNanos) throws InterruptedException;
+
+  /** Interrupts a thread, which ends its {@link #await}. */
+  void interrupt(Thread thread);
+}

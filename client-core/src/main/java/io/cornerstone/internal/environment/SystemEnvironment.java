@@ -1,0 +1,110 @@
+package io.cornerstone.internal.environment;
+
+import io.cornerstone.client.Registration;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.random.RandomGenerator;
+
+/** The environment with the clocks and the threads of the JVM. */
+public abstract class SystemEnvironment implements Environment {
+  private static final long IDLE_SECONDS = 1;
+
+  /** The user may supply the callback executor, so a callback is not known by its thread. */
+  private static final ThreadLocal<Boolean> IS_IN_CALLBACK = ThreadLocal.withInitial(() -> false);
+
+  /** Passes a task to the callback executor. */
+  protected abstract void dispatch(Runnable task);
+
+  @Override
+  public final void execute(Runnable task) {
+    dispatch(() -> runAsCallback(task));
+  }
+
+  private static void runAsCallback(Runnable task) {
+    Boolean before = IS_IN_CALLBACK.get();
+    IS_IN_CALLBACK.set(true);
+    try {
+      task.run();
+    } finally {
+      IS_IN_CALLBACK.set(before);
+    }
+  }
+
+  @Override
+  public final long nanos() {
+    return System.nanoTime();
+  }
+
+  @Override
+  public final InstantSource clock() {
+    return InstantSource.system();
+  }
+
+  @Override
+  public final RandomGenerator random() {
+    return () -> ThreadLocalRandom.current().nextLong();
+  }
+
+  @Override
+  public final Registration timer(Duration delay, Runnable task) {
+    CompletableFuture<Boolean> due = new CompletableFuture<>();
+    var unused =
+        due.thenAccept(
+            isDue -> {
+              if (isDue) {
+                task.run();
+              }
+            });
+    var unusedToo =
+        due.completeOnTimeout(true, TimeUnit.NANOSECONDS.convert(delay), TimeUnit.NANOSECONDS);
+    return () -> due.complete(false);
+  }
+
+  /** The threads get the context class loader of the caller, whichever thread starts them. */
+  @Override
+  public final Executor threads(String name) {
+    ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    ThreadFactory factory =
+        task -> {
+          Thread thread = new Thread(task, name);
+          thread.setDaemon(true);
+          thread.setContextClassLoader(loader);
+          return thread;
+        };
+    return new ThreadPoolExecutor(
+        0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), factory);
+  }
+
+  @Override
+  public final boolean mayBlock() {
+    return !IS_IN_CALLBACK.get();
+  }
+
+  @Override
+  public final boolean await(CompletableFuture<?> future, long timeoutNanos)
+      throws InterruptedException {
+    try {
+      future.get(timeoutNanos, TimeUnit.NANOSECONDS);
+      return true;
+    } catch (ExecutionException | CancellationException e) {
+      return true;
+    } catch (TimeoutException e) {
+      return false;
+    }
+  }
+
+  @Override
+  public final void interrupt(Thread thread) {
+    thread.interrupt();
+  }
+}
