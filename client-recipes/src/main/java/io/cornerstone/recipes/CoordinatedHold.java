@@ -65,7 +65,8 @@ public final class CoordinatedHold implements Hold {
    * Runs operations in one transaction, if the cluster still has this hold.
    *
    * @throws HoldLostException if the hold has ended; nothing was written
-   * @throws IndeterminateException if it is unknown whether the transaction ran
+   * @throws io.cornerstone.client.IndeterminateException if it is unknown whether the transaction
+   *     ran
    */
   @CanIgnoreReturnValue
   public TxnResult write(Op... ops) throws InterruptedException {

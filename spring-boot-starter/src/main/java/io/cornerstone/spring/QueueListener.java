@@ -9,7 +9,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Passes the items of a {@linkplain Coordinator#queue queue} to a method of a singleton bean.
+ * Passes the items of a {@linkplain io.cornerstone.recipes.Coordinator#queue queue} to a method of
+ * a singleton bean.
  *
  * <pre>{@code
  * @QueueListener("mails")

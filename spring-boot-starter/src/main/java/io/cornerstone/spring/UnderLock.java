@@ -11,7 +11,8 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 
 /**
- * Runs a method of a bean under a {@linkplain Coordinator#lock lock} of the cluster.
+ * Runs a method of a bean under a {@linkplain io.cornerstone.recipes.Coordinator#lock lock} of the
+ * cluster.
  *
  * <pre>{@code
  * @UnderLock("accounts/#{#account}")
