@@ -26,10 +26,22 @@ public interface Peer extends AutoCloseable {
 
   Optional<Held> tryAcquire(Kind kind, String name);
 
+  /** Holds a mutex until a release is requested, and returns the reason of the request. */
+  CompletableFuture<String> holdUntilAsked(String name);
+
+  /** Returns whether the holder has released by itself. */
+  boolean requestRelease(String name, String reason);
+
   long leaderToken(String name);
 
   /** Puts an item into a queue that delivers it at most twice. */
   void put(String queue, String payload, int priority, Duration delay);
+
+  /** Puts an item with a deduplication key, and returns its id. Not in 0.1.0. */
+  String putOnce(String queue, String payload, String key);
+
+  /** Not in 0.1.0. */
+  boolean cancel(String queue, String itemId);
 
   CompletableFuture<Item> take(String queue);
 
@@ -42,6 +54,9 @@ public interface Peer extends AutoCloseable {
   CompletableFuture<Long> add(String counter, long delta);
 
   long count(String counter);
+
+  /** Adds to a sharded counter, and returns its sum. Not in 0.1.0. */
+  long addSharded(String counter, long delta);
 
   void register(String service, String instance);
 

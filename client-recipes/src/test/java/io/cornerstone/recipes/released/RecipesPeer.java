@@ -19,6 +19,7 @@ import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionKeeper;
 import io.cornerstone.recipes.sync.Counter;
+import io.cornerstone.recipes.sync.ShardedCounter;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -33,7 +34,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Runs on both versions of the recipes, so it may use only the API of the release. */
+/**
+ * Runs on both versions of the recipes, so it may use only the API of 0.1.0, except in the methods
+ * that {@link Peer} marks.
+ */
 public final class RecipesPeer implements Peer {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final Duration TTL = Duration.ofMinutes(5);
@@ -108,6 +112,19 @@ public final class RecipesPeer implements Peer {
   }
 
   @Override
+  public CompletableFuture<String> holdUntilAsked(String name) {
+    Hold hold = get(new Mutex(session, name).acquire());
+    CompletableFuture<String> reason = new CompletableFuture<>();
+    hold.onReleaseRequested(request -> reason.complete(request.reason()));
+    return reason.thenCompose(text -> hold.release().thenApply(outcome -> text));
+  }
+
+  @Override
+  public boolean requestRelease(String name, String reason) {
+    return get(new Mutex(session, name).requestRelease(reason, TTL));
+  }
+
+  @Override
   public long leaderToken(String name) {
     return get(new Election(client, name).leader()).orElseThrow().fencingToken();
   }
@@ -120,6 +137,16 @@ public final class RecipesPeer implements Peer {
   @Override
   public void put(String queue, String payload, int priority, Duration delay) {
     get(queue(queue).put(payload, ItemOptions.DEFAULT.withPriority(priority).withDelay(delay)));
+  }
+
+  @Override
+  public String putOnce(String queue, String payload, String key) {
+    return get(queue(queue).submit(payload, ItemOptions.DEFAULT.withDeduplicationKey(key)));
+  }
+
+  @Override
+  public boolean cancel(String queue, String itemId) {
+    return get(queue(queue).cancel(itemId));
   }
 
   @Override
@@ -161,6 +188,13 @@ public final class RecipesPeer implements Peer {
   @Override
   public long count(String counter) {
     return get(counter(counter).get());
+  }
+
+  @Override
+  public long addSharded(String counter, long delta) {
+    ShardedCounter sharded = new ShardedCounter(client, counter, 4);
+    get(sharded.add(delta));
+    return get(sharded.get());
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.cornerstone.recipes.released;
 
 import static io.cornerstone.recipes.released.RecipesPeer.get;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cornerstone.client.Client;
@@ -35,8 +36,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The recipes of the release share their names with those of this tree. Runs with {@code
- * -Dcornerstone.released=DIR}, a built source tree of the release.
+ * The recipes of a release share their names with those of this tree. Runs with {@code
+ * -Dcornerstone.released=DIR}, a built source tree of the release whose name is the version.
  */
 @WithCluster
 @EnabledIfSystemProperty(named = "cornerstone.released", matches = ".+")
@@ -50,8 +51,7 @@ class ReleasedRecipesIT {
   @BeforeAll
   static void load() throws Exception {
     // Stays open: the threads of a closed client can still load classes.
-    URLClassLoader loader =
-        RecipesPeer.loaderOf(Path.of(System.getProperty("cornerstone.released")));
+    URLClassLoader loader = RecipesPeer.loaderOf(tree());
     releasedType = loader.loadClass(RecipesPeer.class.getName()).asSubclass(Peer.class);
     assertThat(loader.loadClass(Semaphore.class.getName())).isNotSameAs(Semaphore.class);
   }
@@ -156,6 +156,39 @@ class ReleasedRecipesIT {
     assertThat(reader.counts(queue)).containsExactly(0L, 0L, 1L, 0L);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aHolderGetsTheRequestToRelease(boolean isHeldByRelease) {
+    String name = "asked-" + isHeldByRelease;
+    CompletableFuture<String> reason = (isHeldByRelease ? released : current).holdUntilAsked(name);
+
+    assertThat((isHeldByRelease ? current : released).requestRelease(name, "repair")).isTrue();
+    assertThat(get(reason)).isEqualTo("repair");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void deduplicationKeysAndIdsAreShared(boolean isWrittenByRelease) {
+    assumeFalse(tree().endsWith("0.1.0"), "0.1.0 has no deduplication keys");
+    Peer first = isWrittenByRelease ? released : current;
+    Peer second = isWrittenByRelease ? current : released;
+    String queue = "once-" + isWrittenByRelease;
+    String id = first.putOnce(queue, "original", "key");
+
+    assertThat(second.putOnce(queue, "duplicate", "key")).isEqualTo(id);
+    assertThat(second.cancel(queue, id)).isTrue();
+    assertThat(first.putOnce(queue, "successor", "key")).isNotEqualTo(id);
+    assertThat(handle(second, queue)).isEqualTo("successor 1");
+  }
+
+  @Test
+  void shardsOfBothVersionsAddUp() {
+    assumeFalse(tree().endsWith("0.1.0"), "0.1.0 has no sharded counter");
+    for (int i = 1; i <= 10; i++) {
+      assertThat((i % 2 == 0 ? released : current).addSharded("sharded", 3)).isEqualTo(3L * i);
+    }
+  }
+
   @Test
   void bothVersionsWorkOnOneQueue() {
     int each = 20;
@@ -202,7 +235,11 @@ class ReleasedRecipesIT {
     assertThat(released.instances("service")).containsExactlyInAnyOrder("old:1", "new:1");
   }
 
-  /** The release needs the leases of keys that it reads without values. etcd 3.7 omits them. */
+  private static Path tree() {
+    return Path.of(System.getProperty("cornerstone.released"));
+  }
+
+  /** 0.1.0 needs the leases of keys that it reads without values. etcd 3.7 omits them. */
   private void assumeThatTheReleaseExcludesItself() {
     Held first = get(released.acquire(Kind.MUTEX, "itself"));
     boolean isExclusive = released.tryAcquire(Kind.MUTEX, "itself").isEmpty();

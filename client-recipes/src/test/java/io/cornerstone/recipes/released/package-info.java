@@ -1,4 +1,4 @@
-/** Tests of the recipes beside those of the last release. */
+/** Tests of the recipes beside those of a release. */
 @NullMarked
 package io.cornerstone.recipes.released;
 

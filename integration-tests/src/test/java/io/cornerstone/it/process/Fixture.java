@@ -25,13 +25,11 @@ import java.util.zip.ZipOutputStream;
 /**
  * The content of the archives in {@code src/test/resources/fixtures}: keys with a history, a lease,
  * users and v2 keys. Each has the data directories {@code stopped} and {@code killed}, and {@code
- * snapshot.db}. {@code tools/fixtures/make} writes them again.
+ * snapshot.db}. The archive of a release has its version as its name, and from 0.2.0 on also an
+ * {@link InstanceFixture}. {@code tools/fixtures/make} writes it.
  */
 final class Fixture {
-  /** Written by release 7ecb28c2. */
-  static final String RELEASED = "7ecb28c2.zip";
-
-  /** The same content after a {@link LaterMember} has raised the version. */
+  /** The content of 0.1.0 after a {@link LaterMember} has raised the version. */
   static final String RAISED = "raised.zip";
 
   private static final String ROOT = "root:secret";

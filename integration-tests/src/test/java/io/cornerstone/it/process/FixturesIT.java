@@ -3,6 +3,7 @@ package io.cornerstone.it.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.cli.v2.V2Api;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.backup.Import;
@@ -12,14 +13,15 @@ import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.env.Disk;
 import io.cornerstone.server.env.FileDisk;
 import io.cornerstone.server.version.Program;
-import io.cornerstone.testkit.cluster.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Opens the {@link Fixture fixtures} that are checked in. */
@@ -33,12 +35,19 @@ class FixturesIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"stopped", "killed", "snapshot.db"})
-  void opensWhatTheReleaseWrote(String name) throws IOException, InterruptedException {
-    Path data = dataDir(Fixture.RELEASED, name, Program.CURRENT);
-    try (ServerProcess server =
-        ServerProcess.start(Target.checkoutJar(), "--enable-v2", "--data-dir=" + data)) {
-      String url = server.clientUrl().toString();
+  @CsvSource({
+    "0.1.0, stopped",
+    "0.1.0, killed",
+    "0.1.0, snapshot.db",
+    "0.2.0, stopped",
+    "0.2.0, killed",
+    "0.2.0, snapshot.db"
+  })
+  void opensWhatAReleaseWrote(String version, String name) throws Exception {
+    Path data = dataDir(version + ".zip", name, Program.CURRENT);
+    try (EmbeddedServer server = V2Api.start(ServerConfig.singleMember(data))) {
+      server.ready().get(1, TimeUnit.MINUTES);
+      String url = server.clientUrls().get(0).toString();
       Fixture.assertServed(url);
       Fixture.assertV2Served(url);
       assertThat(Fixture.asRoot(url, "get", "last"))

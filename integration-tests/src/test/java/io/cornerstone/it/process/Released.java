@@ -8,7 +8,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** The program of release 7ecb28c2. {@code -Dcornerstone.released} names its built tree. */
+/**
+ * The program of a release. {@code -Dcornerstone.released} names the tree that {@code
+ * tools/released/test} has built, whose name is the version.
+ */
 final class Released {
   private static final String PROPERTY = "cornerstone.released";
 
@@ -16,14 +19,31 @@ final class Released {
 
   /** Returns the program, or skips the test. */
   static ServerBinary orSkip() {
-    String tree = System.getProperty(PROPERTY, "");
-    assumeTrue(!tree.isEmpty(), "-D" + PROPERTY + " is not set");
-    return ServerBinary.ofCheckout(Path.of(tree).toAbsolutePath());
+    return ServerBinary.ofCheckout(tree());
+  }
+
+  static Path jar() {
+    return tree().resolve("cli/target/cornerstone-server.jar");
+  }
+
+  static String version() {
+    return tree().getFileName().toString();
+  }
+
+  /** Whether it is 0.1.0, which knows neither versions of the cluster nor instances. */
+  static boolean isFirst() {
+    return version().equals("0.1.0");
   }
 
   /** Runs the program until it exits. */
   static CommandResult run(String... arguments) {
     return RunningCommand.run(
         orSkip().with(List.of(arguments)), Map.of(), "", Duration.ofMinutes(1));
+  }
+
+  private static Path tree() {
+    String tree = System.getProperty(PROPERTY, "");
+    assumeTrue(!tree.isEmpty(), "-D" + PROPERTY + " is not set");
+    return Path.of(tree).toAbsolutePath().normalize();
   }
 }

@@ -4,16 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.testkit.cluster.ServerProcess;
+import io.cornerstone.testkit.cluster.TestPorts;
+import java.io.File;
 import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Writes the {@link Fixture fixtures}; {@code -Dcornerstone.fixtures=DIR} keeps them. */
+/** Writes the {@link Fixture fixtures} of a release into {@code -Dcornerstone.fixtures=DIR}. */
+@EnabledIfSystemProperty(named = "cornerstone.fixtures", matches = ".+")
 class ReleasedFixturesIT {
   @Test
-  void theReleaseWritesSmallFixtures(@TempDir Path dir) throws IOException, InterruptedException {
+  void theReleaseWritesSmallFixtures(@TempDir Path dir) throws Exception {
     Path released = dir.resolve("released");
     try (ServerProcess server =
         ServerProcess.start(Released.orSkip(), "--enable-v2", "--bcrypt-cost=4")) {
@@ -28,15 +37,36 @@ class ReleasedFixturesIT {
       assertThat(server.stop()).isZero();
       Fixture.copy(server.dataDir(), released.resolve("stopped"));
     }
-    Path raised = dir.resolve("raised");
-    Fixture.copy(released.resolve("stopped"), raised.resolve("stopped"));
-    raise(raised);
+    if (Released.isFirst()) {
+      Path raised = dir.resolve("raised");
+      Fixture.copy(released.resolve("stopped"), raised.resolve("stopped"));
+      raise(raised);
+      pack(raised, Fixture.RAISED);
+    } else {
+      writeInstance(released.resolve("instance"));
+    }
+    pack(released, Released.version() + ".zip");
+  }
 
-    Path target = Path.of(System.getProperty("cornerstone.fixtures", dir.toString()));
-    Fixture.pack(released, target.resolve(Fixture.RELEASED));
-    Fixture.pack(raised, target.resolve(Fixture.RAISED));
-    assertThat(Files.size(target.resolve(Fixture.RELEASED))).isLessThan(20_000);
-    assertThat(Files.size(target.resolve(Fixture.RAISED))).isLessThan(20_000);
+  private static void pack(Path directory, String name) throws IOException {
+    Path archive = Path.of(System.getProperty("cornerstone.fixtures"), name);
+    Fixture.pack(directory, archive);
+    assertThat(Files.size(archive)).isLessThan(50_000);
+  }
+
+  private static void writeInstance(Path dataDir) throws URISyntaxException {
+    URI tests = InstanceFixture.class.getProtectionDomain().getCodeSource().getLocation().toURI();
+    List<String> command =
+        List.of(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-cp",
+            Released.jar() + File.pathSeparator + Path.of(tests),
+            InstanceFixture.class.getName(),
+            dataDir.toString(),
+            TestPorts.some(1).get(0).toString());
+    CommandResult result =
+        RunningCommand.run(command, Map.of("HOSTNAME", "host-a"), "", Duration.ofMinutes(2));
+    assertThat(result.exitCode()).as(result.both()).isZero();
   }
 
   private static void raise(Path raised) throws IOException {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The release beside a {@link LaterMember}, before and after the version is raised. */
 class ReleasedRefusalIT {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
-  private static final String NEWER = "a newer format";
+  private static final String TOO_OLD = "has version 99, but this program supports only version 1";
   private static final String PEER_URL = "--listen-peer-urls=";
 
   private final ServerBinary released = Released.orSkip();
@@ -28,16 +28,17 @@ class ReleasedRefusalIT {
   @Test
   void refusesRaisedFilesAndLeavesThemUsable(@TempDir Path dir) throws IOException {
     Fixture.unpack(Fixture.RAISED, dir);
+    String refusal = Released.isFirst() ? "a newer format" : TOO_OLD;
     for (String name : List.of("stopped", "killed")) {
       assertThatThrownBy(() -> ServerProcess.start(released, "--data-dir=" + dir.resolve(name)))
-          .hasMessageContainingAll("exited with code 1", NEWER);
+          .hasMessageContainingAll("exited with code 1", refusal);
     }
     assertThat(Released.run("utl", "defrag", "--data-dir=" + dir.resolve("stopped")).err())
-        .contains(NEWER);
+        .contains(refusal);
     Path restored = dir.resolve("restored");
     CommandResult restore =
         Released.run("snapshot", "restore", dir + "/snapshot.db", "--data-dir=" + restored);
-    assertThat(restore.err()).contains("cannot be used");
+    assertThat(restore.err()).contains(Released.isFirst() ? "cannot be used" : TOO_OLD);
     assertThat(restored).doesNotExist();
     try (LaterMember later = LaterMember.start(ServerConfig.singleMember(dir.resolve("killed")))) {
       Fixture.assertServed(later.url());
@@ -81,7 +82,9 @@ class ReleasedRefusalIT {
                         (name, url) ->
                             succeeds(
                                 ctl, "member", "add", name, "--learner", "--peer-urls=" + url)))
-            .hasMessageContainingAll("exited with code 1", "FAILED_PRECONDITION");
+            .hasMessageContainingAll(
+                "exited with code 1",
+                Released.isFirst() ? "FAILED_PRECONDITION" : "the cluster has version 99");
         succeeds(ctl, "put", "a", "3");
       }
     }
