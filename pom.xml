@@ -48,6 +48,9 @@
     <!-- Each TLS context puts its key into a key store in memory; encrypting it there takes longer than the handshakes. -->
     <test.jvm>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -Dorg.slf4j.simpleLogger.showDateTime=true -Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS</test.jvm>
 
+    <!-- The packages that the jars of Javadoc leave out. -->
+    <javadoc.hidden>*.internal:*.internal.*:io.cornerstone.server.*</javadoc.hidden>
+
     <!-- Libraries -->
     <grpc.version>1.83.1</grpc.version>
     <protobuf.version>3.25.9</protobuf.version>
@@ -633,7 +636,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- mvn -Prelease -DskipTests package: adds the jars of sources and of Javadoc. -->
+    <!-- Adds the jars of sources and of Javadoc, for tools/release/build. -->
     <profile>
       <id>release</id>
       <build>
@@ -647,14 +650,19 @@
             <artifactId>maven-javadoc-plugin</artifactId>
             <version>${maven-javadoc-plugin.version}</version>
             <configuration>
-              <!-- Generated messages have comments that are no Javadoc. -->
               <!-- On the class path: the module descriptor is only part of the finished jar. -->
               <legacyMode>true</legacyMode>
-              <excludePackageNames>*.internal:*.internal.*:io.cornerstone.server.*</excludePackageNames>
+              <excludePackageNames>${javadoc.hidden}</excludePackageNames>
               <doclint>all,-missing</doclint>
+              <!-- Generated messages have comments that are no Javadoc. -->
               <additionalOptions>
                 <additionalOption>-Xdoclint/package:-io.cornerstone.protocol</additionalOption>
               </additionalOptions>
+              <!-- The project's URL serves no Javadoc that the modules could link to. -->
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <additionalJOptions>
+                <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+              </additionalJOptions>
               <notimestamp>true</notimestamp>
               <quiet>true</quiet>
             </configuration>

@@ -25,6 +25,8 @@
     <h2.version>2.3.232</h2.version>
     <awaitility.version>4.2.2</awaitility.version>
     <test.forks>1</test.forks>
+    <!-- The javadoc of JDK 17 crashes on an annotation that names a record of a hidden package. -->
+    <javadoc.hidden>io.cornerstone.spring.internal.testing</javadoc.hidden>
   </properties>
 
   <dependencies>
