@@ -1,6 +1,7 @@
 /** Locks, elections, discovery and other recipes on the client. */
 module io.cornerstone.recipes {
   requires transitive io.cornerstone.client;
+  requires com.google.common;
   requires org.slf4j;
   requires static com.google.errorprone.annotations;
   requires static com.google.gson;

@@ -2,11 +2,11 @@ package io.cornerstone.recipes;
 
 import static java.util.Objects.requireNonNull;
 
-import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
-import io.cornerstone.recipes.internal.Timeouts;
-import io.cornerstone.recipes.internal.coordinator.Deadline;
-import io.cornerstone.recipes.internal.coordinator.Entrance;
+import io.cornerstone.recipes.internal.coordinator.Acquisition;
+import io.cornerstone.recipes.internal.coordinator.ClusterLock;
+import io.cornerstone.recipes.internal.coordinator.Context;
+import io.cornerstone.recipes.internal.thread.BlockingLock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
@@ -21,18 +21,24 @@ import org.jspecify.annotations.Nullable;
  * InterruptedException} even if the work returns. The hold is released however the work ends.
  */
 public class CoordinatedAccess {
-  private final Client client;
-  private final Entrance entrance;
+  private final Context context;
+  private final ClusterLock cluster;
+  private final BlockingLock<Acquisition> lock;
 
-  CoordinatedAccess(Client client, Entrance entrance) {
-    this.client = client;
-    this.entrance = entrance;
+  /**
+   * @param lock {@code cluster} itself, or a reentrant lock on it
+   */
+  CoordinatedAccess(Context context, ClusterLock cluster, BlockingLock<Acquisition> lock) {
+    this.context = context;
+    this.cluster = cluster;
+    this.lock = lock;
   }
 
   /**
    * Runs work under the lock or the permits.
    *
-   * @param timeout how long to wait for them; positive. It does not limit the work.
+   * @param timeout how long to wait for them; positive. It does not limit the work. A timeout below
+   *     a second is extended, up to a second, until the cluster has answered once.
    * @throws TimeoutException if they were not acquired; the message names a holder
    */
   public final <E extends Exception> void run(Duration timeout, CoordinatedHold.Work<E> work)
@@ -46,7 +52,13 @@ public class CoordinatedAccess {
       Duration timeout, CoordinatedHold.Computation<T, E> work)
       throws E, InterruptedException, TimeoutException {
     requireNonNull(work, "work");
-    return perform(entrance.enter(Deadline.after(Timeouts.requirePositive(timeout))), work);
+    Acquisition acquisition;
+    try {
+      acquisition = lock.acquire(context.deadline(timeout));
+    } catch (TimeoutException e) {
+      throw cluster.late(timeout, lock.localHolder());
+    }
+    return perform(acquisition, work);
   }
 
   /**
@@ -57,20 +69,28 @@ public class CoordinatedAccess {
   public final <E extends Exception> boolean runIfFree(CoordinatedHold.Work<E> work)
       throws E, InterruptedException, TimeoutException {
     requireNonNull(work, "work");
-    Optional<Entrance.Entry> entry = entrance.tryEnter();
-    return entry.isPresent() && perform(entry.get(), returningTrue(work));
+    Optional<Acquisition> acquisition;
+    try {
+      acquisition = lock.tryAcquire();
+    } catch (TimeoutException e) {
+      throw cluster.late(context.client().config().callTimeout(), Optional.empty());
+    }
+    return acquisition.isPresent() && perform(acquisition.get(), returningTrue(work));
   }
 
   private <T extends @Nullable Object, E extends Exception> T perform(
-      Entrance.Entry entry, CoordinatedHold.Computation<T, E> work) throws E, InterruptedException {
-    Registration release = entry.release();
+      Acquisition acquisition, CoordinatedHold.Computation<T, E> work)
+      throws E, InterruptedException {
+    Registration release = () -> lock.release(acquisition);
     T result;
     try (release) {
-      result = new CoordinatedHold(client, entry.hold()).perform(work);
+      result = new CoordinatedHold(context.client(), acquisition.hold()).perform(work);
     } finally {
-      entry.activity().clearInterrupt();
+      acquisition.activity().clearInterrupt();
     }
-    entry.activity().requireUninterrupted();
+    if (acquisition.activity().wasInterrupted()) {
+      throw new InterruptedException("the coordinator has stopped the work");
+    }
     return result;
   }
 

@@ -1,40 +1,72 @@
 package io.cornerstone.recipes;
 
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.Registration;
+import io.cornerstone.recipes.internal.Deadline;
+import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.internal.Timeouts;
-import io.cornerstone.recipes.internal.coordinator.Deadline;
-import io.cornerstone.recipes.internal.coordinator.Futures;
-import io.cornerstone.recipes.internal.coordinator.Scope;
+import io.cornerstone.recipes.internal.coordinator.Context;
+import io.cornerstone.recipes.internal.coordinator.NameUse;
 import io.cornerstone.recipes.sync.Barrier;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 /** A {@link Barrier} of a {@link Coordinator}. It stays raised when this process ends. */
 public final class CoordinatedBarrier {
-  private final Scope scope;
+  private final Context context;
   private final String name;
   private final Barrier barrier;
 
-  CoordinatedBarrier(Scope scope, String name) {
-    this.scope = scope;
+  CoordinatedBarrier(Context context, String name) {
+    this.context = context;
     this.name = name;
-    this.barrier = new Barrier(scope.client(), name);
+    this.barrier = new Barrier(context.client(), name);
   }
 
   /** Raises the barrier. Idempotent. */
   public void raise() throws InterruptedException {
-    Futures.get(barrier.raise());
+    change(barrier::raise);
   }
 
   /** Lowers the barrier. Idempotent. */
   public void lower() throws InterruptedException {
-    Futures.get(barrier.lower());
+    change(barrier::lower);
   }
 
-  /** Waits until the barrier is not raised, also across outages. The timeout must be positive. */
+  private void change(Supplier<CompletableFuture<Void>> request) throws InterruptedException {
+    Registration claim = context.names().claim(name, NameUse.BARRIER);
+    try (claim) {
+      context.get(request.get());
+    }
+  }
+
+  /**
+   * Waits until the barrier is not raised, also across outages. The timeout must be positive; below
+   * a second, it is extended until the cluster has answered once.
+   */
   public void await(Duration timeout) throws InterruptedException, TimeoutException {
-    Deadline deadline = Deadline.after(Timeouts.requirePositive(timeout));
+    Deadline deadline = context.deadline(timeout);
+    CompletableFuture<Void> seenRaised = new CompletableFuture<>();
+    CompletableFuture<Void> lowered =
+        RangeFollower.await(
+            context.client(),
+            KeyRange.single(name),
+            keys -> {
+              if (!keys.isEmpty()) {
+                seenRaised.complete(null);
+              }
+              return keys.isEmpty();
+            });
+    Timeouts.limitWait(
+        context.client(),
+        lowered,
+        timeout,
+        seenRaised,
+        () -> lowered.completeExceptionally(new TimeoutException()));
     try {
-      scope.await(barrier.await(), deadline);
+      context.waits().await(lowered, deadline.withAttempt());
     } catch (TimeoutException e) {
       throw new TimeoutException("barrier " + name + " was not lowered within " + timeout);
     }

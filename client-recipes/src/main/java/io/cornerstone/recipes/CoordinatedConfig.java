@@ -1,35 +1,59 @@
 package io.cornerstone.recipes;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Registration;
+import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.config.LiveConfig;
-import io.cornerstone.recipes.internal.coordinator.Scope;
-import java.util.concurrent.atomic.AtomicBoolean;
+import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.coordinator.Context;
+import io.cornerstone.recipes.internal.coordinator.Follower;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A {@link LiveConfig} of a {@link Coordinator}, with a default value.
+ * A {@link LiveConfig} of a {@link Coordinator}, with a default value. After an idle time without a
+ * listener it stops following the key; the next call then reads it again, and waits for that for at
+ * most a second.
  *
  * @param <T> the type of the configuration
  */
 public final class CoordinatedConfig<T> implements Supplier<T> {
-  private final Scope scope;
-  private final AtomicBoolean isKept = new AtomicBoolean();
-  private final LiveConfig<T> config;
+  private final Follower<LiveConfig<T>> config;
   private final T defaultValue;
 
-  CoordinatedConfig(Scope scope, LiveConfig<T> config, T defaultValue) {
-    this.scope = scope;
+  private CoordinatedConfig(Follower<LiveConfig<T>> config, T defaultValue) {
     this.config = config;
     this.defaultValue = defaultValue;
   }
 
-  /** The last valid value, or the default while the key is absent or unknown. Sends no request. */
+  static <T> CoordinatedConfig<T> open(Context context, String key, Codec<T> codec, T defaultValue)
+      throws InterruptedException {
+    Object identity =
+        List.of(
+            LiveConfig.class,
+            Names.requireName(key),
+            requireNonNull(codec, "codec"),
+            requireNonNull(defaultValue, "defaultValue"));
+    Follower<LiveConfig<T>> follower =
+        Follower.open(
+            context,
+            identity,
+            () -> {
+              LiveConfig<T> live =
+                  LiveConfig.openWithDefault(context.client(), key, codec, defaultValue);
+              return new Follower.Copy<>(context.client(), live, live.ready(), live::close);
+            });
+    return new CoordinatedConfig<>(follower, defaultValue);
+  }
+
+  /** The last valid value, or the default while the key is absent or unknown. */
   @Override
   public T get() {
     try {
-      return config.get();
+      return config.current().get();
     } catch (IllegalStateException noValueYet) {
       return defaultValue;
     }
@@ -38,14 +62,12 @@ public final class CoordinatedConfig<T> implements Supplier<T> {
   /** Calls a listener with each new value, on the callback executor, until the result is closed. */
   @CanIgnoreReturnValue
   public Registration onChange(Consumer<? super T> listener) {
-    return scope.addListener(config.listen(listener), this);
+    requireNonNull(listener, "listener");
+    return config.listen(current -> current.listen(listener));
   }
 
   /** The asynchronous recipe. It follows the key until the coordinator closes it. */
   public LiveConfig<T> async() {
-    if (isKept.compareAndSet(false, true)) {
-      scope.addListener(() -> {}, this);
-    }
-    return config;
+    return config.keep().state();
   }
 }

@@ -1,22 +1,21 @@
 package io.cornerstone.recipes;
 
-import static java.util.Objects.requireNonNull;
-
-import io.cornerstone.recipes.internal.Timeouts;
-import io.cornerstone.recipes.internal.coordinator.Deadline;
-import io.cornerstone.recipes.internal.coordinator.Scope;
+import io.cornerstone.client.Registration;
+import io.cornerstone.recipes.internal.Deadline;
+import io.cornerstone.recipes.internal.coordinator.Context;
+import io.cornerstone.recipes.internal.coordinator.NameUse;
 import io.cornerstone.recipes.sync.DoubleBarrier;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One member of a {@link DoubleBarrier} of a {@link Coordinator}. It enters and leaves once per
- * round. A member that loses its session after the entry counts as having left.
+ * round. A member that loses its session after the entry counts as having left. Entering and
+ * leaving take several requests, so a timeout below a second counts as one second.
  */
 public final class CoordinatedDoubleBarrier {
-  private final Scope scope;
+  private final Context context;
   private final String name;
   private final int members;
   private final AtomicReference<State> state = new AtomicReference<>(Step.OUTSIDE);
@@ -41,11 +40,11 @@ public final class CoordinatedDoubleBarrier {
 
   private record Inside(DoubleBarrier barrier) implements State {}
 
-  CoordinatedDoubleBarrier(Scope scope, String name, int members) {
+  CoordinatedDoubleBarrier(Context context, String name, int members) {
     if (members < 1) {
       throw new IllegalArgumentException("members must be positive: " + members);
     }
-    this.scope = scope;
+    this.context = context;
     this.name = name;
     this.members = members;
   }
@@ -57,21 +56,23 @@ public final class CoordinatedDoubleBarrier {
    * @throws IllegalStateException if this object has entered before and has not left
    */
   public void enter(Duration timeout) throws InterruptedException, TimeoutException {
-    Deadline deadline = Deadline.after(Timeouts.requirePositive(timeout));
+    Deadline deadline = context.deadline(timeout).withAttempt();
     if (!state.compareAndSet(Step.OUTSIDE, Step.ENTERING)) {
       throw new IllegalStateException("double barrier " + name + " was entered already");
     }
-    AtomicReference<@Nullable DoubleBarrier> attempt = new AtomicReference<>();
     State next = Step.OUTSIDE;
-    try {
-      scope.withSession(
-          session -> {
-            DoubleBarrier barrier = new DoubleBarrier(session, name, members);
-            attempt.set(barrier);
-            return barrier.enter();
-          },
-          deadline);
-      next = new Inside(requireNonNull(attempt.get()));
+    try (Registration unused = context.names().claim(name, NameUse.DOUBLE_BARRIER)) {
+      next =
+          context
+              .waits()
+              .withSession(
+                  deadline,
+                  session -> {
+                    context.names().sampleOthers(name, NameUse.DOUBLE_BARRIER);
+                    DoubleBarrier barrier = new DoubleBarrier(session, name, members);
+                    context.waits().await(barrier.enter(), deadline);
+                    return new Inside(barrier);
+                  });
     } catch (TimeoutException e) {
       throw late("entered", timeout);
     } finally {
@@ -84,12 +85,12 @@ public final class CoordinatedDoubleBarrier {
    * interrupt. Has no effect if this object has not entered.
    */
   public void leave(Duration timeout) throws InterruptedException, TimeoutException {
-    Deadline deadline = Deadline.after(Timeouts.requirePositive(timeout));
+    Deadline deadline = context.deadline(timeout).withAttempt();
     if (!(state.get() instanceof Inside inside) || !state.compareAndSet(inside, Step.LEAVING)) {
       return;
     }
     try {
-      scope.await(inside.barrier().leave(), deadline);
+      context.waits().await(inside.barrier().leave(), deadline);
     } catch (TimeoutException e) {
       throw late("left", timeout);
     } finally {
@@ -109,6 +110,6 @@ public final class CoordinatedDoubleBarrier {
    * @throws TimeoutException if there is no session within the client's call timeout
    */
   public DoubleBarrier async() throws InterruptedException, TimeoutException {
-    return new DoubleBarrier(scope.session(), name, members);
+    return new DoubleBarrier(context.waits().session(), name, members);
   }
 }

@@ -1,7 +1,9 @@
 package io.cornerstone.recipes;
 
 import io.cornerstone.client.Registration;
-import io.cornerstone.recipes.internal.coordinator.Scope;
+import io.cornerstone.recipes.internal.coordinator.Context;
+import io.cornerstone.recipes.internal.coordinator.NameUse;
+import io.cornerstone.recipes.internal.coordinator.Lifecycle;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -14,26 +16,49 @@ import java.util.function.Supplier;
  * @param <T> the type of the value
  */
 public final class CoordinatedEntry<T> implements Registration {
-  private final Scope scope;
+  private final Context context;
   private final Registration part;
   private final Function<T, CompletableFuture<?>> updater;
 
   private CoordinatedEntry(
-      Scope scope, Registration part, Function<T, CompletableFuture<?>> updater) {
-    this.scope = scope;
+      Context context, Registration part, Function<T, CompletableFuture<?>> updater) {
+    this.context = context;
     this.part = part;
     this.updater = updater;
   }
 
-  static <T> CoordinatedEntry<T> start(
-      Scope scope,
+  /** A key that a recipe keeps. */
+  record Kept<T>(
       CompletableFuture<?> stored,
       Function<T, CompletableFuture<?>> updater,
-      Supplier<CompletableFuture<?>> closer)
+      Supplier<CompletableFuture<?>> closer) {}
+
+  static <T> CoordinatedEntry<T> start(
+      Context context, String name, NameUse use, Supplier<Kept<T>> recipe)
       throws InterruptedException {
-    Registration part = scope.add(Scope.Phase.UNREGISTER, closer);
-    scope.settleOrClose(stored, part);
-    return new CoordinatedEntry<>(scope, part, updater);
+    context.lifecycle().requireOpen();
+    Registration claim = context.names().claim(name, use);
+    Kept<T> kept;
+    try {
+      kept = recipe.get();
+    } catch (RuntimeException | Error e) {
+      claim.close();
+      throw e;
+    }
+    Registration part =
+        context
+            .lifecycle()
+            .add(
+                use == NameUse.SERVICE ? Lifecycle.Phase.UNREGISTER : Lifecycle.Phase.LEAVE,
+                () -> {
+                  claim.close();
+                  return kept.closer().get();
+                });
+    if (use != NameUse.EPHEMERAL_KEY) {
+      var unused = kept.stored().thenRun(() -> context.names().checkOthers(name, use));
+    }
+    context.waits().settleWrite(kept.stored(), part);
+    return new CoordinatedEntry<>(context, part, kept.updater());
   }
 
   /**
@@ -41,7 +66,7 @@ public final class CoordinatedEntry<T> implements Registration {
    * background, also after an interrupt.
    */
   public void update(T value) throws InterruptedException {
-    scope.settle(updater.apply(value));
+    context.waits().settleWrite(updater.apply(value), () -> {});
   }
 
   /** Removes the entry. Waits for that at most for the close timeout. Idempotent. */

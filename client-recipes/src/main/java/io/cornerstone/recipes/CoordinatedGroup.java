@@ -7,18 +7,20 @@ import io.cornerstone.recipes.group.Group;
 import io.cornerstone.recipes.group.GroupListener;
 import io.cornerstone.recipes.group.GroupMember;
 import io.cornerstone.recipes.group.Membership;
-import io.cornerstone.recipes.internal.coordinator.Futures;
-import io.cornerstone.recipes.internal.coordinator.Scope;
+import io.cornerstone.recipes.internal.coordinator.Context;
+import io.cornerstone.recipes.internal.coordinator.NameUse;
 import java.util.List;
 
 /** A {@link Group} of a {@link Coordinator}. */
 public final class CoordinatedGroup {
-  private final Scope scope;
+  private final Context context;
+  private final String name;
   private final Group group;
 
-  CoordinatedGroup(Scope scope, Group group) {
-    this.scope = scope;
-    this.group = group;
+  CoordinatedGroup(Context context, String name) {
+    this.context = context;
+    this.name = name;
+    this.group = new Group(context.client(), name);
   }
 
   /**
@@ -27,15 +29,19 @@ public final class CoordinatedGroup {
    */
   @CanIgnoreReturnValue
   public CoordinatedEntry<Bytes> join(Bytes value) throws InterruptedException {
-    scope.requireOpen();
-    Membership membership = group.join(scope.sessions(), value);
     return CoordinatedEntry.start(
-        scope, membership.joined(), membership::update, membership::closeAsync);
+        context,
+        name,
+        NameUse.GROUP,
+        () -> {
+          Membership member = group.join(context.sessions(), value);
+          return new CoordinatedEntry.Kept<>(member.joined(), member::update, member::closeAsync);
+        });
   }
 
   /** Reads the members, in the order in which they joined. */
   public List<GroupMember> members() throws InterruptedException {
-    return Futures.get(group.members());
+    return context.get(group.members());
   }
 
   /**
@@ -43,8 +49,8 @@ public final class CoordinatedGroup {
    */
   @CanIgnoreReturnValue
   public Registration onChange(GroupListener listener) {
-    scope.requireOpen();
-    return scope.addListener(group.follow(listener));
+    context.lifecycle().requireOpen();
+    return context.lifecycle().addListener(group.follow(listener));
   }
 
   /** The asynchronous recipe. */

@@ -9,7 +9,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.TxnResult;
-import io.cornerstone.recipes.internal.coordinator.Futures;
+import io.cornerstone.recipes.internal.Blocking;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +70,7 @@ public final class CoordinatedHold implements Hold {
    */
   @CanIgnoreReturnValue
   public TxnResult write(Op... ops) throws InterruptedException {
-    TxnResult result = Futures.get(client.txn().guardedBy(hold).then(ops).commit());
+    TxnResult result = Blocking.get(client, client.txn().guardedBy(hold).then(ops).commit());
     if (!result.succeeded()) {
       throw new HoldLostException("nothing was written, because the hold has ended: " + key());
     }

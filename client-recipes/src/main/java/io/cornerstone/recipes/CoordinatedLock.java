@@ -1,7 +1,9 @@
 package io.cornerstone.recipes;
 
-import io.cornerstone.recipes.internal.coordinator.Scope;
-import io.cornerstone.recipes.internal.coordinator.ThreadLock;
+import io.cornerstone.recipes.internal.coordinator.Acquisition;
+import io.cornerstone.recipes.internal.coordinator.ClusterLock;
+import io.cornerstone.recipes.internal.coordinator.Context;
+import io.cornerstone.recipes.internal.thread.ThreadLock;
 import io.cornerstone.recipes.lock.Mutex;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Lock;
@@ -11,21 +13,22 @@ import java.util.concurrent.locks.Lock;
  * name.
  */
 public final class CoordinatedLock extends CoordinatedAccess {
-  private final Scope scope;
+  private final Context context;
   private final String name;
-  private final ThreadLock lock;
+  private final ThreadLock<Acquisition> lock;
 
-  CoordinatedLock(Scope scope, String name, ThreadLock lock) {
-    super(scope.client(), lock);
-    this.scope = scope;
+  CoordinatedLock(Context context, String name, ThreadLock<Acquisition> lock) {
+    super(context, ClusterLock.mutex(context, name), lock);
+    this.context = context;
     this.name = name;
     this.lock = lock;
   }
 
   /**
    * This lock for code that expects a {@link Lock}; the same object for the same name. A loss does
-   * not interrupt the thread: {@code unlock} throws {@link HoldLostException} afterwards. It has no
-   * conditions.
+   * not interrupt the thread: {@code unlock} throws {@link HoldLostException} afterwards. Until
+   * then, {@code tryLock} on that thread is false, and {@code lock} throws. The lock of a thread
+   * that has died is released within a second. It has no conditions.
    */
   public Lock asLock() {
     return lock;
@@ -37,6 +40,6 @@ public final class CoordinatedLock extends CoordinatedAccess {
    * @throws TimeoutException if there is no session within the client's call timeout
    */
   public Mutex async() throws InterruptedException, TimeoutException {
-    return new Mutex(scope.session(), name, scope.instanceName());
+    return new Mutex(context.waits().session(), name, context.instanceName());
   }
 }

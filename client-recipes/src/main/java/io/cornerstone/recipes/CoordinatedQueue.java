@@ -3,23 +3,24 @@ package io.cornerstone.recipes;
 import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Registration;
-import io.cornerstone.client.txn.Op;
-import io.cornerstone.recipes.internal.coordinator.Activity;
-import io.cornerstone.recipes.internal.coordinator.Futures;
-import io.cornerstone.recipes.internal.coordinator.Scope;
+import io.cornerstone.client.codec.Codec;
+import io.cornerstone.recipes.internal.Blocking;
+import io.cornerstone.recipes.internal.Deadline;
+import io.cornerstone.recipes.internal.SharedStates;
+import io.cornerstone.recipes.internal.coordinator.Context;
+import io.cornerstone.recipes.internal.coordinator.QueueWorker;
 import io.cornerstone.recipes.queue.DeadLetter;
 import io.cornerstone.recipes.queue.DeadLetters;
 import io.cornerstone.recipes.queue.ItemOptions;
+import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.queue.Worker;
-import java.lang.ref.Reference;
-import java.lang.ref.WeakReference;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.function.Supplier;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeoutException;
 
 /**
  * A {@link WorkQueue} of a {@link Coordinator}. Each item is delivered until a handler succeeds.
@@ -27,11 +28,15 @@ import java.util.function.Supplier;
  * @param <T> the type of the payloads
  */
 public final class CoordinatedQueue<T> {
-  private final Scope scope;
+
+  private final Context context;
+  private final String name;
+  private final Codec<T> codec;
+  private final QueueOptions options;
   private final WorkQueue<T> queue;
 
-  /** Only {@link #put} uses it, so its key can be deleted once this object is unreachable. */
-  private final WorkQueue<T> producer;
+  /** All objects of one name put through one queue object, so their puts share requests. */
+  private final SharedStates.Handle<WorkQueue<Bytes>> producer;
 
   /** Handles the payload of an item. */
   @FunctionalInterface
@@ -40,28 +45,19 @@ public final class CoordinatedQueue<T> {
     void handle(T payload) throws Exception;
   }
 
-  private CoordinatedQueue(Scope scope, WorkQueue<T> queue, WorkQueue<T> producer) {
-    this.scope = scope;
-    this.queue = queue;
-    this.producer = producer;
-  }
-
-  /** Both queues close with the holds, so work that is finishing can still put. */
-  static <T> CoordinatedQueue<T> open(Scope scope, Supplier<WorkQueue<T>> queues) {
-    WorkQueue<T> queue = queues.get();
-    WorkQueue<T> producer = queues.get();
-    CoordinatedQueue<T> user = new CoordinatedQueue<>(scope, queue, producer);
-    scope.closeWhenUnused(user, scope.add(Scope.Phase.RELEASE, producer::closeAsync));
-    WeakReference<WorkQueue<T>> ifUsed = new WeakReference<>(queue);
-    Scope.Part part =
-        scope.add(
-            Scope.Phase.RELEASE,
-            () -> {
-              WorkQueue<T> used = ifUsed.get();
-              return used == null ? CompletableFuture.completedFuture(null) : used.closeAsync();
-            });
-    scope.closeWhenUnused(queue, part);
-    return user;
+  CoordinatedQueue(Context context, String name, Codec<T> codec, QueueOptions options) {
+    this.context = context;
+    this.name = name;
+    this.codec = codec;
+    this.options = options;
+    this.queue = new WorkQueue<>(context.sessions(), name, codec, options);
+    this.producer =
+        context
+            .states()
+            .handle(
+                List.of(WorkQueue.class, name, options.capacity()),
+                () -> new WorkQueue<>(context.sessions(), name, Codec.BYTES, options),
+                WorkQueue::closeAsync);
   }
 
   /** As {@link #put(Object, ItemOptions)}, with the default options. */
@@ -79,11 +75,34 @@ public final class CoordinatedQueue<T> {
    */
   @CanIgnoreReturnValue
   public String put(T payload, ItemOptions options) throws InterruptedException {
+    Bytes encoded = encode(payload);
+    return context.get(producer.during(shared -> shared.submit(encoded, options)));
+  }
+
+  /**
+   * As {@link #put(Object, ItemOptions)}, but waits for a limited time; see {@link
+   * WorkQueue#submit(Object, ItemOptions, Duration)}.
+   *
+   * @throws TimeoutException if the queue stays full or the cluster unreachable; the item was not
+   *     added
+   * @throws IndeterminateException if the item was sent and there is no answer; it may still be
+   *     added
+   */
+  @CanIgnoreReturnValue
+  public String put(T payload, ItemOptions options, Duration timeout)
+      throws InterruptedException, TimeoutException {
+    Bytes encoded = encode(payload);
     try {
-      return Futures.get(producer.submit(payload, options));
-    } finally {
-      Reference.reachabilityFence(this); // Otherwise the producer is closed as unused.
+      return Blocking.await(
+          producer.during(shared -> shared.submit(encoded, options, timeout)),
+          Deadline.never(context.client()));
+    } catch (CompletionException e) {
+      throw Blocking.unchecked(e);
     }
+  }
+
+  private Bytes encode(T payload) {
+    return requireNonNull(codec.encode(payload), "the codec returned null");
   }
 
   /**
@@ -91,18 +110,28 @@ public final class CoordinatedQueue<T> {
    * WorkQueue#cancel}. After an interrupt the item may be gone.
    */
   public boolean cancel(String itemId) throws InterruptedException {
-    return scope.await(queue.cancel(itemId));
+    return context.waits().await(queue.cancel(itemId));
   }
 
   /** The first page of dead letters, with at most {@code count}; see {@link DeadLetters#first}. */
   public List<DeadLetter<T>> deadLetters(int count) throws InterruptedException {
-    return Futures.get(queue.deadLetters().first(count));
+    return context.get(queue.deadLetters().first(count));
   }
 
   /** The page that follows the dead letter with this id; see {@link DeadLetters#after}. */
   public List<DeadLetter<T>> deadLettersAfter(String itemId, int count)
       throws InterruptedException {
-    return Futures.get(queue.deadLetters().after(itemId, count));
+    return context.get(queue.deadLetters().after(itemId, count));
+  }
+
+  /** Returns a dead letter to the queue; see {@link DeadLetters#replay}. */
+  public void replay(DeadLetter<T> letter) throws InterruptedException {
+    context.get(queue.deadLetters().replay(letter));
+  }
+
+  /** Returns all dead letters to the queue; see {@link DeadLetters#replayAll}. */
+  public void replayAll() throws InterruptedException {
+    context.get(queue.deadLetters().replayAll());
   }
 
   /** As {@link #startWorker}, for a handler that needs only the payload. */
@@ -118,47 +147,21 @@ public final class CoordinatedQueue<T> {
   }
 
   /**
-   * Starts a {@link Worker} on threads of its own.
+   * Starts a {@link Worker} on threads of its own. An item whose handler the closing of the
+   * coordinator interrupts returns at once to its place, and that delivery does not count.
    *
    * @param concurrency the maximum number of items that are handled at the same time
-   * @return stops the worker before the coordinator closes
+   * @return stops the worker before the coordinator closes, and waits for its handlers; called from
+   *     one of them, it returns at once
    */
   @CanIgnoreReturnValue
   public Registration startWorker(int concurrency, Worker.Handler<T> handler) {
     requireNonNull(handler, "handler");
-    scope.requireOpen();
-    ExecutorService threads = Executors.newCachedThreadPool(CoordinatedQueue::newThread);
-    Worker<T> worker =
-        Worker.start(
-            queue,
-            concurrency,
-            threads,
-            item -> {
-              Activity activity = scope.begin();
-              List<Op> results;
-              try {
-                results = handler.handle(item);
-              } finally {
-                activity.end();
-                activity.clearInterrupt();
-              }
-              activity.requireUninterrupted();
-              return results;
-            });
-    return scope.add(Scope.Phase.STOP, () -> worker.closeAsync().thenRun(threads::shutdown));
+    return QueueWorker.start(
+        context, new WorkQueue<>(context.sessions(), name, codec, options), concurrency, handler);
   }
 
-  private static Thread newThread(Runnable task) {
-    Thread thread = new Thread(task, "cornerstone-queue-handler");
-    thread.setDaemon(true);
-    return thread;
-  }
-
-  /**
-   * The asynchronous recipe, which also counts items and replays dead letters. The coordinator
-   * closes it. Keep it in a field if it puts items: each one that does leaves a key until the
-   * session ends.
-   */
+  /** The asynchronous recipe, which also counts and takes items. The coordinator closes it. */
   public WorkQueue<T> async() {
     return queue;
   }

@@ -1,7 +1,9 @@
 package io.cornerstone.recipes;
 
-import io.cornerstone.recipes.internal.coordinator.Scope;
-import io.cornerstone.recipes.internal.coordinator.ThreadReadWriteLock;
+import io.cornerstone.recipes.internal.coordinator.Acquisition;
+import io.cornerstone.recipes.internal.coordinator.ClusterLock;
+import io.cornerstone.recipes.internal.coordinator.Context;
+import io.cornerstone.recipes.internal.thread.ThreadReadWriteLock;
 import io.cornerstone.recipes.lock.ReadWriteLock;
 import java.util.concurrent.TimeoutException;
 
@@ -12,24 +14,24 @@ import java.util.concurrent.TimeoutException;
  * reader cannot write: a wait for that throws {@link IllegalStateException}, and a try fails.
  */
 public final class CoordinatedReadWriteLock {
-  private final Scope scope;
+  private final Context context;
   private final String name;
-  private final ThreadReadWriteLock lock;
+  private final ThreadReadWriteLock<Acquisition> lock;
 
-  CoordinatedReadWriteLock(Scope scope, String name, ThreadReadWriteLock lock) {
-    this.scope = scope;
+  CoordinatedReadWriteLock(Context context, String name, ThreadReadWriteLock<Acquisition> lock) {
+    this.context = context;
     this.name = name;
     this.lock = lock;
   }
 
   /** The side that any number of threads hold together. */
   public CoordinatedAccess read() {
-    return new CoordinatedAccess(scope.client(), lock.readLock());
+    return new CoordinatedAccess(context, ClusterLock.read(context, name), lock.readLock());
   }
 
   /** The side that one thread holds alone. */
   public CoordinatedAccess write() {
-    return new CoordinatedAccess(scope.client(), lock.writeLock());
+    return new CoordinatedAccess(context, ClusterLock.write(context, name), lock.writeLock());
   }
 
   /**
@@ -46,6 +48,6 @@ public final class CoordinatedReadWriteLock {
    * @throws TimeoutException if there is no session within the client's call timeout
    */
   public ReadWriteLock async() throws InterruptedException, TimeoutException {
-    return new ReadWriteLock(scope.session(), name);
+    return new ReadWriteLock(context.waits().session(), name);
   }
 }

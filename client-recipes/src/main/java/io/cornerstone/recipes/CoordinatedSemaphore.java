@@ -1,9 +1,8 @@
 package io.cornerstone.recipes;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.cornerstone.recipes.internal.coordinator.LockKind;
-import io.cornerstone.recipes.internal.coordinator.Permits;
-import io.cornerstone.recipes.internal.coordinator.Scope;
+import io.cornerstone.recipes.internal.coordinator.ClusterLock;
+import io.cornerstone.recipes.internal.coordinator.Context;
 import io.cornerstone.recipes.lock.Semaphore;
 import java.util.concurrent.TimeoutException;
 
@@ -12,13 +11,17 @@ import java.util.concurrent.TimeoutException;
  * the same thread.
  */
 public final class CoordinatedSemaphore extends CoordinatedAccess {
-  private final Scope scope;
+  private final Context context;
   private final String name;
   private final int permits;
 
-  CoordinatedSemaphore(Scope scope, String name, int permits) {
-    super(scope.client(), new Permits(scope, LockKind.semaphore(name, permits, 1)));
-    this.scope = scope;
+  CoordinatedSemaphore(Context context, String name, int permits) {
+    this(context, name, permits, ClusterLock.semaphore(context, name, permits, 1));
+  }
+
+  private CoordinatedSemaphore(Context context, String name, int permits, ClusterLock one) {
+    super(context, one, one);
+    this.context = context;
     this.name = name;
     this.permits = requirePermits(permits, Semaphore.PERMITS_MAX);
   }
@@ -30,8 +33,8 @@ public final class CoordinatedSemaphore extends CoordinatedAccess {
    */
   public CoordinatedAccess taking(int count) {
     requirePermits(count, Math.min(permits, Semaphore.PERMITS_AT_ONCE_MAX));
-    return new CoordinatedAccess(
-        scope.client(), new Permits(scope, LockKind.semaphore(name, permits, count)));
+    ClusterLock several = ClusterLock.semaphore(context, name, permits, count);
+    return new CoordinatedAccess(context, several, several);
   }
 
   @CanIgnoreReturnValue
@@ -48,6 +51,6 @@ public final class CoordinatedSemaphore extends CoordinatedAccess {
    * @throws TimeoutException if there is no session within the client's call timeout
    */
   public Semaphore async() throws InterruptedException, TimeoutException {
-    return new Semaphore(scope.session(), name, permits);
+    return new Semaphore(context.waits().session(), name, permits);
   }
 }

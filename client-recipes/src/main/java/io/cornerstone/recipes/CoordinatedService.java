@@ -1,31 +1,55 @@
 package io.cornerstone.recipes;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Registration;
+import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.discovery.Balancer;
 import io.cornerstone.recipes.discovery.Service;
 import io.cornerstone.recipes.discovery.ServiceRegistration;
 import io.cornerstone.recipes.discovery.ServiceView;
-import io.cornerstone.recipes.internal.coordinator.Scope;
+import io.cornerstone.recipes.internal.coordinator.Context;
+import io.cornerstone.recipes.internal.coordinator.Follower;
+import io.cornerstone.recipes.internal.coordinator.NameUse;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
  * A {@link Service} of a {@link Coordinator}. It keeps the instances in memory, also in an outage.
+ * After an idle time without a listener it stops following them; the next call then reads them
+ * again, and waits for that for at most a second.
  *
  * @param <T> the type of the description of an instance
  */
 public final class CoordinatedService<T> {
-  private final Scope scope;
+  private final Context context;
+  private final String name;
   private final Service<T> service;
-  private final ServiceView<T> view;
+  private final Follower<ServiceView<T>> view;
   private final Balancer<T> inTurns = Balancer.roundRobin();
 
-  CoordinatedService(Scope scope, Service<T> service, ServiceView<T> view) {
-    this.scope = scope;
+  private CoordinatedService(
+      Context context, String name, Service<T> service, Follower<ServiceView<T>> view) {
+    this.context = context;
+    this.name = name;
     this.service = service;
     this.view = view;
+  }
+
+  static <T> CoordinatedService<T> open(Context context, String name, Codec<T> codec)
+      throws InterruptedException {
+    Service<T> service = new Service<>(context.client(), name, codec);
+    Follower<ServiceView<T>> follower =
+        Follower.open(
+            context,
+            List.of(Service.class, name, codec),
+            () -> {
+              ServiceView<T> view = service.discover();
+              return new Follower.Copy<>(context.client(), view, view.ready(), view::close);
+            });
+    return new CoordinatedService<>(context, name, service, follower);
   }
 
   /**
@@ -34,15 +58,19 @@ public final class CoordinatedService<T> {
    */
   @CanIgnoreReturnValue
   public CoordinatedEntry<T> register(T instance) throws InterruptedException {
-    scope.requireOpen();
-    ServiceRegistration<T> registration = service.register(scope.sessions(), instance);
     return CoordinatedEntry.start(
-        scope, registration.registered(), registration::update, registration::closeAsync);
+        context,
+        name,
+        NameUse.SERVICE,
+        () -> {
+          ServiceRegistration<T> own = service.register(context.sessions(), instance);
+          return new CoordinatedEntry.Kept<>(own.registered(), own::update, own::closeAsync);
+        });
   }
 
   /** The last known instances; none before the cluster has answered for the first time. */
   public List<T> instances() {
-    return view.instances();
+    return view.current().instances();
   }
 
   /** Chooses the instances in turns; empty if there is none. */
@@ -52,13 +80,14 @@ public final class CoordinatedService<T> {
 
   /** Chooses an instance with a balancer; empty if there is none. */
   public Optional<T> choose(Balancer<? super T> balancer) {
-    return view.choose(balancer);
+    return view.current().choose(balancer);
   }
 
   /** Calls a listener after each change, on the callback executor, until the result is closed. */
   @CanIgnoreReturnValue
   public Registration onChange(Consumer<? super List<T>> listener) {
-    return scope.addListener(view.listen(listener), this);
+    requireNonNull(listener, "listener");
+    return view.listen(current -> current.listen(listener));
   }
 
   /** The asynchronous recipe. */

@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.Registration;
-import io.cornerstone.recipes.internal.coordinator.Futures;
-import io.cornerstone.recipes.internal.coordinator.Scope;
+import io.cornerstone.recipes.internal.coordinator.Context;
+import io.cornerstone.recipes.internal.coordinator.NameUse;
 import io.cornerstone.recipes.internal.coordinator.Subscription;
 import io.cornerstone.recipes.pubsub.Topic;
 import java.util.function.Consumer;
@@ -17,12 +17,12 @@ import java.util.function.Consumer;
  * @param <T> the type of the messages
  */
 public final class CoordinatedTopic<T> {
-  private final Scope scope;
+  private final Context context;
   private final String name;
   private final Topic<T> topic;
 
-  CoordinatedTopic(Scope scope, String name, Topic<T> topic) {
-    this.scope = scope;
+  CoordinatedTopic(Context context, String name, Topic<T> topic) {
+    this.context = context;
     this.name = name;
     this.topic = topic;
   }
@@ -33,7 +33,10 @@ public final class CoordinatedTopic<T> {
    */
   @CanIgnoreReturnValue
   public long publish(T message) throws InterruptedException {
-    return Futures.get(topic.publish(message));
+    Registration claim = context.names().claim(name, NameUse.TOPIC);
+    try (claim) {
+      return context.get(topic.publish(message));
+    }
   }
 
   /**
@@ -45,9 +48,9 @@ public final class CoordinatedTopic<T> {
   @CanIgnoreReturnValue
   public Registration onMessage(Consumer<? super T> listener) throws InterruptedException {
     Subscription<T> subscription =
-        new Subscription<>(scope.client(), name, topic, requireNonNull(listener, "listener"));
-    Registration part = scope.addListener(subscription);
-    scope.settleOrClose(subscription.start(), part);
+        new Subscription<>(context.client(), name, topic, requireNonNull(listener, "listener"));
+    Registration part = context.lifecycle().addListener(subscription);
+    context.waits().settleRead(subscription.start(), part);
     return part;
   }
 

@@ -2,40 +2,36 @@ package io.cornerstone.recipes;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.MapMaker;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
-import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
-import io.cornerstone.recipes.config.LiveConfig;
-import io.cornerstone.recipes.discovery.Service;
-import io.cornerstone.recipes.discovery.ServiceView;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.election.Election;
-import io.cornerstone.recipes.group.Group;
+import io.cornerstone.recipes.internal.Deadline;
 import io.cornerstone.recipes.internal.KeeperControl;
 import io.cornerstone.recipes.internal.Names;
 import io.cornerstone.recipes.internal.Timeouts;
-import io.cornerstone.recipes.internal.coordinator.Deadline;
-import io.cornerstone.recipes.internal.coordinator.Futures;
+import io.cornerstone.recipes.internal.contention.HeldWork;
+import io.cornerstone.recipes.internal.coordinator.Acquisition;
+import io.cornerstone.recipes.internal.coordinator.ClusterLock;
+import io.cornerstone.recipes.internal.coordinator.Context;
 import io.cornerstone.recipes.internal.coordinator.LeaderLoop;
-import io.cornerstone.recipes.internal.coordinator.LockOwners;
+import io.cornerstone.recipes.internal.coordinator.NameUse;
 import io.cornerstone.recipes.internal.coordinator.PeriodicRuns;
-import io.cornerstone.recipes.internal.coordinator.Scope;
 import io.cornerstone.recipes.internal.coordinator.ThisProcess;
-import io.cornerstone.recipes.internal.coordinator.ThreadMutex;
-import io.cornerstone.recipes.internal.coordinator.ThreadReadWriteLock;
-import io.cornerstone.recipes.internal.coordinator.WeakRegistry;
+import io.cornerstone.recipes.internal.thread.ThreadLock;
+import io.cornerstone.recipes.internal.thread.ThreadReadWriteLock;
+import io.cornerstone.recipes.lock.CohortMutex;
 import io.cornerstone.recipes.pubsub.Topic;
 import io.cornerstone.recipes.queue.QueueOptions;
-import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.session.EphemeralKey;
 import io.cornerstone.recipes.session.SessionKeeper;
-import io.cornerstone.recipes.sync.Counter;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The entry point to the recipes. Thread-safe; create one per application.
@@ -52,21 +48,32 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * <p>Anything can be looked up for each use, and names that are no longer used take no memory. A
  * lookup of a service or configuration reads the cluster, so keep those in fields.
+ *
+ * <p>Locks, semaphores, elections, jobs, groups and services keep their keys directly under their
+ * names, so each kind needs its own name. While a name is in use for one kind, a use for another
+ * throws {@link IllegalStateException}. A queue can share its name with all of them.
  */
 public final class Coordinator implements AutoCloseable {
-  private final Scope scope;
+  private final Context context;
   private final boolean ownsClient;
   private final Duration closeTimeout;
-  private final WeakRegistry<ThreadMutex> locks = new WeakRegistry<>();
-  private final WeakRegistry<ThreadReadWriteLock> readWriteLocks = new WeakRegistry<>();
-  private final Set<LockOwners.Owner> lockOwners = ConcurrentHashMap.newKeySet();
+
+  // One object for each name, as long as anything refers to it. A lock that is held does.
+  private final Map<String, ThreadLock<Acquisition>> locks = weakValues();
+  private final Map<String, ThreadLock<Acquisition>> cohortLocks = weakValues();
+  private final Map<String, ThreadReadWriteLock<Acquisition>> readWriteLocks = weakValues();
+
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
   private Coordinator(Client client, boolean ownsClient, CoordinatorOptions options) {
-    this.scope =
-        new Scope(sessions(client, options), options.instanceName(), options.closeTimeout());
+    this.context =
+        Context.of(sessions(client, options), options.instanceName(), options.closeTimeout());
     this.ownsClient = ownsClient;
     this.closeTimeout = options.closeTimeout();
+  }
+
+  private static <V> Map<String, V> weakValues() {
+    return new MapMaker().concurrencyLevel(1).weakValues().makeMap();
   }
 
   private static SessionKeeper sessions(Client client, CoordinatorOptions options) {
@@ -110,17 +117,34 @@ public final class Coordinator implements AutoCloseable {
 
   /** The lock with this name. Sends no request. */
   public CoordinatedLock lock(String name) {
-    ThreadMutex mutex =
-        locks.get(Names.requireName(name), () -> new ThreadMutex(scope, name, lockOwners));
-    return new CoordinatedLock(scope, name, mutex.lock());
+    return new CoordinatedLock(
+        context,
+        name,
+        locks.computeIfAbsent(
+            Names.requireName(name),
+            absent -> ThreadLock.exclusive(ClusterLock.mutex(context, name))));
+  }
+
+  /**
+   * The lock with this name, for short and frequent holds of many threads. They hand it to each
+   * other without a request, for up to 20 ms at a time; see {@link CohortMutex} for what that means
+   * for tokens. It is reentrant, and excludes {@link #lock} of the same name. Sends no request.
+   */
+  public CoordinatedAccess cohortLock(String name) {
+    ClusterLock cluster = ClusterLock.cohort(context, name);
+    return new CoordinatedAccess(
+        context, cluster, cohortLocks.computeIfAbsent(name, absent -> ThreadLock.ungated(cluster)));
   }
 
   /** The read-write lock with this name. Sends no request. */
   public CoordinatedReadWriteLock readWriteLock(String name) {
-    ThreadReadWriteLock lock =
-        readWriteLocks.get(
-            Names.requireName(name), () -> new ThreadReadWriteLock(scope, name, lockOwners));
-    return new CoordinatedReadWriteLock(scope, name, lock);
+    ThreadReadWriteLock<Acquisition> lock =
+        readWriteLocks.computeIfAbsent(
+            Names.requireName(name),
+            absent ->
+                new ThreadReadWriteLock<>(
+                    ClusterLock.read(context, name), ClusterLock.write(context, name)));
+    return new CoordinatedReadWriteLock(context, name, lock);
   }
 
   /**
@@ -129,7 +153,7 @@ public final class Coordinator implements AutoCloseable {
    * @param permits how many can be held at a time; the same for all instances
    */
   public CoordinatedSemaphore semaphore(String name, int permits) {
-    return new CoordinatedSemaphore(scope, Names.requireName(name), permits);
+    return new CoordinatedSemaphore(context, Names.requireName(name), permits);
   }
 
   /**
@@ -139,7 +163,8 @@ public final class Coordinator implements AutoCloseable {
    */
   @CanIgnoreReturnValue
   public LeaderTask lead(String name, CoordinatedHold.Work<Exception> task) {
-    return start(new LeaderLoop(scope, name, asTask(requireNonNull(task, "task")), false));
+    return new LeaderTask(
+        LeaderLoop.start(context, name, NameUse.ELECTION, asTask(requireNonNull(task, "task"))));
   }
 
   /**
@@ -154,7 +179,7 @@ public final class Coordinator implements AutoCloseable {
     Timeouts.requirePositive(period, "period");
     PeriodicRuns runs =
         new PeriodicRuns(client(), name, period, asTask(requireNonNull(job, "job")));
-    return start(new LeaderLoop(scope, name, runs, true));
+    return new LeaderTask(LeaderLoop.start(context, name, NameUse.JOB, runs));
   }
 
   /**
@@ -165,15 +190,11 @@ public final class Coordinator implements AutoCloseable {
    *     there is no candidate
    */
   public Optional<String> leader(String name) throws InterruptedException {
-    return Futures.get(new Election(client(), name).leader()).map(leader -> leader.value().utf8());
+    return context.get(new Election(client(), name).leader()).map(leader -> leader.value().utf8());
   }
 
   private LeaderLoop.Task asTask(CoordinatedHold.Work<Exception> work) {
     return (loop, leadership) -> work.run(new CoordinatedHold(client(), leadership));
-  }
-
-  private static LeaderTask start(LeaderLoop loop) {
-    return new LeaderTask(loop, loop.start());
   }
 
   /**
@@ -182,30 +203,18 @@ public final class Coordinator implements AutoCloseable {
    */
   public <T> CoordinatedConfig<T> config(String key, Codec<T> codec, T defaultValue)
       throws InterruptedException {
-    LiveConfig<T> config = LiveConfig.openWithDefault(client(), key, codec, defaultValue);
-    return follow(
-        new CoordinatedConfig<>(scope, config, defaultValue), config.ready(), config::close);
+    return CoordinatedConfig.open(context, key, codec, defaultValue);
   }
 
   /** Follows a service. Waits for its instances at most for one call timeout. */
   public <T> CoordinatedService<T> service(String name, Codec<T> codec)
       throws InterruptedException {
-    Service<T> service = new Service<>(client(), name, codec);
-    ServiceView<T> view = service.discover();
-    return follow(new CoordinatedService<>(scope, service, view), view.ready(), view::close);
-  }
-
-  private <T> T follow(T user, CompletableFuture<?> ready, Registration follower)
-      throws InterruptedException {
-    Scope.Part part = scope.addListener(follower);
-    scope.closeWhenUnused(user, part);
-    scope.settleOrClose(ready, part);
-    return user;
+    return CoordinatedService.open(context, name, codec);
   }
 
   /** The group with this name. Sends no request. */
   public CoordinatedGroup group(String name) {
-    return new CoordinatedGroup(scope, new Group(client(), name));
+    return new CoordinatedGroup(context, name);
   }
 
   /**
@@ -215,15 +224,20 @@ public final class Coordinator implements AutoCloseable {
   @CanIgnoreReturnValue
   public <T> CoordinatedEntry<T> ephemeralKey(String key, Codec<T> codec, T value)
       throws InterruptedException {
-    scope.requireOpen();
-    EphemeralKey kept = EphemeralKey.start(sessions(), key, codec.encode(value));
     return CoordinatedEntry.start(
-        scope, kept.created(), next -> kept.update(codec.encode(next)), kept::closeAsync);
+        context,
+        Names.requireName(key),
+        NameUse.EPHEMERAL_KEY,
+        () -> {
+          EphemeralKey kept = EphemeralKey.start(sessions(), key, codec.encode(value));
+          return new CoordinatedEntry.Kept<>(
+              kept.created(), next -> kept.update(codec.encode(next)), kept::closeAsync);
+        });
   }
 
   /** The topic with this name. Sends no request. */
   public <T> CoordinatedTopic<T> topic(String name, Codec<T> codec) {
-    return new CoordinatedTopic<>(scope, name, new Topic<>(client(), name, codec));
+    return new CoordinatedTopic<>(context, name, new Topic<>(client(), name, codec));
   }
 
   /** The queue with this name and the default options. Sends no request. */
@@ -233,17 +247,28 @@ public final class Coordinator implements AutoCloseable {
 
   /** The queue with this name. Sends no request. */
   public <T> CoordinatedQueue<T> queue(String name, Codec<T> codec, QueueOptions options) {
-    return CoordinatedQueue.open(scope, () -> new WorkQueue<>(sessions(), name, codec, options));
+    context.lifecycle().requireAdmitted();
+    return new CoordinatedQueue<>(context, name, codec, options);
   }
 
   /** The counter in this key. Sends no request. */
   public CoordinatedCounter counter(String name) {
-    return new CoordinatedCounter(new Counter(client(), name));
+    return new CoordinatedCounter(context, name);
+  }
+
+  /**
+   * The sharded counter with this name, for many instances that add at the same time. Sends no
+   * request.
+   *
+   * @param shards from 1 to 256; at least the number of those instances
+   */
+  public CoordinatedShardedCounter shardedCounter(String name, int shards) {
+    return new CoordinatedShardedCounter(context, name, shards);
   }
 
   /** The barrier with this name. Sends no request. */
   public CoordinatedBarrier barrier(String name) {
-    return new CoordinatedBarrier(scope, name);
+    return new CoordinatedBarrier(context, name);
   }
 
   /**
@@ -252,17 +277,17 @@ public final class Coordinator implements AutoCloseable {
    * @param members how many must enter; the same for all instances
    */
   public CoordinatedDoubleBarrier doubleBarrier(String name, int members) {
-    return new CoordinatedDoubleBarrier(scope, Names.requireName(name), members);
+    return new CoordinatedDoubleBarrier(context, Names.requireName(name), members);
   }
 
   /** The client, for keys and for the asynchronous recipes. */
   public Client client() {
-    return scope.client();
+    return context.client();
   }
 
   /** The sessions, for the asynchronous recipes. The coordinator closes them. */
   public SessionKeeper sessions() {
-    return scope.sessions();
+    return context.sessions();
   }
 
   /** Closes this coordinator when the JVM shuts down, as on SIGTERM. Returns this coordinator. */
@@ -284,28 +309,29 @@ public final class Coordinator implements AutoCloseable {
 
   /** Waits until this coordinator is closed. Its own threads do not keep the JVM alive. */
   public void awaitClose() throws InterruptedException {
-    Futures.get(closed.copy());
+    context.get(closed.copy());
   }
 
   /**
-   * Stops work, resigns, releases and unregisters, in that order and within the {@linkplain
-   * CoordinatorOptions#withCloseTimeout close timeout}, also during an outage. Idempotent.
+   * Unregisters its services, stops work, resigns, releases and leaves groups, in that order and
+   * within the {@linkplain CoordinatorOptions#withCloseTimeout close timeout}, also during an
+   * outage. Idempotent.
    *
-   * <p>Leader tasks are interrupted at once. Jobs, handlers and threads that hold a lock are
-   * interrupted after half of the timeout. Work that ignores the interrupt keeps its hold until the
-   * session expires. A call from a task, a job, a handler or the work of a lock returns at once,
-   * and closing continues on another thread; {@link #awaitClose} waits for it.
+   * <p>After it has unregistered a service, it serves all calls for another tenth of the timeout,
+   * at most half a second. Then leader tasks are interrupted. Jobs, handlers and threads that hold
+   * a lock are interrupted after half of the timeout. Work that ignores the interrupt keeps its
+   * hold until the session expires. A call from a task, a job, a handler or the work of a lock
+   * returns at once, and closing continues on another thread; {@link #awaitClose} waits for it.
    */
   @Override
   public void close() {
-    if (!scope.beginClosing()) {
-      if (!scope.isWorking()) { // Otherwise the first call waits for this thread.
-        Futures.awaitDoneUninterruptibly(closed, Deadline.after(closeTimeout));
+    boolean isWorking = context.work().includesCaller();
+    if (!context.lifecycle().beginClosing()) {
+      if (!isWorking) { // Otherwise the first call waits for this thread.
+        Deadline.after(closeTimeout, client()).awaitUninterruptibly(closed);
       }
-    } else if (scope.isInsideWork()) {
-      Thread closer = new Thread(this::closeNow, "cornerstone-close");
-      closer.setDaemon(false);
-      closer.start();
+    } else if (isWorking && HeldWork.isOnThisThread()) {
+      Environment.of(client()).startThread("cornerstone-close", this::closeNow);
     } else {
       closeNow();
     }
@@ -313,7 +339,7 @@ public final class Coordinator implements AutoCloseable {
 
   private void closeNow() {
     try {
-      scope.close();
+      context.lifecycle().close();
       if (ownsClient) {
         client().close();
       }

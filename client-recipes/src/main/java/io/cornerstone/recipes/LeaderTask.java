@@ -1,16 +1,13 @@
 package io.cornerstone.recipes;
 
-import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.internal.coordinator.LeaderLoop;
 
 /** A task or a periodic job of a {@link Coordinator}, which runs on one instance at a time. */
 public final class LeaderTask implements AutoCloseable {
   private final LeaderLoop loop;
-  private final Registration running;
 
-  LeaderTask(LeaderLoop loop, Registration running) {
+  LeaderTask(LeaderLoop loop) {
     this.loop = loop;
-    this.running = running;
   }
 
   /** Whether this instance is guaranteed to lead at this moment. */
@@ -24,6 +21,6 @@ public final class LeaderTask implements AutoCloseable {
    */
   @Override
   public void close() {
-    running.close();
+    loop.close();
   }
 }

@@ -5,6 +5,11 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.lang.ref.ReferenceQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class ArchitectureTest {
@@ -12,6 +17,37 @@ class ArchitectureTest {
       new ClassFileImporter()
           .withImportOption(new ImportOption.DoNotIncludeTests())
           .importPackages("io.cornerstone.recipes");
+
+  @Test
+  void thePlumbingDoesNotKnowSessions() {
+    noClasses()
+        .that()
+        .resideInAPackage("io.cornerstone.recipes.internal")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("io.cornerstone.recipes.session")
+        .check(CLASSES);
+  }
+
+  /** A simulation replaces the environment, and nothing else. */
+  @Test
+  void timeAndThreadsComeFromTheEnvironment() {
+    noClasses()
+        .should()
+        .callMethod(System.class, "nanoTime")
+        .orShould()
+        .callMethod(System.class, "currentTimeMillis")
+        .orShould()
+        .callMethod(Thread.class, "start")
+        .orShould()
+        .callMethod(
+            CompletableFuture.class, "completeOnTimeout", Object.class, long.class, TimeUnit.class)
+        .orShould()
+        .dependOnClassesThat()
+        .belongToAnyOf(
+            Executors.class, ThreadPoolExecutor.class, ReferenceQueue.class, StackWalker.class)
+        .check(CLASSES);
+  }
 
   @Test
   void recipesUseThePublicClientAlone() {

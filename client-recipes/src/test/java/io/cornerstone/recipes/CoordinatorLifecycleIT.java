@@ -79,7 +79,7 @@ class CoordinatorLifecycleIT {
   }
 
   @Test
-  void closingStopsWorkResignsReleasesAndUnregistersInThatOrder() throws Exception {
+  void closingUnregistersStopsWorkResignsAndReleasesInThatOrder() throws Exception {
     BlockingQueue<String> changed = new LinkedBlockingQueue<>();
     try (Coordinator coordinator =
         Coordinator.connect(config.withKeyPrefix("order/"), PATIENT.withSelfDescription(false))) {
@@ -99,7 +99,7 @@ class CoordinatorLifecycleIT {
       followSecondSegments("order/", changed);
     }
     assertThat(List.of(changed.take(), changed.take(), changed.take(), changed.take()))
-        .containsExactly("work", "leader", "lock", "service");
+        .containsExactly("service", "work", "leader", "lock");
   }
 
   @Test

@@ -154,19 +154,6 @@ class CoordinatorStopIT {
   }
 
   @Test
-  void anUnusedQueueLeavesNoKeyOfItsProducer() throws Exception {
-    Coordinator anna = coordinator(WAIT);
-    anna.queue("jobs", Codec.UTF8).put("photo");
-    assertThat(leasedKeys("jobs/")).isEqualTo(1);
-    until(
-        () -> {
-          System.gc();
-          var unused = anna.queue("other", Codec.UTF8);
-          return leasedKeys("jobs/") == 0;
-        });
-  }
-
-  @Test
   void unlockReportsALossWithoutTheOutcomeOfTheRelease() throws Exception {
     Coordinator anna = coordinator(WAIT);
     Lock lock = anna.lock("report").asLock();
@@ -229,12 +216,6 @@ class CoordinatorStopIT {
 
   private int keys(String prefix) {
     return client.kv().get(KeyRange.prefix(Bytes.of(prefix))).join().kvs().size();
-  }
-
-  private long leasedKeys(String prefix) {
-    return client.kv().get(KeyRange.prefix(Bytes.of(prefix))).join().kvs().stream()
-        .filter(kv -> !kv.lease().isNone())
-        .count();
   }
 
   /** Leaves the interrupt flag as it is. */

@@ -1,9 +1,12 @@
 package io.cornerstone.recipes;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.Kv;
 import io.cornerstone.client.lease.Leases;
+import io.cornerstone.client.txn.OpResult;
 import io.cornerstone.client.txn.Txn;
+import io.cornerstone.client.txn.TxnResult;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -15,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -28,9 +32,14 @@ public final class TappedClient {
   /** The names of all calls so far, in order. */
   public final List<String> calls = new CopyOnWriteArrayList<>();
 
+  /** How many keys the answers of transactions and reads have had. */
+  public final AtomicLong keysReceived = new AtomicLong();
+
   private final Client client;
   private final Map<String, Queue<UnaryOperator<Supplier<CompletableFuture<Object>>>>> faults =
       new ConcurrentHashMap<>();
+
+  private volatile boolean countsKeys;
 
   public TappedClient(Client client) {
     this.client = client;
@@ -150,7 +159,26 @@ public final class TappedClient {
     Queue<UnaryOperator<Supplier<CompletableFuture<Object>>>> waiting = faults.get(name);
     UnaryOperator<Supplier<CompletableFuture<Object>>> fault =
         waiting == null ? null : waiting.poll();
-    return fault == null ? sent.get() : fault.apply(sent).get();
+    CompletableFuture<Object> answer = fault == null ? sent.get() : fault.apply(sent).get();
+    return countsKeys ? answer.whenComplete((result, failure) -> countKeys(result)) : answer;
+  }
+
+  /** Starts to count {@link #keysReceived}. */
+  public TappedClient countingKeys() {
+    countsKeys = true;
+    return this;
+  }
+
+  private void countKeys(Object result) {
+    if (result instanceof GetResult read) {
+      keysReceived.addAndGet(read.kvs().size());
+    } else if (result instanceof OpResult.Get get) {
+      countKeys(get.result());
+    } else if (result instanceof OpResult.Nested nested) {
+      countKeys(nested.result());
+    } else if (result instanceof TxnResult txn) {
+      txn.results().forEach(this::countKeys);
+    }
   }
 
   @SuppressWarnings("unchecked")

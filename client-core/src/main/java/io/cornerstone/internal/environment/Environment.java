@@ -59,6 +59,9 @@ public interface Environment extends Executor {
   /** Runs each task at once on a daemon thread, where it may block. Needs no shutdown. */
   Executor threads(String name);
 
+  /** Runs a task on a new thread, which keeps the JVM alive until the task has ended. */
+  void startThread(String name, Runnable task);
+
   /** Whether the calling thread may wait for a response. A callback may not. */
   boolean mayBlock();
 

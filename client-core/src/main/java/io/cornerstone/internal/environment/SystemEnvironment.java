@@ -86,6 +86,13 @@ public abstract class SystemEnvironment implements Environment {
   }
 
   @Override
+  public final void startThread(String name, Runnable task) {
+    Thread thread = new Thread(task, name);
+    thread.setDaemon(false);
+    thread.start();
+  }
+
+  @Override
   public final boolean mayBlock() {
     return !IS_IN_CALLBACK.get();
   }

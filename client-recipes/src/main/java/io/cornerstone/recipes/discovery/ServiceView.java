@@ -9,7 +9,6 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
-import io.cornerstone.recipes.internal.Note;
 import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.internal.Slot;
 import java.util.LinkedHashMap;
@@ -45,7 +44,8 @@ public final class ServiceView<T> implements AutoCloseable {
 
   static <T> ServiceView<T> start(Client client, Bytes prefix, Codec<T> codec) {
     ServiceView<T> view = new ServiceView<>(codec);
-    view.follower.put(RangeFollower.start(client, KeyRange.prefix(prefix), view.new Keys()));
+    view.follower.put(
+        RangeFollower.start(client, KeyRange.prefix(prefix), view.new Keys(client, prefix)));
     return view;
   }
 
@@ -103,13 +103,23 @@ public final class ServiceView<T> implements AutoCloseable {
   private final class Keys implements RangeFollower.Listener {
     private Map<Bytes, Decoded<T>> known = Map.of(); // Calls come one after the other.
 
+    private final InstanceKeys filter;
+
+    Keys(Client client, Bytes prefix) {
+      this.filter = new InstanceKeys(client, prefix, this::onInstances);
+    }
+
     @Override
     public void onKeys(Map<Bytes, KeyValue> keys) {
+      filter.update(keys.values());
+    }
+
+    private void onInstances(List<KeyValue> keys) {
+      if (ended.isDone()) {
+        return;
+      }
       Map<Bytes, Decoded<T>> now = new LinkedHashMap<>();
-      for (KeyValue kv : keys.values()) {
-        if (Note.isKey(kv.key())) {
-          continue; // Of a recipe with a longer name, such as "a/v2" in the view of "a".
-        }
+      for (KeyValue kv : keys) {
         Decoded<T> last = known.get(kv.key());
         now.put(kv.key(), last != null && last.encoded().equals(kv.value()) ? last : decode(kv));
       }

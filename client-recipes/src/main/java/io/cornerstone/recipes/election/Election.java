@@ -163,7 +163,8 @@ public final class Election {
 
   /** The current leader; empty if there is no candidate. */
   public CompletableFuture<Optional<Leader>> leader() {
-    return candidates().thenApply(candidates -> candidates.stream().findFirst());
+    return Contenders.oldest(client, Bytes.of(name + "/"))
+        .thenApply(oldest -> oldest.map(Leader::of));
   }
 
   /** The current leader, followed by the waiting candidates in their order. */

@@ -3,7 +3,6 @@ package io.cornerstone.recipes.election;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
-import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.internal.RangeFollower;
@@ -37,7 +36,7 @@ public final class LeaderObservation implements Registration {
       Client client, Bytes prefix, Consumer<? super Optional<Leader>> listener) {
     LeaderObservation observation = new LeaderObservation(prefix, listener);
     observation.follower.put(
-        RangeFollower.start(client, KeyRange.prefix(prefix), observation.new Keys()));
+        RangeFollower.start(client, ContenderNames.range(prefix), observation.new Keys()));
     return observation;
   }
 

@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
-import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.internal.Names;
 import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.Subject;
+import io.cornerstone.recipes.internal.contention.ContenderNames;
 import io.cornerstone.recipes.internal.contention.Contenders;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.util.List;
@@ -79,7 +79,7 @@ public final class Group {
   public Registration follow(GroupListener listener) {
     return RangeFollower.start(
         client,
-        KeyRange.prefix(prefix),
+        ContenderNames.range(prefix),
         new GroupFollower(prefix, requireNonNull(listener, "listener")));
   }
 }

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeoutException;
 
 /** Waits for asynchronous calls, for the blocking methods of the API. */
 public final class Blocking {
@@ -20,6 +21,36 @@ public final class Blocking {
       throw e;
     } catch (CompletionException e) {
       throw unchecked(e);
+    }
+  }
+
+  /**
+   * Waits for a call. A timeout and an interrupt cancel it. If the result arrives at the same
+   * moment, it is returned, so that no hold is left without an owner.
+   *
+   * @throws TimeoutException also if the call fails with it
+   * @throws CompletionException for any other failure
+   */
+  @CanIgnoreReturnValue
+  public static <T> T await(CompletableFuture<T> call, Deadline deadline)
+      throws InterruptedException, TimeoutException {
+    try {
+      if (!deadline.await(call) && call.cancel(true)) {
+        throw new TimeoutException("not done within " + deadline.timeout());
+      }
+    } catch (InterruptedException e) {
+      if (call.cancel(true)) {
+        throw e;
+      }
+      Thread.currentThread().interrupt();
+    }
+    try {
+      return call.join();
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof TimeoutException late) {
+        throw late;
+      }
+      throw e;
     }
   }
 

@@ -34,6 +34,18 @@ public record Deadline(Environment environment, long startNanos, Duration timeou
     return Math.max(0, TimeUnit.NANOSECONDS.convert(timeout) - (environment.nanos() - startNanos));
   }
 
+  /** The time that is left for an asynchronous wait, which must be positive. */
+  public Duration left() {
+    return Duration.ofNanos(Math.max(1, leftNanos()));
+  }
+
+  /** This deadline, or the {@linkplain Timeouts#ATTEMPT time for one attempt} if that is later. */
+  public Deadline withAttempt() {
+    return timeout.compareTo(Timeouts.ATTEMPT) < 0
+        ? new Deadline(environment, startNanos, Timeouts.ATTEMPT)
+        : this;
+  }
+
   /** Waits until a future completes in any way, and returns whether it has. */
   @CanIgnoreReturnValue
   public boolean await(CompletableFuture<?> future) throws InterruptedException {

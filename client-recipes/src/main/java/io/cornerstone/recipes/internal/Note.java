@@ -1,6 +1,7 @@
 package io.cornerstone.recipes.internal;
 
 import io.cornerstone.client.Bytes;
+import io.cornerstone.client.kv.KeyValue;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,14 +21,28 @@ public record Note(RecipeKind kind, Identity identity, Instant requested) {
   /** Stands between the name of the recipe and the suffix. */
   public static final String INFIX = "!about/";
 
+  private static final Bytes START = Bytes.of("kind=");
+
   public static Bytes key(String name, String suffix) {
     return Bytes.of(name + INFIX + suffix);
   }
 
-  /** Whether a key is that of a note, of any recipe. */
-  public static boolean isKey(Bytes key) {
-    String text = key.utf8();
-    return text.startsWith(INFIX, text.lastIndexOf('/') + 1 - INFIX.length());
+  /** The note in a key, of any recipe; empty for all other keys. */
+  public static Optional<Note> of(KeyValue kv) {
+    if (!kv.value().startsWith(START)) {
+      return Optional.empty();
+    }
+    String key = kv.key().utf8();
+    return key.startsWith(INFIX, key.lastIndexOf('/') + 1 - INFIX.length())
+        ? decode(kv.value())
+        : Optional.empty();
+  }
+
+  /** The key of the note for a key that ends in {@code /<suffix>}. */
+  public static Bytes keyFor(Bytes described) {
+    String key = described.utf8();
+    int slash = key.lastIndexOf('/');
+    return key(key.substring(0, slash), key.substring(slash + 1));
   }
 
   public Bytes encode() {

@@ -15,6 +15,7 @@ public abstract class SessionControl {
   private final LeaseId lease;
   private final Suffixes suffixes;
   private final Map<Bytes, Object> lastWriters = new ConcurrentHashMap<>();
+  private final Once warnings = new Once(100);
   private volatile @Nullable KeeperControl keeper;
 
   /**
@@ -55,6 +56,11 @@ public abstract class SessionControl {
   @CanIgnoreReturnValue
   public final boolean endWriting(Bytes key, Object writer) {
     return lastWriters.remove(key, writer);
+  }
+
+  /** The names that this session has warned of. */
+  public final Once warnings() {
+    return warnings;
   }
 
   public final Suffixes suffixes() {

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Timeouts for futures. */
 public final class Timeouts {
+  /** A wait with a shorter timeout lasts up to this time, until its first attempt is answered. */
+  public static final Duration ATTEMPT = Duration.ofSeconds(1);
+
   private Timeouts() {}
 
   @CanIgnoreReturnValue
@@ -48,6 +51,34 @@ public final class Timeouts {
   public static void limit(
       Client client, CompletableFuture<?> result, Duration timeout, Runnable whenLate) {
     closeWith(result, Environment.of(client).after(timeout, whenLate));
+  }
+
+  /**
+   * As {@link #limit(Client, CompletableFuture, Duration, Runnable)}, for a wait that includes one
+   * {@linkplain #ATTEMPT attempt}: what is free can be had with a timeout below the round trip.
+   *
+   * @param blocked of this wait alone; completes when an attempt has found that it must wait
+   */
+  public static void limitWait(
+      Client client,
+      CompletableFuture<?> result,
+      Duration timeout,
+      CompletableFuture<Void> blocked,
+      Runnable whenLate) {
+    if (timeout.compareTo(ATTEMPT) >= 0) {
+      limit(client, result, timeout, whenLate);
+      return;
+    }
+    Environment environment = Environment.of(client);
+    limit(
+        client,
+        result,
+        timeout,
+        () -> {
+          closeWith(
+              result, environment.timer(ATTEMPT.minus(timeout), () -> blocked.complete(null)));
+          var unused = blocked.thenRunAsync(whenLate, environment);
+        });
   }
 
   /** Completes a future with a value after a delay, on the thread of the timers. */

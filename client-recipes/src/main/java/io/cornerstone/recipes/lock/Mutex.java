@@ -139,7 +139,9 @@ public final class Mutex {
 
   /**
    * Waits for the lock for a limited time; then fails with {@link TimeoutException}, and no longer
-   * contends. The cause of that exception is the last failure of a request, if there was one.
+   * contends. The cause of that exception is the last failure of a request, if there was one. A
+   * timeout below a second includes one attempt: it is extended, up to a second, until the cluster
+   * has answered.
    *
    * @throws IllegalArgumentException if the timeout is not positive
    */
@@ -226,6 +228,6 @@ public final class Mutex {
    * expects one. See {@link MutexLock} for what the interface cannot express.
    */
   public MutexLock asLock() {
-    return new MutexLock(this);
+    return new MutexLock(this, session, name);
   }
 }

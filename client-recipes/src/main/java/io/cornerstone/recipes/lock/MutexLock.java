@@ -1,20 +1,21 @@
 package io.cornerstone.recipes.lock;
 
+import io.cornerstone.client.Client;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.ReleaseOutcome;
-import java.time.Duration;
+import io.cornerstone.recipes.internal.Blocking;
+import io.cornerstone.recipes.internal.Deadline;
+import io.cornerstone.recipes.internal.thread.LockSource;
+import io.cornerstone.recipes.internal.thread.ThreadLock;
+import io.cornerstone.recipes.session.Session;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link Mutex} as a {@link Lock}: reentrant per thread and blocking, for code that expects this
@@ -23,18 +24,19 @@ import org.jspecify.annotations.Nullable;
  * <p>At most one thread of this process contends in the cluster; the others wait for a local lock.
  * Waiting threads hold no monitor, so virtual threads are not pinned.
  *
+ * <p>After a loss, {@code tryLock} on the owning thread is false, and {@code lock} throws {@link
+ * HoldLostException}. The lock of a thread that has died is released within a second.
+ *
  * <p>The interface cannot report the loss of a lock. Use {@link #hold} to guard transactions, and
  * note that {@link #unlock} throws {@link HoldLostException} if the lock was lost before. Methods
  * that acquire throw what {@link Mutex#acquire()} fails with, wrapped in {@link
  * CompletionException}. Must not be used on the client's callback executor.
  */
 public final class MutexLock implements Lock {
-  private final Mutex mutex;
-  private final ReentrantLock local = new ReentrantLock(true);
-  private @Nullable Hold hold; // Guarded by the local lock; null while it is free.
+  private final ThreadLock<Hold> lock;
 
-  MutexLock(Mutex mutex) {
-    this.mutex = mutex;
+  MutexLock(Mutex mutex, Session session, String name) {
+    this.lock = ThreadLock.exclusive(new Source(mutex, session, "lock " + name));
   }
 
   /**
@@ -43,49 +45,27 @@ public final class MutexLock implements Lock {
    * @throws IllegalMonitorStateException if the calling thread does not hold the lock
    */
   public Hold hold() {
-    Hold current = local.isHeldByCurrentThread() ? hold : null;
-    if (current == null) {
-      throw new IllegalMonitorStateException("the calling thread does not hold the lock");
-    }
-    return current;
+    return lock.current();
   }
 
   @Override
   public void lock() {
-    local.lock();
-    if (hold == null) {
-      acquired(() -> Optional.of(mutex.acquire().join()));
-    }
+    lock.lock();
   }
 
   @Override
   public void lockInterruptibly() throws InterruptedException {
-    local.lockInterruptibly();
-    if (hold == null) {
-      acquired(() -> Optional.of(await(mutex.acquire(), Hold::release)));
-    }
+    lock.lockInterruptibly();
   }
 
   @Override
   public boolean tryLock() {
-    return local.tryLock() && (hold != null || acquired(() -> mutex.tryAcquire().join()));
+    return lock.tryLock();
   }
 
   @Override
   public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
-    long start = System.nanoTime();
-    if (!local.tryLock(time, unit)) {
-      return false;
-    }
-    if (hold != null) {
-      return true;
-    }
-    long left = unit.toNanos(time) - (System.nanoTime() - start);
-    return acquired(
-        () ->
-            left > 0
-                ? awaitInTime(mutex.acquire(Duration.ofNanos(left)))
-                : await(mutex.tryAcquire(), tried -> tried.ifPresent(Hold::release)));
+    return lock.tryLock(time, unit);
   }
 
   /**
@@ -98,21 +78,7 @@ public final class MutexLock implements Lock {
    */
   @Override
   public void unlock() {
-    Hold current = hold();
-    if (local.getHoldCount() > 1) {
-      local.unlock();
-      return;
-    }
-    hold = null;
-    ReleaseOutcome outcome;
-    try {
-      outcome = current.release().join();
-    } finally {
-      local.unlock();
-    }
-    if (outcome == ReleaseOutcome.ALREADY_LOST) {
-      throw new HoldLostException("the lock was lost before it was released: " + current.key());
-    }
+    lock.unlock();
   }
 
   /**
@@ -122,49 +88,51 @@ public final class MutexLock implements Lock {
    */
   @Override
   public Condition newCondition() {
-    throw new UnsupportedOperationException("a lock of the cluster has no conditions");
+    return lock.newCondition();
   }
 
-  /** Requests the lock from the cluster; empty if it was not acquired. */
-  private interface Request<E extends Exception> {
-    Optional<Hold> send() throws E;
-  }
+  private record Source(Mutex mutex, Session session, String title) implements LockSource<Hold> {
+    @Override
+    public Hold acquire(Deadline deadline) throws InterruptedException, TimeoutException {
+      return Blocking.await(
+          deadline.isNever() ? mutex.acquire() : mutex.acquire(deadline.left()),
+          Deadline.never(client()));
+    }
 
-  /** Called with the local lock held. Releases it unless the request succeeds. */
-  private <E extends Exception> boolean acquired(Request<E> request) throws E {
-    try {
-      hold = request.send().orElse(null);
-    } finally {
-      if (hold == null) {
-        local.unlock();
+    @Override
+    public Optional<Hold> tryAcquire() throws InterruptedException {
+      try {
+        return Blocking.await(mutex.tryAcquire(), Deadline.never(client()));
+      } catch (TimeoutException e) {
+        throw new CompletionException(e);
       }
     }
-    return hold != null;
-  }
 
-  private static <T> T await(CompletableFuture<T> acquired, Consumer<T> release)
-      throws InterruptedException {
-    try {
-      return acquired.get();
-    } catch (InterruptedException e) {
-      if (!acquired.cancel(true)) {
-        var unused = acquired.thenAccept(release); // It came at the same moment.
-      }
-      throw e;
-    } catch (ExecutionException e) {
-      throw new CompletionException(e.getCause());
+    @Override
+    public boolean release(Hold hold) {
+      CompletableFuture<ReleaseOutcome> release = hold.release();
+      Deadline.never(client()).awaitUninterruptibly(release);
+      return release.join() == ReleaseOutcome.RELEASED;
     }
-  }
 
-  private static Optional<Hold> awaitInTime(CompletableFuture<Hold> acquired)
-      throws InterruptedException {
-    try {
-      return Optional.of(await(acquired, Hold::release));
-    } catch (CompletionException e) {
-      if (e.getCause() instanceof TimeoutException) {
-        return Optional.empty();
-      }
-      throw e;
+    @Override
+    public Client client() {
+      return session.client();
+    }
+
+    @Override
+    public Hold hold(Hold hold) {
+      return hold;
+    }
+
+    @Override
+    public void abandon(Hold hold) {
+      hold.release();
+    }
+
+    @Override
+    public boolean isClosed() {
+      return session.state().isFinal();
     }
   }
 }

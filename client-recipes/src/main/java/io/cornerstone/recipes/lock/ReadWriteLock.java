@@ -8,11 +8,11 @@ import io.cornerstone.recipes.internal.Names;
 import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.internal.contention.Acquirer;
-import io.cornerstone.recipes.internal.contention.ContenderNames;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
 import io.cornerstone.recipes.internal.contention.QueueRule;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -54,10 +54,11 @@ public final class ReadWriteLock {
     Bytes reads = prefix.concat(Bytes.of(KeyParts.READ));
     Bytes writes = prefix.concat(Bytes.of(KeyParts.WRITE));
     Optional<Subject> subject = Optional.of(new Subject(RecipeKind.READ_WRITE_LOCK, name));
-    this.readers = new Acquirer<>(session, new ReaderRule(reads, writes, subject), OwnedKey::new);
+    this.readers =
+        new Acquirer<>(session, new ReaderRule(reads, List.of(writes), subject), OwnedKey::new);
     this.writers =
         new Acquirer<>(
-            session, new WriterRule(prefix, reads, writes, subject), DowngradableKey::new);
+            session, new WriterRule(List.of(reads, writes), writes, subject), DowngradableKey::new);
   }
 
   /** Waits for all earlier writers to release the lock; see {@link Mutex#acquire()}. */
@@ -97,12 +98,11 @@ public final class ReadWriteLock {
   }
 
   /** A reader waits for older writers, except those that have become readers. */
-  private record ReaderRule(Bytes ownPrefix, Bytes rivalPrefix, Optional<Subject> subject)
+  private record ReaderRule(Bytes ownPrefix, List<Bytes> rivalPrefixes, Optional<Subject> subject)
       implements QueueRule {
     @Override
     public boolean isRival(KeyValue kv) {
-      return ContenderNames.isContender(rivalPrefix, kv)
-          && !kv.value().equals(DowngradableKey.DOWNGRADED);
+      return QueueRule.super.isRival(kv) && !kv.value().equals(DowngradableKey.DOWNGRADED);
     }
 
     @Override
@@ -112,12 +112,6 @@ public final class ReadWriteLock {
   }
 
   /** A writer waits for all older contenders. */
-  private record WriterRule(
-      Bytes rivalPrefix, Bytes reads, Bytes ownPrefix, Optional<Subject> subject)
-      implements QueueRule {
-    @Override
-    public boolean isRival(KeyValue kv) {
-      return ContenderNames.isContender(ownPrefix, kv) || ContenderNames.isContender(reads, kv);
-    }
-  }
+  private record WriterRule(List<Bytes> rivalPrefixes, Bytes ownPrefix, Optional<Subject> subject)
+      implements QueueRule {}
 }

@@ -8,23 +8,30 @@ import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.protocol.StatusCode;
+import io.cornerstone.recipes.internal.Deadline;
 import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.SessionControl;
+import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.queue.PutBatch.Effect;
 import io.cornerstone.recipes.queue.PutBatch.Writer;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionExpiredException;
 import io.cornerstone.recipes.session.SessionKeeper;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +61,9 @@ final class Producer {
   /** Above this debt the revision is read, so among many producers few batches guess it. */
   private static final int DEBT_MAX = 9;
 
+  /** How often a put whose time is over looks whether its write was answered. */
+  private static final Duration ANSWER_POLL = Duration.ofMillis(10);
+
   private enum State {
     IDLE,
     AWAITING_SESSION,
@@ -75,6 +85,9 @@ final class Producer {
   /** Those of the pending puts that cannot wait for room. */
   private final Set<PendingPut> offers = new LinkedHashSet<>();
 
+  /** For each pending put with a timeout, what tells that the queue is full. */
+  private final Map<PendingPut, CompletableFuture<Void>> timed = new LinkedHashMap<>();
+
   private final List<Registration> sessionWait = new ArrayList<>();
   private State state = State.IDLE;
   private boolean isClosing;
@@ -91,9 +104,16 @@ final class Producer {
     this.owner = new SerialExecutor(Environment.of(sessions.client()));
   }
 
-  /** Completes the future of the put later. Cancelling it discards an item that was not sent. */
-  void put(PendingPut put) {
+  /**
+   * Returns the future of the put. Cancelling it discards an item that was not sent.
+   *
+   * @param timeout null for no limit
+   */
+  CompletableFuture<Optional<String>> put(PendingPut put, @Nullable Duration timeout) {
     owner.execute(() -> added(put));
+    if (timeout != null) {
+      owner.execute(() -> limit(put, timeout));
+    }
     var unused =
         put.result()
             .exceptionally(
@@ -101,6 +121,46 @@ final class Producer {
                   owner.execute(() -> callerLeft(put));
                   return Optional.empty();
                 });
+    return put.result();
+  }
+
+  private void limit(PendingPut put, Duration timeout) {
+    if (!pending.contains(put)) {
+      return;
+    }
+    Client client = sessions.client();
+    CompletableFuture<Void> foundFull = new CompletableFuture<>();
+    timed.put(put, foundFull);
+    if (state == State.AWAITING_ROOM) {
+      foundFull.complete(null);
+    }
+    Timeouts.limitWait(
+        client,
+        put.result(),
+        timeout,
+        foundFull,
+        () -> owner.execute(() -> giveUp(put, timeout, Deadline.after(Timeouts.ATTEMPT, client))));
+  }
+
+  /** A timeout promises that the item was not added, so one that is on its way needs the answer. */
+  private void giveUp(PendingPut put, Duration timeout, Deadline patience) {
+    String late = "no item was put within " + timeout + ": ";
+    if (!sent.contains(put)) {
+      String reason =
+          state == State.AWAITING_ROOM
+              ? "the queue is full"
+              : "the queue is full or the cluster does not answer";
+      fail(List.of(put), new TimeoutException(late + reason));
+    } else if (patience.leftNanos() > 0) {
+      owner.schedule(ANSWER_POLL, () -> giveUp(put, timeout, patience));
+    } else {
+      fail(
+          List.of(put),
+          new IndeterminateException(
+              StatusCode.DEADLINE_EXCEEDED,
+              null,
+              "the item was sent, but there is no answer within " + timeout));
+    }
   }
 
   private void added(PendingPut put) {
@@ -235,6 +295,7 @@ final class Producer {
 
   private void awaitRoom(Session session, long revision) {
     state = State.AWAITING_ROOM;
+    timed.values().forEach(foundFull -> foundFull.complete(null));
     if (line == null) {
       line = new RoomWait(owner, session, spec.layout());
     }
@@ -335,6 +396,7 @@ final class Producer {
   private void remove(PendingPut put) {
     pending.remove(put);
     offers.remove(put);
+    timed.remove(put);
   }
 
   /** Cancels what was not sent, and deletes the key of this producer after the last response. */

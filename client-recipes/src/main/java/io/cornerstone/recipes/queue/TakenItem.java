@@ -337,11 +337,15 @@ final class TakenItem<T> implements Delivery<T> {
     }
   }
 
-  /** Returns an item that no caller has received, and does not count the delivery. */
-  void undo() {
+  /** Returns an item to its place, and does not count the delivery. No work may run under it. */
+  CompletableFuture<?> undo() {
     Settlement next = new Settlement(Kind.GIVE_BACK);
     Op uncount = Op.put(spec.layout().ready(id), Codec.DECIMAL.encode(deliveries - 1L));
-    begin(next, () -> settle(List.of(Op.delete(key()), uncount), next), before -> {});
+    begin(
+        next,
+        () -> settle(List.of(Op.delete(key()), uncount), next),
+        before -> steps.whenDone(before.done(), () -> report(next, ReleaseOutcome.RELEASED)));
+    return next.done().copy();
   }
 
   /** Completes with what the caller has to send; empty if another settlement came first. */

@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.queue;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.internal.environment.Environment;
@@ -41,6 +42,9 @@ final class Takers<T> implements TakerLine.Listener {
   private final List<Registration> sessionWait = new ArrayList<>();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
+  /** Each completes when its attempt has ended, and its items have a caller or are back. */
+  private final List<CompletableFuture<Void>> attempts = new ArrayList<>();
+
   private State state = State.IDLE;
   private boolean isClosing;
   private int cleanups; // Deletions of keys and cancellations that are under way.
@@ -59,6 +63,7 @@ final class Takers<T> implements TakerLine.Listener {
     final boolean canWait;
     final Function<List<Delivery<T>>, R> toResult;
     final CompletableFuture<R> result = new CompletableFuture<>();
+    Runnable whenNoItem = () -> {};
 
     Caller(int count, boolean canWait, Function<List<Delivery<T>>, R> toResult) {
       this.count = count;
@@ -67,10 +72,8 @@ final class Takers<T> implements TakerLine.Listener {
     }
 
     /** Items for a caller that has stopped waiting return to the queue. */
-    void give(List<TakenItem<T>> items) {
-      if (!result.complete(toResult.apply(List.copyOf(items)))) {
-        items.forEach(TakenItem::undo);
-      }
+    CompletableFuture<Void> give(List<TakenItem<T>> items) {
+      return undo(result.complete(toResult.apply(List.copyOf(items))) ? List.of() : items);
     }
   }
 
@@ -81,8 +84,13 @@ final class Takers<T> implements TakerLine.Listener {
     this.claims = new Claims<>(spec, owner);
   }
 
-  CompletableFuture<Delivery<T>> take() {
-    return add(new Caller<>(1, true, items -> items.get(0)));
+  /**
+   * @param foundNone is completed when the caller has to wait
+   */
+  CompletableFuture<Delivery<T>> take(CompletableFuture<Void> foundNone) {
+    Caller<Delivery<T>> caller = new Caller<>(1, true, items -> items.get(0));
+    caller.whenNoItem = () -> foundNone.complete(null);
+    return add(caller);
   }
 
   CompletableFuture<List<Delivery<T>>> takeBatch(int count) {
@@ -91,6 +99,22 @@ final class Takers<T> implements TakerLine.Listener {
 
   CompletableFuture<Optional<Delivery<T>>> tryTake() {
     return add(new Caller<>(1, false, items -> items.stream().findFirst()));
+  }
+
+  /** Completes when the items that were taken for callers who have left are back. */
+  CompletableFuture<Void> settled() {
+    CompletableFuture<Void> settled = new CompletableFuture<>();
+    owner.execute(
+        () -> owner.whenDone(all(attempts), () -> owner.deliver(() -> settled.complete(null))));
+    return settled;
+  }
+
+  private static CompletableFuture<Void> all(List<? extends CompletableFuture<?>> futures) {
+    return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new));
+  }
+
+  private static CompletableFuture<Void> undo(List<? extends TakenItem<?>> items) {
+    return all(items.stream().map(TakenItem::undo).toList());
   }
 
   /** Cancels all callers. Completes when the keys of this consumer are gone. */
@@ -103,6 +127,7 @@ final class Takers<T> implements TakerLine.Listener {
             closeAfter(caller.result);
           }
           callers.clear();
+          closeAfter(all(attempts));
           advanceUnlessBusy();
         });
     return closed.copy();
@@ -122,6 +147,8 @@ final class Takers<T> implements TakerLine.Listener {
     callers.add(caller);
     if (state == State.IDLE || (state == State.WAITING && !caller.canWait)) {
       advance();
+    } else if (state == State.WAITING) {
+      caller.whenNoItem.run();
     }
   }
 
@@ -140,6 +167,9 @@ final class Takers<T> implements TakerLine.Listener {
   /** Chooses the next state. No request is under way. */
   private void advance() {
     endSessionWait();
+    while (!callers.isEmpty() && callers.iterator().next().result.isDone()) {
+      callers.remove(callers.iterator().next()); // Its own step may come later.
+    }
     Session session = callers.isEmpty() ? null : sessions.current().orElse(null);
     if (line != null && line.session() != session) {
       leaveLine();
@@ -187,21 +217,32 @@ final class Takers<T> implements TakerLine.Listener {
         Math.min(
             Claims.BATCH_MAX,
             callers.stream().limit(Claims.BATCH_MAX).mapToInt(c -> c.count).sum());
-    claims.take(session, count, !present.isEmpty(), result -> ended(session, present, result));
+    CompletableFuture<Void> attempt = new CompletableFuture<>();
+    attempts.removeIf(CompletableFuture::isDone);
+    attempts.add(attempt);
+    claims.take(
+        session, count, !present.isEmpty(), result -> ended(session, present, result, attempt));
   }
 
-  private void ended(Session session, List<Caller<?>> present, ClaimResult<T> result) {
-    if (result instanceof ClaimResult.Empty<T> empty) {
-      present.forEach(caller -> give(caller, List.of()));
-      await(session, empty);
+  private void ended(
+      Session session,
+      List<Caller<?>> present,
+      ClaimResult<T> result,
+      CompletableFuture<Void> attempt) {
+    if (result instanceof ClaimResult.Claimed<T> claimed) {
+      var unused = handOut(claimed.items()).whenComplete((done, failure) -> attempt.complete(null));
+      advance();
       return;
     }
-    if (result instanceof ClaimResult.Claimed<T> claimed) {
-      handOut(claimed.items());
+    attempt.complete(null);
+    if (result instanceof ClaimResult.Empty<T> empty) {
+      present.forEach(caller -> give(caller, List.of()));
+      callers.forEach(caller -> caller.whenNoItem.run());
+      await(session, empty);
     } else if (result instanceof ClaimResult.Failed<T> failed) {
       failed(session, failed.cause());
+      advance();
     }
-    advance();
   }
 
   private void await(Session session, ClaimResult.Empty<T> empty) {
@@ -217,22 +258,34 @@ final class Takers<T> implements TakerLine.Listener {
     }
   }
 
-  private void handOut(List<TakenItem<T>> items) {
+  private CompletableFuture<Void> handOut(List<TakenItem<T>> items) {
+    List<CompletableFuture<Void>> handed = new ArrayList<>();
     int next = 0;
     while (next < items.size() && !callers.isEmpty()) {
       Caller<?> caller = callers.iterator().next();
       int end = caller.result.isDone() ? next : Math.min(items.size(), next + caller.count);
-      give(caller, items.subList(next, end));
+      handed.add(give(caller, items.subList(next, end)));
       next = end;
     }
-    items.subList(next, items.size()).forEach(TakenItem::undo);
+    handed.add(undo(items.subList(next, items.size())));
+    return all(handed);
   }
 
-  private void give(Caller<?> caller, List<TakenItem<T>> items) {
+  /** Completes when the caller has the items, or they are back. */
+  @CanIgnoreReturnValue
+  private CompletableFuture<Void> give(Caller<?> caller, List<TakenItem<T>> items) {
     callers.remove(caller);
-    if (!items.isEmpty() || !caller.canWait) {
-      owner.deliver(() -> caller.give(items));
+    if (items.isEmpty() && caller.canWait) {
+      return CompletableFuture.completedFuture(null);
     }
+    CompletableFuture<Void> given = new CompletableFuture<>();
+    // The stages of the caller may block, and may wait for the close.
+    var unused = caller.result.thenRun(() -> given.complete(null));
+    owner.deliver(
+        () -> {
+          var unusedToo = caller.give(items).whenComplete((done, failure) -> given.complete(null));
+        });
+    return given;
   }
 
   @Override

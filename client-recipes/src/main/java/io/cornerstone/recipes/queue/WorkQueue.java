@@ -9,9 +9,10 @@ import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.internal.Blocking;
+import io.cornerstone.recipes.internal.KeeperControl;
+import io.cornerstone.recipes.internal.SharedStates;
 import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.session.SessionKeeper;
-import java.lang.ref.Reference;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A work queue for any number of processes. Each item is delivered at least once: it stays in the
@@ -63,6 +65,9 @@ import java.util.function.Function;
  * priorities do not hold among more items that are due at once. Delays are measured by the clocks
  * of the processes, which should be synchronized.
  *
+ * <p>An object deletes its own keys when it has been idle for a while, and writes them again at its
+ * next use.
+ *
  * <p>Thread-safe. Close the queue before the {@link SessionKeeper}.
  *
  * @param <T> the type of the payloads
@@ -70,8 +75,9 @@ import java.util.function.Function;
 public final class WorkQueue<T> implements AutoCloseable {
   private final SessionKeeper sessions;
   private final QueueSpec<T> spec;
-  private final Producer producer;
-  private final Takers<T> takers;
+  private final SharedStates states;
+  private final SharedStates.Handle<Producer> producer;
+  private final SharedStates.Handle<Takers<T>> takers;
   private final DepthSampler sampler;
   private volatile boolean isClosed;
 
@@ -95,8 +101,10 @@ public final class WorkQueue<T> implements AutoCloseable {
             requireNonNull(codec, "codec"),
             requireNonNull(options, "options"),
             Environment.of(sessions.client()).clock());
-    this.producer = new Producer(sessions, spec);
-    this.takers = new Takers<>(sessions, spec);
+    this.states = KeeperControl.of(sessions).states();
+    this.producer =
+        states.handle(new Object(), () -> new Producer(sessions, spec), Producer::close);
+    this.takers = states.handle(new Object(), () -> new Takers<>(sessions, spec), Takers::close);
     this.sampler = new DepthSampler(spec.layout());
   }
 
@@ -115,7 +123,7 @@ public final class WorkQueue<T> implements AutoCloseable {
    */
   @SuppressWarnings("NullAway") // Null is the only value of Void.
   public CompletableFuture<Void> put(T payload, ItemOptions options) {
-    return put(payload, options, true, id -> null);
+    return put(payload, options, null, id -> null);
   }
 
   /**
@@ -126,7 +134,20 @@ public final class WorkQueue<T> implements AutoCloseable {
    * @throws IllegalStateException if the queue object is closed
    */
   public CompletableFuture<String> submit(T payload, ItemOptions options) {
-    return put(payload, options, true, Optional::orElseThrow);
+    return put(payload, options, null, Optional::orElseThrow);
+  }
+
+  /**
+   * Adds an item as {@link #submit(Object, ItemOptions)} does, but waits for a limited time. Fails
+   * with {@link TimeoutException} if the item was not added. If it is on its way at that time, the
+   * call waits for up to another second, and then fails with {@link
+   * io.cornerstone.client.IndeterminateException}.
+   *
+   * @param timeout positive; below a second, it is extended until the cluster has answered once
+   * @throws IllegalStateException if the queue object is closed
+   */
+  public CompletableFuture<String> submit(T payload, ItemOptions options, Duration timeout) {
+    return put(payload, options, Timeouts.requirePositive(timeout), Optional::orElseThrow);
   }
 
   /**
@@ -137,11 +158,17 @@ public final class WorkQueue<T> implements AutoCloseable {
    * @throws IllegalStateException if the queue object is closed
    */
   public CompletableFuture<Boolean> offer(T payload, ItemOptions options) {
-    return put(payload, options, false, Optional::isPresent);
+    return put(payload, options, Duration.ZERO, Optional::isPresent);
   }
 
+  /**
+   * @param timeout zero for an offer, and null for no limit
+   */
   private <R> CompletableFuture<R> put(
-      T payload, ItemOptions options, boolean canWait, Function<Optional<String>, R> toResult) {
+      T payload,
+      ItemOptions options,
+      @Nullable Duration timeout,
+      Function<Optional<String>, R> toResult) {
     beginUse();
     CompletableFuture<Optional<String>> stored = new CompletableFuture<>();
     CompletableFuture<R> result = new CompletableFuture<>();
@@ -155,23 +182,17 @@ public final class WorkQueue<T> implements AutoCloseable {
                 result.completeExceptionally(failure);
               }
             });
-    producer.put(
+    PendingPut put =
         new PendingPut(
             requireNonNull(spec.codec().encode(payload), "the codec returned null"),
             options.priority(),
             spec.clock().millis(),
             spec.dueMillis(options.delay()),
             options.deduplicationKey().map(Layout::hash).orElse(null),
-            canWait,
-            stored));
-    return pending(result);
-  }
-
-  /** Keeps this object reachable during a call, for an owner that refers to it weakly. */
-  @SuppressWarnings("ReachabilityFenceUsage") // The callback holds the reference.
-  private <R> CompletableFuture<R> pending(CompletableFuture<R> call) {
-    var unused = call.whenComplete((result, failure) -> Reference.reachabilityFence(this));
-    return call;
+            timeout == null || !timeout.isZero(),
+            stored);
+    var unusedUse = producer.during(open -> open.put(put, put.canWait() ? timeout : null));
+    return result;
   }
 
   /**
@@ -192,7 +213,7 @@ public final class WorkQueue<T> implements AutoCloseable {
   }
 
   private void beginUse() {
-    if (isClosed) {
+    if (isClosed()) {
       throw new IllegalStateException("the queue is closed");
     }
     sampler.used(this);
@@ -209,18 +230,23 @@ public final class WorkQueue<T> implements AutoCloseable {
    */
   public CompletableFuture<Delivery<T>> take() {
     beginUse();
-    return pending(takers.take());
+    return takers.during(open -> open.take(new CompletableFuture<>()));
   }
 
   /**
-   * Takes the next item; waits for a limited time and then fails with {@link TimeoutException}.
+   * Takes the next item; waits for a limited time and then fails with {@link TimeoutException}. A
+   * timeout below a second is extended, up to a second, until the cluster has answered once.
    *
    * @throws IllegalArgumentException if the timeout is not positive
    * @throws IllegalStateException if the queue object is closed
    */
   public CompletableFuture<Delivery<T>> take(Duration timeout) {
     Timeouts.requirePositive(timeout, "timeout");
-    return limited(take(), timeout);
+    beginUse();
+    CompletableFuture<Void> foundNone = new CompletableFuture<>();
+    CompletableFuture<Delivery<T>> taken = takers.during(open -> open.take(foundNone));
+    Timeouts.limitWait(client(), taken, timeout, foundNone, () -> giveUp(taken, timeout));
+    return taken;
   }
 
   /**
@@ -236,7 +262,7 @@ public final class WorkQueue<T> implements AutoCloseable {
       throw new IllegalArgumentException("countMax must be positive: " + countMax);
     }
     beginUse();
-    return takers.takeBatch(countMax);
+    return takers.during(open -> open.takeBatch(countMax));
   }
 
   /**
@@ -248,13 +274,8 @@ public final class WorkQueue<T> implements AutoCloseable {
     return AckBatches.ackAll(List.copyOf(deliveries));
   }
 
-  private <F> CompletableFuture<F> limited(CompletableFuture<F> future, Duration timeout) {
-    Timeouts.limit(
-        client(),
-        future,
-        timeout,
-        () -> future.completeExceptionally(new TimeoutException("no item in " + timeout)));
-    return future;
+  private static void giveUp(CompletableFuture<?> take, Duration timeout) {
+    take.completeExceptionally(new TimeoutException("no item in " + timeout));
   }
 
   /**
@@ -265,7 +286,10 @@ public final class WorkQueue<T> implements AutoCloseable {
    */
   public CompletableFuture<Optional<Delivery<T>>> tryTake() {
     beginUse();
-    return limited(takers.tryTake(), sessions.client().config().callTimeout());
+    Duration timeout = client().config().callTimeout();
+    CompletableFuture<Optional<Delivery<T>>> taken = takers.during(Takers::tryTake);
+    Timeouts.limit(client(), taken, timeout, () -> giveUp(taken, timeout));
+    return taken;
   }
 
   String name() {
@@ -273,7 +297,15 @@ public final class WorkQueue<T> implements AutoCloseable {
   }
 
   boolean isClosed() {
-    return isClosed;
+    return isClosed || states.isClosed();
+  }
+
+  /** Completes when the items that were taken for callers who had left are back. */
+  CompletableFuture<Void> settled() {
+    return takers
+        .ifOpen()
+        .map(Takers::settled)
+        .orElseGet(() -> CompletableFuture.completedFuture(null));
   }
 
   SessionKeeper sessions() {

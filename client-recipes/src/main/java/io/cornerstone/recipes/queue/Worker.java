@@ -13,12 +13,15 @@ import io.cornerstone.recipes.internal.Blocking;
 import io.cornerstone.recipes.internal.Meters;
 import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.SerialExecutor;
+import io.cornerstone.recipes.internal.StoppedException;
+import io.cornerstone.recipes.internal.Threads;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,7 +57,7 @@ public final class Worker<T> implements AutoCloseable {
   private final Handler<T> handler;
   private final List<Lane> lanes;
   private final SerialExecutor steps;
-  private boolean isClosed;
+  private volatile boolean isClosed; // Counts before the step of the close has run.
 
   /**
    * The states of a lane.
@@ -135,12 +138,9 @@ public final class Worker<T> implements AutoCloseable {
    */
   @CanIgnoreReturnValue
   public CompletableFuture<Void> closeAsync() {
-    steps.execute(
-        () -> {
-          isClosed = true;
-          lanes.forEach(Lane::stopWaiting);
-        });
-    return allEnded();
+    isClosed = true;
+    steps.execute(() -> lanes.forEach(Lane::stopWaiting));
+    return allEnded().thenCompose(ended -> queue.settled());
   }
 
   private CompletableFuture<Void> allEnded() {
@@ -150,11 +150,16 @@ public final class Worker<T> implements AutoCloseable {
 
   /**
    * As {@link #closeAsync}, and waits for it, at most as long as the client's call timeout. Logs a
-   * warning if items are still in progress then; their handlers continue.
+   * warning if items are still in progress then; their handlers continue. A call from a handler of
+   * this worker returns at once.
    */
   @Override
   public void close() {
-    Blocking.awaitEnd(client, closeAsync());
+    CompletableFuture<Void> closed = closeAsync();
+    if (lanes.stream().anyMatch(lane -> Thread.currentThread().equals(lane.thread))) {
+      return;
+    }
+    Blocking.awaitEnd(client, closed);
     long busy = lanes.stream().filter(lane -> !lane.ended.isDone()).count();
     if (busy > 0) {
       LOG.warn("the worker is closed, but {} of its items are still in progress", busy);
@@ -173,14 +178,22 @@ public final class Worker<T> implements AutoCloseable {
     private State state = State.TAKING;
     private Registration wait = () -> {}; // For an item, or for the end of a pause.
 
+    private @Nullable Delivery<T> current; // While BUSY.
+    private volatile @Nullable Thread thread; // While it runs the handler.
+
     void stopWaiting() {
       wait.close();
+      Thread handling = thread;
       if (state == State.PAUSING) {
         next();
+      } else if (handling != null && Threads.isGone(handling)) { // It has called System.exit.
+        thread = null;
+        steps.whenDone(requireNonNull(current).release(), this::next);
       }
     }
 
     void next() {
+      current = null;
       if (isClosed) {
         end();
         return;
@@ -214,6 +227,11 @@ public final class Worker<T> implements AutoCloseable {
 
     private void taken(Delivery<T> item) {
       state = State.BUSY;
+      if (isClosed) {
+        undo(item);
+        return;
+      }
+      current = item;
       steps.deliver(
           () -> {
             try {
@@ -228,20 +246,32 @@ public final class Worker<T> implements AutoCloseable {
     private void handle(Delivery<T> item) {
       List<Op> results;
       Meters.Run run = Meters.handler(client, RecipeKind.QUEUE.label(), queue.name());
+      thread = Thread.currentThread();
       try {
         results =
             List.copyOf(
                 requireNonNull(item.call(() -> handler.handle(item)), "the handler returned null"));
+      } catch (StoppedException e) {
+        thread = null;
+        undo(item);
+        return;
       } catch (Throwable e) {
+        thread = null;
         run.ended(true);
         giveBack(item, e);
         return;
       }
+      thread = null;
       run.ended(false);
       steps.whenDone(
           item.ack(results),
           done -> next(),
           failure -> steps.deliver(() -> giveBack(item, failure)));
+    }
+
+    /** The item has not failed: it keeps its place, and the delivery does not count. */
+    private void undo(Delivery<T> item) {
+      steps.whenDone(((TakenItem<T>) item).undo(), this::next);
     }
 
     private void giveBack(Delivery<T> item, Throwable failure) {

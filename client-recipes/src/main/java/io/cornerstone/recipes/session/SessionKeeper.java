@@ -75,7 +75,7 @@ public final class SessionKeeper extends Controlled<KeeperControl> implements Au
   private volatile @Nullable Session current; // Only steps write it.
 
   private SessionKeeper(Client client, Duration ttl) {
-    setControl(new KeeperControl());
+    setControl(new KeeperControl(Environment.of(client)));
     this.failures = new Backoff(Environment.of(client), PAUSE_FIRST, PAUSE_MAX);
     this.client = client;
     this.ttl = ttl;
@@ -209,6 +209,7 @@ public final class SessionKeeper extends Controlled<KeeperControl> implements Au
   private void end() {
     state = State.ENDED;
     listeners.clear();
+    KeeperControl.of(this).states().stopTimers();
     steps.deliver(() -> endListeners.notifyListeners(true));
   }
 

@@ -5,7 +5,6 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.GetOptions;
-import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
@@ -22,6 +21,7 @@ import io.cornerstone.recipes.internal.SessionControl;
 import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.ContenderNames;
+import io.cornerstone.recipes.internal.contention.Contenders;
 import io.cornerstone.recipes.session.Session;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -117,7 +117,7 @@ final class Round {
       requestEnded();
       return;
     }
-    Op count = Op.get(KeyRange.prefix(prefix), GetOptions.DEFAULT.withCountOnly());
+    Op count = Op.get(ContenderNames.range(prefix), GetOptions.DEFAULT.withCountOnly());
     steps.whenDone(
         place.enter(List.of(count), failure -> entered.isDone()),
         this::created,
@@ -161,14 +161,15 @@ final class Round {
     } else {
       whileGathering(
           Retry.untilAnswered(
-              client, () -> client.kv().get(KeyRange.prefix(prefix)), failure -> entered.isDone()),
+              client,
+              () -> Contenders.read(client, prefix, KeyValue::key),
+              failure -> entered.isDone()),
           this::counted);
     }
   }
 
-  private void counted(GetResult all) {
-    if (all.kvs().stream().filter(kv -> ContenderNames.isContender(prefix, kv)).count()
-        >= members) {
+  private void counted(List<Bytes> all) {
+    if (all.size() >= members) {
       putMark();
     } else {
       awaitMark();

@@ -71,7 +71,7 @@ final class Stragglers {
     serial.whenDone(
         Retry.untilAnswered(
             client,
-            () -> client.kv().get(KeyRange.prefix(prefix), youngest),
+            () -> client.kv().get(ContenderNames.range(prefix), youngest),
             failure -> gone.isDone()),
         page -> found(page, limit),
         this::fail);

@@ -2,14 +2,19 @@ package io.cornerstone.recipes.lock;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
+import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.lock.LockResult;
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.TappedClient;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.testkit.cluster.RealEtcd;
 import java.io.BufferedReader;
@@ -17,14 +22,20 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which keys under the name of a lock contend for it, and which do not. */
 abstract class LockNamesContract {
   private static final Duration TTL = Duration.ofSeconds(60);
   private static final int MORE_THAN_A_PAGE = 20;
+
+  private static final int DATA_KEYS = 1_200;
 
   private Client client;
   private Session session;
@@ -115,6 +126,87 @@ abstract class LockNamesContract {
     assertThat(lock.tryAcquireWrite().get(20, SECONDS)).isEmpty();
     reader.release().get(20, SECONDS);
     assertThat(lock.tryAcquireWrite().get(20, SECONDS)).isPresent();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"u", ""})
+  void dataBelowTheNameIsNotDownloaded(String start) throws Exception {
+    String name = "users" + start;
+    TappedClient tap = new TappedClient(client).countingKeys();
+    LeaseId lease = client.leases().grant(TTL).join().id();
+    Bytes foreign = client.lockService().lock(Bytes.of(name), lease).get(20, SECONDS).key();
+    for (int from = 0; from < DATA_KEYS; from += 100) {
+      client
+          .txn()
+          .then(
+              IntStream.range(from, from + 100)
+                  .mapToObj(i -> Op.put(name + "/" + start + i, "data"))
+                  .toList())
+          .commit()
+          .join();
+    }
+    try (Session own = Session.open(tap.client(), TTL).join()) {
+      Mutex mutex = new Mutex(own, name);
+
+      assertThat(mutex.tryAcquire().get(20, SECONDS)).isEmpty();
+      assertThat(mutex.contenders().get(20, SECONDS))
+          .extracting(ContenderView::lease)
+          .containsExactly(lease);
+      CompletableFuture<Hold> waiter = mutex.acquire();
+      assertThatThrownBy(new Mutex(session, name).acquire(Duration.ofMillis(1))::join)
+          .hasCauseInstanceOf(TimeoutException.class);
+      assertThat(waiter).isNotDone();
+      client.lockService().unlock(foreign).get(20, SECONDS);
+      waiter.get(20, SECONDS).close();
+      new Semaphore(own, name, 2).acquire().get(20, SECONDS).close();
+      new ReadWriteLock(own, name).acquireWrite().get(20, SECONDS).close();
+      assertThat(tap.keysReceived.get()).isLessThan(DATA_KEYS / 4);
+
+      tap.keysReceived.set(0);
+      mutex.acquire().get(20, SECONDS).close();
+      assertThat(tap.keysReceived.get()).as("one page and the own key").isLessThanOrEqualTo(9);
+    }
+  }
+
+  @Test
+  void aContenderIsFoundAmongDataWithSimilarNames() throws Exception {
+    LeaseId lease = client.leases().grant(TTL).join().id();
+    Hold first = new Mutex(session, "dense").acquire().get(20, SECONDS);
+    String near = first.key().utf8().replaceAll("-[0-9]+$", "");
+    for (int length = 1; length <= 16; length++) { // Data at each level of the search.
+      String start = near.substring(0, Math.min(near.length(), "dense/".length() + length));
+      client
+          .txn()
+          .then(IntStream.range(0, 10).mapToObj(i -> Op.put(start + "x" + i, "")).toList())
+          .commit()
+          .join();
+    }
+    client.kv().put(Bytes.of("dense/7"), Bytes.EMPTY, PutOptions.DEFAULT.withLease(lease)).join();
+
+    assertThat(new Mutex(session, "dense").tryAcquire().get(20, SECONDS)).isEmpty();
+    first.close();
+    assertThat(new Mutex(session, "dense").tryAcquire().get(20, SECONDS)).isPresent();
+  }
+
+  @Test
+  void theNotesOfALockDoNotBlockAnother() throws Exception {
+    try (Coordinator coordinator = Coordinator.of(client)) {
+      coordinator
+          .lock("a")
+          .run(
+              TTL,
+              hold -> {
+                assertThat(
+                        coordinator
+                            .lock("a!about")
+                            .runIfFree(
+                                other ->
+                                    assertThat(new Mutex(session, "a!about").tryAcquire().join())
+                                        .isEmpty()))
+                    .isTrue();
+                assertThat(coordinator.leader("a!about")).isEmpty();
+              });
+    }
   }
 
   /** Names that are numbers look like leases. */

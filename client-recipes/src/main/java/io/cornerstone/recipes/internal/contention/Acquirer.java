@@ -34,6 +34,13 @@ public final class Acquirer<T> implements Contention<T> {
     return contender(held -> held, null).start();
   }
 
+  /** As {@link #acquire()}, and runs a short action when it first has to wait for others. */
+  CompletableFuture<T> acquire(Runnable whenBlocked) {
+    Contender<T> contender = contender(held -> held, null);
+    contender.whenBlocked(whenBlocked);
+    return contender.start();
+  }
+
   @Override
   public CompletableFuture<T> acquire(Duration timeout) {
     Timeouts.requirePositive(timeout);

@@ -43,7 +43,14 @@ public final class Cohort implements Contention<Hold> {
     RELEASING
   }
 
-  private record Waiter<T>(CompletableFuture<T> result, Function<Hold, T> whenAdmitted) {
+  private record Waiter<T>(
+      CompletableFuture<T> result,
+      Function<Hold, T> whenAdmitted,
+      CompletableFuture<Void> blocked) {
+    Waiter(Function<Hold, T> whenAdmitted) {
+      this(new CompletableFuture<>(), whenAdmitted, new CompletableFuture<>());
+    }
+
     void admit(Hold hold) {
       if (!result.complete(whenAdmitted.apply(hold))) {
         hold.release();
@@ -53,13 +60,14 @@ public final class Cohort implements Contention<Hold> {
 
   private final Client client;
   private final String name;
-  private final Contention<OwnedKey> cluster;
+  private final Acquirer<OwnedKey> cluster;
   private final Duration turnMax;
   private final SerialExecutor steps;
   private final Set<Waiter<?>> waiters = new LinkedHashSet<>(); // Oldest first.
 
   private State state = State.IDLE;
   private @Nullable CompletableFuture<OwnedKey> request; // While ACQUIRING.
+  private boolean isRequestBlocked; // The request waits for another process.
   private @Nullable Turn turn; // While HELD.
 
   /**
@@ -67,7 +75,7 @@ public final class Cohort implements Contention<Hold> {
    * @param cluster acquires the key
    * @param turnMax no hand-over takes place later than this after the key was acquired
    */
-  public Cohort(Client client, String name, Contention<OwnedKey> cluster, Duration turnMax) {
+  public Cohort(Client client, String name, Acquirer<OwnedKey> cluster, Duration turnMax) {
     this.client = client;
     this.name = name;
     this.cluster = cluster;
@@ -77,7 +85,10 @@ public final class Cohort implements Contention<Hold> {
 
   @Override
   public CompletableFuture<Hold> acquire() {
-    Waiter<Hold> waiter = new Waiter<>(new CompletableFuture<>(), hold -> hold);
+    return enqueue(new Waiter<>(hold -> hold));
+  }
+
+  private CompletableFuture<Hold> enqueue(Waiter<Hold> waiter) {
     steps.execute(() -> add(waiter));
     var unused =
         waiter.result.exceptionally(
@@ -91,24 +102,29 @@ public final class Cohort implements Contention<Hold> {
   @Override
   public CompletableFuture<Hold> acquire(Duration timeout) {
     Timeouts.requirePositive(timeout);
-    CompletableFuture<Hold> result = acquire();
-    Timeouts.limit(
+    Waiter<Hold> waiter = new Waiter<>(hold -> hold);
+    CompletableFuture<Hold> result = enqueue(waiter);
+    Timeouts.limitWait(
         client,
         result,
         timeout,
+        waiter.blocked,
         () -> result.completeExceptionally(Timeouts.notAcquired(timeout, name, null)));
     return result;
   }
 
   @Override
   public CompletableFuture<Optional<Hold>> tryAcquire() {
-    Waiter<Optional<Hold>> trier = new Waiter<>(new CompletableFuture<>(), Optional::of);
+    Waiter<Optional<Hold>> trier = new Waiter<>(Optional::of);
     steps.execute(() -> attempt(trier));
     return trier.result;
   }
 
   private void add(Waiter<?> waiter) {
     waiters.add(waiter);
+    if (state == State.HELD || (state == State.ACQUIRING && isRequestBlocked)) {
+      waiter.blocked.complete(null);
+    }
     if (state == State.IDLE) {
       contend();
     } else if (turn != null) {
@@ -136,6 +152,7 @@ public final class Cohort implements Contention<Hold> {
         key -> {
           if (key.isPresent()) {
             begin(key.get()).admit(trier);
+            reportBlocked();
           } else {
             steps.deliver(() -> trier.result.complete(Optional.empty()));
             contend();
@@ -150,10 +167,20 @@ public final class Cohort implements Contention<Hold> {
   /** The process has no key. Asks for one if callers wait. */
   private void contend() {
     state = waiters.isEmpty() ? State.IDLE : State.ACQUIRING;
-    request = waiters.isEmpty() ? null : cluster.acquire();
+    isRequestBlocked = false;
+    request = waiters.isEmpty() ? null : cluster.acquire(() -> steps.execute(this::requestBlocked));
     if (request != null) {
       steps.whenDone(request, this::acquired, this::notAcquired);
     }
+  }
+
+  private void requestBlocked() {
+    isRequestBlocked = true;
+    reportBlocked();
+  }
+
+  private void reportBlocked() {
+    waiters.forEach(waiter -> waiter.blocked.complete(null));
   }
 
   private void acquired(OwnedKey key) {
@@ -163,6 +190,7 @@ public final class Cohort implements Contention<Hold> {
       begun.end(new CompletableFuture<>());
     } else {
       begun.admit(nextWaiter());
+      reportBlocked();
     }
   }
 

@@ -83,6 +83,7 @@ final class Contender<T> {
   private final LongFunction<T> whenAdmitted;
   private final @Nullable T whenBlocked; // Null for a contender that waits.
   private final CompletableFuture<T> result = new CompletableFuture<>();
+  private final CompletableFuture<Void> blocked = new CompletableFuture<>();
   private final List<Registration> sessionEnds = new ArrayList<>();
 
   private State state = State.NEW;
@@ -121,8 +122,14 @@ final class Contender<T> {
   /** Starts to contend for a limited time; the result then fails with {@link TimeoutException}. */
   CompletableFuture<T> start(Duration timeout) {
     start();
-    Timeouts.limit(client, result, timeout, () -> describeTimeout(timeout, this::fail));
+    Timeouts.limitWait(
+        client, result, timeout, blocked, () -> describeTimeout(timeout, this::fail));
     return result;
+  }
+
+  /** Runs a short action when the contender first has to wait for others. */
+  void whenBlocked(Runnable action) {
+    var unused = blocked.thenRun(action);
   }
 
   /** Passes the error for a wait that has timed out to a step. */
@@ -386,6 +393,8 @@ final class Contender<T> {
     public void onBlocked() {
       if (whenBlocked != null) {
         refuse(whenBlocked);
+      } else {
+        blocked.complete(null);
       }
     }
 

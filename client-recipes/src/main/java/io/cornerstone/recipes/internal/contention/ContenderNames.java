@@ -1,8 +1,10 @@
 package io.cornerstone.recipes.internal.contention;
 
 import io.cornerstone.client.Bytes;
+import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.lease.LeaseId;
+import io.cornerstone.recipes.internal.Note;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,9 +26,19 @@ public final class ContenderNames {
 
   private ContenderNames() {}
 
+  /** The part of a prefix in which contenders can be: their names start with a number. */
+  public static KeyRange range(Bytes prefix) {
+    return KeyRange.between(prefix.concat(Bytes.of("-")), prefix.concat(Bytes.of("g")));
+  }
+
+  /** Whether the notes of another recipe are under a prefix. Only their values tell them apart. */
+  static boolean hasNotes(Bytes prefix) {
+    return prefix.utf8().endsWith(Note.INFIX);
+  }
+
   /** Whether a key is that of a contender under a prefix. */
   public static boolean isContender(Bytes prefix, KeyValue kv) {
-    if (kv.lease().isNone() || !kv.key().startsWith(prefix)) {
+    if (kv.lease().isNone() || !kv.key().startsWith(prefix) || Note.of(kv).isPresent()) {
       return false;
     }
     String name = kv.key().substring(prefix.size()).utf8();

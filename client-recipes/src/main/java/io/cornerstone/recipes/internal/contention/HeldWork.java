@@ -10,6 +10,7 @@ import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.Slot;
+import io.cornerstone.recipes.internal.Threads;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -214,6 +215,12 @@ public final class HeldWork {
 
   boolean isCaller() {
     return Thread.currentThread().equals(thread);
+  }
+
+  /** Whether the work will never end, and never do anything again. */
+  boolean isThreadGone() {
+    Thread running = thread;
+    return running != null && Threads.isGone(running);
   }
 
   /** Completes when a release need not wait for the work any longer. */

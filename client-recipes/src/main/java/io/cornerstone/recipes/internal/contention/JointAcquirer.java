@@ -90,6 +90,7 @@ public final class JointAcquirer implements Contention<Hold> {
     private final @Nullable T whenBlocked; // Null for a request that waits.
     private final CompletableFuture<T> result = new CompletableFuture<>();
 
+    private final CompletableFuture<Void> blocked = new CompletableFuture<>();
     private State state = State.OPENING;
     private @Nullable Contender<Long> contender; // The last one.
     private @Nullable CompletableFuture<Long> admission; // Of the last contender.
@@ -107,7 +108,8 @@ public final class JointAcquirer implements Contention<Hold> {
 
     CompletableFuture<T> start(Duration timeout) {
       CompletableFuture<T> started = start();
-      Timeouts.limit(client, result, timeout, () -> steps.execute(() -> giveUp(timeout)));
+      Timeouts.limitWait(
+          client, result, timeout, blocked, () -> steps.execute(() -> giveUp(timeout)));
       return started;
     }
 
@@ -135,6 +137,7 @@ public final class JointAcquirer implements Contention<Hold> {
       }
       state = State.CONTENDING;
       contender = new Contender<>(parts, revision -> revision, whenBlocked == null ? null : 0L);
+      contender.whenBlocked(() -> blocked.complete(null));
       admission = contender.start();
       steps.whenDone(
           admission,

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * number of all keys under the prefix leaves room. Pure.
  *
  * <p>Pages have no values, and on etcd 3.7 no leases either. A key that has the name of a rival and
- * shows no lease is therefore in doubt, and is read in full if the decision depends on it.
+ * shows no lease is therefore in doubt, and is read in full if the decision depends on it. Among
+ * much data, a {@link ContenderSearch} replaces the further pages.
  */
 final class Predecessors {
   /**
@@ -54,6 +55,7 @@ final class Predecessors {
   private static final int EVENTS_PER_WATCH = 4;
 
   private final QueueRule rule;
+  private final @Nullable Bytes ownKey;
   private final int room; // The contender is admitted behind at most this many rivals.
   private final Map<Bytes, KeyValue> found = new LinkedHashMap<>(); // Newest first.
   private long readAt; // The revision of the first page; 0 before it.
@@ -67,8 +69,16 @@ final class Predecessors {
   private int checks; // How many candidates the last check has read.
   private @Nullable Op nextPage; // Null after the last page.
 
-  Predecessors(QueueRule rule) {
+  private long nextRevision; // The newest create revision of the next page.
+  private boolean hasSeenData;
+  private @Nullable ContenderSearch search;
+
+  /**
+   * @param ownKey null if the contender has none
+   */
+  Predecessors(QueueRule rule, @Nullable Bytes ownKey) {
     this.rule = rule;
+    this.ownKey = ownKey;
     this.room = rule.permits() - rule.permitsWanted();
   }
 
@@ -89,7 +99,10 @@ final class Predecessors {
    */
   Txn next(Txn txn) {
     if (candidates.isEmpty()) {
-      return txn.then(requireNonNull(nextPage));
+      if (search == null && hasSeenData && otherKeys > (long) PAGE_FIRST * needed()) {
+        search = new ContenderSearch(rule.rivalPrefixes(), nextRevision, ownKey);
+      }
+      return search == null ? txn.then(requireNonNull(nextPage)) : txn.then(search.next());
     }
     checks = Math.min(CHECKS_MAX, Math.max(needed() - found.size(), 8 * checks));
     List<Bytes> keys = candidates.stream().limit(checks).map(KeyValue::key).toList();
@@ -123,6 +136,10 @@ final class Predecessors {
 
   /** Adds the result of {@link #newestBefore} or {@link #next}, after one other operation. */
   void add(TxnResult seen) {
+    if (search != null) {
+      addSearched(search, seen);
+      return;
+    }
     if (candidates.isEmpty()) {
       add(seen.get(1), seen.revision());
       return;
@@ -138,6 +155,20 @@ final class Predecessors {
       }
     }
     takeCertainRivals();
+  }
+
+  private void addSearched(ContenderSearch running, TxnResult seen) {
+    running.add(seen, 1);
+    if (running.isDone()) {
+      nextPage = null;
+      running.found().stream().filter(rule::isRival).forEach(candidates::add);
+      takeCertainRivals();
+    }
+  }
+
+  /** How many keys the server scans for each request, if most of them are data; otherwise 0. */
+  long scannedData() {
+    return search == null ? 0 : otherKeys;
   }
 
   /**
@@ -156,6 +187,8 @@ final class Predecessors {
     // One transaction can create several keys, and the page may have ended between them. So the
     // next page includes all keys of the last revision of this one.
     long end = page.more() ? lastRevision(page) : 0;
+    nextRevision = end;
+    hasSeenData |= !page.kvs().stream().allMatch(rule::isRival);
     nextPage = page.more() ? before(end + 1, nextSize) : null;
     page.kvs().stream()
         .filter(kv -> kv.createRevision() > end)

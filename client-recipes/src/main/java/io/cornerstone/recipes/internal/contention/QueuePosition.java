@@ -16,12 +16,16 @@ import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.recipes.internal.KeyWatch;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
+import io.cornerstone.recipes.internal.SessionControl;
+import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.internal.WatchRetry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Follows one queue until it has room for a contender. Runs on the steps of the {@link Contender}.
@@ -42,6 +46,9 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class QueuePosition {
+  private static final Logger LOG = LoggerFactory.getLogger(QueuePosition.class);
+  private static final int DATA_KEYS_TO_WARN = 1_000;
+
   /** Called in a step, and never after {@link #close}. Each method may close the position. */
   interface Owner {
     void onRoom();
@@ -91,7 +98,7 @@ final class QueuePosition {
     this.own = own;
     this.createRevision = createRevision;
     this.owner = owner;
-    this.predecessors = new Predecessors(rule);
+    this.predecessors = new Predecessors(rule, own.key());
   }
 
   /** Starts with the result of {@link Predecessors#newest}, read without the own keys. */
@@ -108,7 +115,7 @@ final class QueuePosition {
     if (count != null) {
       readCount();
     } else {
-      predecessors = new Predecessors(rule);
+      predecessors = new Predecessors(rule, own.key());
       read(readOwnKey().then(predecessors.newestBefore(createRevision)), this::onPage);
     }
   }
@@ -217,7 +224,23 @@ final class QueuePosition {
     return count != null ? count.areFewEnough() : predecessors.areFewEnough();
   }
 
+  private void warnOfData() {
+    long keys = predecessors.scannedData();
+    if (keys >= DATA_KEYS_TO_WARN) {
+      String name = rule.subject().map(Subject::name).orElse(rule.ownPrefix().utf8());
+      if (SessionControl.of(own.session()).warnings().isFirst(name)) {
+        LOG.warn(
+            "each request for {} makes the server scan {} other keys under that name;"
+                + " use a name without data below it, such as locks/{}",
+            name,
+            keys,
+            name);
+      }
+    }
+  }
+
   private void conclude() {
+    warnOfData();
     if (areFewEnough()) {
       reportRoom();
     } else {

@@ -27,29 +27,32 @@ public interface QueueRule {
     return Optional.empty();
   }
 
-  /** All rivals are under this prefix, among other keys. */
-  default Bytes rivalPrefix() {
-    return ownPrefix();
+  /** All rivals are directly under these prefixes, among other keys. In the order of keys. */
+  default List<Bytes> rivalPrefixes() {
+    return List.of(ownPrefix());
   }
 
-  /** The keys under the {@link #rivalPrefix}. */
+  /** The smallest range with all rivals. */
   default KeyRange rivals() {
-    return KeyRange.prefix(rivalPrefix());
+    List<Bytes> prefixes = rivalPrefixes();
+    return KeyRange.between(
+        ContenderNames.range(prefixes.get(0)).key(),
+        ContenderNames.range(prefixes.get(prefixes.size() - 1)).rangeEnd());
   }
 
-  /** Whether a key under the {@link #rivalPrefix} is a rival. */
+  /** Whether a key is a rival. */
   default boolean isRival(KeyValue kv) {
-    return ContenderNames.isContender(rivalPrefix(), kv);
+    return rivalPrefixes().stream().anyMatch(prefix -> ContenderNames.isContender(prefix, kv));
   }
 
   /** Whether {@link #isRival} or {@link #conflictWith} looks at the values of keys. */
   default boolean readsValues() {
-    return false;
+    return ContenderNames.hasNotes(ownPrefix());
   }
 
   /**
-   * Whether each key under the {@link #rivalPrefix} that has a lease and this {@link #value} is a
-   * rival. The value must then differ from those in queues with nested names.
+   * Whether each key among the {@link #rivals} that has a lease and this {@link #value} is a rival.
+   * The value must then differ from those in queues with nested names.
    */
   default boolean isIdentifiedByValue() {
     return false;

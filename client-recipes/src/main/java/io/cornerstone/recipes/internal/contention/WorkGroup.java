@@ -53,7 +53,8 @@ public final class WorkGroup {
    * client's call timeout.
    */
   public CompletableFuture<Void> stopOthers() {
-    List<HeldWork> others = snapshot().stream().filter(work -> !work.isCaller()).toList();
+    List<HeldWork> others =
+        snapshot().stream().filter(work -> !work.isCaller() && !work.isThreadGone()).toList();
     if (others.isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }

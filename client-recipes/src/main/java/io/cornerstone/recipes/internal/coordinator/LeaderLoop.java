@@ -1,171 +1,275 @@
 package io.cornerstone.recipes.internal.coordinator;
 
-import io.cornerstone.client.EtcdException;
+import static java.util.Objects.requireNonNull;
+
+import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Registration;
-import io.cornerstone.protocol.StatusCode;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.ReleaseRequest;
+import io.cornerstone.recipes.election.Candidate;
 import io.cornerstone.recipes.election.Election;
 import io.cornerstone.recipes.election.Leadership;
+import io.cornerstone.recipes.internal.Deadline;
 import io.cornerstone.recipes.internal.Names;
-import io.cornerstone.recipes.internal.Timeouts;
-import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.internal.SerialExecutor;
+import io.cornerstone.recipes.internal.Slot;
+import io.cornerstone.recipes.internal.coordinator.RunningWork.Activity;
 import io.cornerstone.recipes.session.SessionExpiredException;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A thread that campaigns, runs a task while it leads, resigns, pauses and campaigns again. The
- * thread owns the state and publishes its wait and its tenure; other threads only ask it to stop.
+ * Runs a task on a thread of its own whenever this instance leads. Each term has its own {@link
+ * Candidate}, which is closed only when the task has ended: a successor must not work beside it.
+ *
+ * <pre>
+ * CAMPAIGNING  elected                               LEADING
+ *              stopped                               RESIGNING
+ * LEADING      the task has ended, or never will     RESIGNING
+ * RESIGNING    the candidate is closed               PAUSING; if stopped: ENDED
+ * PAUSING      the pause is over                     CAMPAIGNING
+ *              stopped                               ENDED
+ * </pre>
  */
-public final class LeaderLoop {
+public final class LeaderLoop implements Registration {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderLoop.class);
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
-  private final Scope scope;
+  private final Context context;
   private final String name;
+  private final NameUse use;
   private final Task task;
-  private final boolean mayFinish;
+  private final Executor threads;
+  private final SerialExecutor steps;
+  private final Slot claim = new Slot();
+  private final Slot timer = new Slot();
+  private final CompletableFuture<Void> stopped = new CompletableFuture<>(); // Ends a sleep.
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
-  private volatile CompletableFuture<?> wait = new CompletableFuture<>(); // The current or last.
-  private volatile @Nullable Tenure tenure;
+
+  private State state = State.PAUSING;
+  private volatile @Nullable Term term; // The current or the last one. Only steps write it.
+  private volatile Lifecycle.@Nullable Part part;
   private volatile boolean isStopped;
+
+  private enum State {
+    CAMPAIGNING,
+    LEADING,
+    RESIGNING,
+    PAUSING,
+    ENDED
+  }
 
   /** What the leader does. */
   public interface Task {
     void run(LeaderLoop loop, Hold leadership) throws Exception;
   }
 
-  /**
-   * @param mayFinish whether a stop lets the task run on until it calls {@link #sleep}
-   */
-  public LeaderLoop(Scope scope, String name, Task task, boolean mayFinish) {
-    this.scope = scope;
+  private LeaderLoop(Context context, String name, NameUse use, Task task) {
+    Environment environment = Environment.of(context.client());
+    this.context = context;
     this.name = Names.requireName(name);
+    this.use = use;
     this.task = task;
-    this.mayFinish = mayFinish;
+    this.threads = environment.threads("cornerstone-leader-" + name);
+    this.steps = new SerialExecutor(environment);
   }
 
-  /** Starts the thread. Closing the result stops it. */
-  public Registration start() {
-    Thread thread = new Thread(this::run, "cornerstone-leader-" + name);
-    thread.setDaemon(true);
-    Registration part = scope.add(Scope.Phase.STOP, () -> stop(thread));
-    thread.start();
-    return part;
-  }
-
-  private CompletableFuture<?> stop(Thread thread) {
-    isStopped = true;
-    wait.cancel(true);
-    Tenure current = tenure;
-    if (current != null && !mayFinish) {
-      current.interrupt();
-    }
-    return thread.equals(Thread.currentThread()) ? CompletableFuture.completedFuture(null) : ended;
+  /**
+   * Starts to campaign.
+   *
+   * @param use a stop interrupts the task of an election; a job runs on until it calls {@link
+   *     #sleep}
+   */
+  public static LeaderLoop start(Context context, String name, NameUse use, Task task) {
+    LeaderLoop loop = new LeaderLoop(context, name, use, task);
+    loop.claim.put(context.names().claim(name, use));
+    loop.part = context.lifecycle().add(Lifecycle.Phase.STOP, loop::stop);
+    loop.steps.execute(loop::campaign);
+    return loop;
   }
 
   public boolean isLeader() {
-    Tenure current = tenure;
-    return current != null && current.hold().isHeld();
+    Term current = term;
+    Leadership leadership = current == null ? null : current.leadership;
+    return leadership != null && leadership.isHeld();
   }
 
   /** Sleeps; throws {@link CancellationException} when the loop is stopped. */
   void sleep(Duration time) throws InterruptedException {
-    CompletableFuture<Boolean> pause = new CompletableFuture<>();
-    Timeouts.complete(scope.client(), pause, true, time);
-    scope.await(stoppable(pause));
+    Deadline.after(time, context.client()).await(stopped);
     if (isOver()) {
       throw new CancellationException();
     }
   }
 
-  private <T> CompletableFuture<T> stoppable(CompletableFuture<T> next) {
-    wait = next;
-    if (isStopped) {
-      next.cancel(true);
+  /** Stops for good, and waits for the resignation unless the task itself calls this. */
+  @Override
+  public void close() {
+    Term current = term;
+    Activity activity = current == null ? null : current.activity;
+    if (activity != null && activity.isOfCaller()) {
+      requireNonNull(part).closeAsync();
+    } else {
+      requireNonNull(part).close();
     }
-    return next;
+  }
+
+  private CompletableFuture<?> stop() {
+    isStopped = true;
+    stopped.complete(null);
+    claim.close();
+    Term current = term;
+    if (current != null && use == NameUse.ELECTION && !current.mustEnd) {
+      current.interrupt();
+    }
+    steps.execute(
+        () -> {
+          if (state == State.PAUSING) {
+            end();
+          } else if (term != null) {
+            term.stop();
+          }
+        });
+    return ended.copy();
   }
 
   private boolean isOver() {
-    return isStopped || scope.isClosing();
+    return isStopped || context.lifecycle().isClosing();
   }
 
-  private void run() {
-    for (boolean isFirst = true; !isOver(); isFirst = false) {
-      try {
-        Thread.interrupted(); // An interrupt was meant for the previous task.
-        if (!isFirst) {
-          sleep(PAUSE);
-        }
-        Optional<Session> session = session();
-        if (session.isPresent()) {
-          lead(session.get());
-        }
-      } catch (HoldLostException | SessionExpiredException e) {
-        LOG.info("the leadership or candidacy of {} has ended: {}", name, e.toString());
-      } catch (InterruptedException e) {
-        String reason = isOver() ? "it is closed" : "its task was interrupted";
-        LOG.info("this instance gives up the leadership or candidacy of {}: {}", name, reason);
-      } catch (Throwable failure) {
-        if (failure instanceof EtcdException e
-            && e.code() == StatusCode.CANCELLED
-            && scope.sessions().current().isEmpty()) {
-          break; // The client is closed.
-        }
-        if (!isOver() || !(failure instanceof IllegalStateException)) {
-          LOG.error("the leader task of {} failed; this instance resigns", name, failure);
-        }
-      }
+  private void campaign() {
+    if (isStopped) {
+      end();
+      return;
     }
-    ended.complete(null);
+    state = State.CAMPAIGNING;
+    Term next = new Term();
+    term = next;
+    next.candidate =
+        Candidate.start(
+            new Election(context.client(), name),
+            context.sessions(),
+            Bytes.of(context.instanceName()),
+            next);
+    timer.put(steps.schedule(PAUSE, () -> context.names().checkOthers(name, use)));
   }
 
-  private Optional<Session> session() throws InterruptedException {
-    try {
-      return Optional.of(scope.session(Deadline.after(PAUSE)));
-    } catch (TimeoutException e) {
-      return Optional.empty();
+  private void pause() {
+    if (isStopped) {
+      end();
+    } else {
+      state = State.PAUSING;
+      timer.put(steps.schedule(PAUSE, this::campaign));
     }
   }
 
-  /** Logs what {@link #run} would take for a refusal of the loop's own calls. */
-  private void runTask(Hold leadership) throws Exception {
-    try {
-      task.run(this, leadership);
-    } catch (IllegalStateException e) {
-      if (isOver() && !(e instanceof CancellationException)) {
-        LOG.error("the leader task of {} failed while it was stopped", name, e);
-      }
-      throw e;
-    }
+  private void end() {
+    state = State.ENDED;
+    timer.close();
+    steps.deliver(() -> ended.complete(null));
   }
 
-  private void lead(Session session) throws Exception {
-    Election election = new Election(scope.client(), name);
-    Leadership leadership =
-        scope.await(stoppable(election.campaign(session, scope.instanceName())));
-    try (Tenure current = new Tenure(scope, Scope.Phase.RESIGN, leadership)) {
-      tenure = current;
-      if (isStopped) {
-        return;
-      }
-      Registration unused = leadership.onReleaseRequested(request -> current.interrupt());
-      leadership.call(
+  /** One candidacy, and the run of the task if it wins. */
+  private final class Term implements Candidate.Listener {
+    private @Nullable Candidate candidate;
+    private volatile @Nullable Leadership leadership;
+    private volatile @Nullable Activity activity; // While the task runs.
+    private volatile boolean mustEnd;
+
+    @Override
+    public void onElected(Leadership won) {
+      steps.execute(
           () -> {
-            runTask(leadership);
-            return true;
+            if (term == this && state == State.CAMPAIGNING) {
+              state = State.LEADING;
+              leadership = won;
+              timer.put(() -> {});
+              steps.deliver(() -> startThread(won));
+            }
           });
-      LOG.info("the leader task of {} has returned; this instance resigns", name);
-    } finally {
-      tenure = null;
+    }
+
+    /** The candidate must not campaign again while the task may still run. */
+    @Override
+    public void onEnded(Leadership over) {
+      steps.execute(() -> requireNonNull(candidate).closeAsync());
+    }
+
+    @Override
+    public void onReleaseRequested(Leadership held, ReleaseRequest request) {
+      interrupt();
+    }
+
+    private void interrupt() {
+      mustEnd = true;
+      Activity running = activity;
+      if (running != null) {
+        running.interrupt();
+      }
+    }
+
+    void stop() {
+      Activity running = activity;
+      if (state == State.CAMPAIGNING || (running != null && running.isThreadGone())) {
+        resign();
+      }
+    }
+
+    private void resign() {
+      if (term == this && (state == State.CAMPAIGNING || state == State.LEADING)) {
+        state = State.RESIGNING;
+        steps.whenDone(requireNonNull(candidate).closeAsync(), LeaderLoop.this::pause);
+      }
+    }
+
+    private void startThread(Leadership won) {
+      try {
+        threads.execute(() -> lead(won));
+      } catch (Throwable noThread) {
+        logEnd(noThread);
+        steps.execute(this::resign);
+      }
+    }
+
+    private void lead(Leadership won) {
+      Activity running = context.work().begin();
+      activity = running;
+      try {
+        if (!mustEnd && !isOver()) {
+          won.call(
+              () -> {
+                task.run(LeaderLoop.this, won);
+                return true;
+              });
+          LOG.info("the leader task of {} has returned; this instance resigns", name);
+        }
+      } catch (Throwable failure) {
+        logEnd(failure);
+      } finally {
+        activity = null;
+        running.end();
+        Thread.interrupted(); // It was meant for the task.
+        steps.execute(this::resign);
+      }
+    }
+
+    private void logEnd(Throwable failure) {
+      if (failure instanceof HoldLostException || failure instanceof SessionExpiredException) {
+        LOG.info("the leadership of {} has ended: {}", name, failure.toString());
+      } else if (failure instanceof InterruptedException) {
+        String reason = isOver() ? "it is closed" : "its task was interrupted";
+        LOG.info("this instance gives up the leadership of {}: {}", name, reason);
+      } else if (!(isOver() && failure instanceof CancellationException)
+          && !context.lifecycle().hasCaused(failure)) {
+        LOG.error("the leader task of {} failed; this instance resigns", name, failure);
+      }
     }
   }
 }

@@ -9,6 +9,8 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.internal.Blocking;
+import io.cornerstone.recipes.internal.Deadline;
 import io.cornerstone.recipes.internal.KeyParts;
 import io.cornerstone.recipes.internal.Meters;
 import io.cornerstone.recipes.internal.Retry;
@@ -51,7 +53,7 @@ public final class PeriodicRuns implements LeaderLoop.Task {
 
   @Override
   public void run(LeaderLoop loop, Hold leadership) throws Exception {
-    Deadline due = Deadline.after(restOfPeriod());
+    Deadline due = Deadline.after(restOfPeriod(), client);
     while (true) {
       while (due.leftNanos() > MARK_INTERVAL.toNanos()) {
         mark(leadership, Duration.ofNanos(due.leftNanos()), MARGIN);
@@ -59,7 +61,7 @@ public final class PeriodicRuns implements LeaderLoop.Task {
       }
       loop.sleep(Duration.ofNanos(due.leftNanos()));
       markRun(leadership);
-      due = Deadline.after(period);
+      due = Deadline.after(period, client);
       runJob(loop, leadership);
     }
   }
@@ -76,14 +78,14 @@ public final class PeriodicRuns implements LeaderLoop.Task {
   }
 
   private Duration restOfPeriod() throws InterruptedException {
-    Optional<KeyValue> mark = Futures.get(client.kv().get(key)).first();
+    Optional<KeyValue> mark = Blocking.get(client, client.kv().get(key)).first();
     if (mark.isEmpty() || mark.get().lease().isNone()) {
       return Duration.ZERO;
     }
     Optional<Duration> left =
-        Futures.get(client.leases().timeToLive(mark.get().lease())).remaining();
+        Blocking.get(client, client.leases().timeToLive(mark.get().lease())).remaining();
     if (left.isEmpty()) { // It has just expired, or the member lags: the key decides.
-      return Futures.get(client.kv().get(key)).first().isEmpty() ? Duration.ZERO : period;
+      return Blocking.get(client, client.kv().get(key)).first().isEmpty() ? Duration.ZERO : period;
     }
     Duration rest = left.get().plus(MARGIN);
     return rest.compareTo(period) < 0 ? rest : period;
@@ -95,7 +97,7 @@ public final class PeriodicRuns implements LeaderLoop.Task {
    */
   private void markRun(Hold leadership) throws InterruptedException {
     for (Duration margin = MARGIN; ; margin = margin.multipliedBy(2)) {
-      Deadline inTime = Deadline.after(margin);
+      Deadline inTime = Deadline.after(margin, client);
       mark(leadership, period, margin);
       if (inTime.leftNanos() > 0) {
         return;
@@ -104,18 +106,19 @@ public final class PeriodicRuns implements LeaderLoop.Task {
   }
 
   private void mark(Hold leadership, Duration rest, Duration margin) throws InterruptedException {
-    LeaseId lease = Futures.get(client.leases().grant(rest.plus(margin))).id();
+    LeaseId lease = Blocking.get(client, client.leases().grant(rest.plus(margin))).id();
     Txn put =
         client
             .txn()
             .guardedBy(leadership)
             .then(Op.put(key, Bytes.EMPTY, PutOptions.DEFAULT.withLease(lease)));
-    if (!Futures.get(Retry.untilAnswered(client, put::commit, failure -> !leadership.isHeld()))
+    if (!Blocking.get(
+            client, Retry.untilAnswered(client, put::commit, failure -> !leadership.isHeld()))
         .succeeded()) {
       throw new HoldLostException("the leadership was lost before a run: " + leadership.key());
     }
     Mark replaced = last;
-    last = new Mark(lease, Deadline.after(rest));
+    last = new Mark(lease, Deadline.after(rest, client));
     if (replaced != null && replaced.due().leftNanos() > 0) {
       var unused = client.leases().revoke(replaced.lease()); // If this fails, the lease expires.
     }

@@ -82,7 +82,7 @@ class PredecessorsIT {
     }
 
     assertThat(decide(firstPage(1)).areFewEnough()).isTrue();
-    assertThat(requests).isLessThanOrEqualTo(5 + keys / 64);
+    assertThat(requests).isLessThanOrEqualTo(2);
     assertThat(valueBytes).isZero();
   }
 
@@ -112,7 +112,7 @@ class PredecessorsIT {
 
   private Predecessors firstPage(int permits) {
     Rule rule = new Rule(Bytes.of("a/"), permits);
-    Predecessors rivals = new Predecessors(rule);
+    Predecessors rivals = new Predecessors(rule, null);
     GetResult page = client.txn().then(Predecessors.newest(rule)).commit().join().get(0);
     List<KeyValue> keys = page.kvs().stream().map(PredecessorsIT::withoutLease).toList();
     firstPageKeys = keys.size();
@@ -125,14 +125,22 @@ class PredecessorsIT {
         kv.key(), kv.value(), kv.createRevision(), kv.modRevision(), kv.version(), LeaseId.NONE);
   }
 
+  private void countValues(TxnResult seen) {
+    for (int i = 0; i < seen.results().size(); i++) {
+      if (seen.results().get(i) instanceof OpResult.Get) {
+        seen.get(i).kvs().forEach(kv -> valueBytes += kv.value().size());
+      } else {
+        countValues(seen.nested(i));
+      }
+    }
+  }
+
   private Predecessors decide(Predecessors rivals) {
     while (!rivals.isDecided()) {
       Txn ownKey = client.txn().then(Op.get("own")).otherwise(Op.get("own"));
       TxnResult seen = rivals.next(ownKey).commit().join();
       requests++;
-      for (OpResult result : seen.results()) {
-        ((OpResult.Get) result).result().kvs().forEach(kv -> valueBytes += kv.value().size());
-      }
+      countValues(seen);
       rivals.add(seen);
     }
     return rivals;

@@ -155,6 +155,11 @@ public final class ProcessExecutor extends AbstractExecutorService
   }
 
   @Override
+  public void startThread(String name, Runnable task) {
+    threads(name).execute(task);
+  }
+
+  @Override
   public boolean mayBlock() {
     return threads.blocking().mayBlock();
   }

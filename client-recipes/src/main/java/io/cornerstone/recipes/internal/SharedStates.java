@@ -1,0 +1,267 @@
+package io.cornerstone.recipes.internal;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.cornerstone.client.Registration;
+import io.cornerstone.internal.environment.Environment;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * State that recipe objects need only while they are in use: watchers, keys of a producer, requests
+ * that callers share. Objects with the same key share it. It is closed after an idle time and
+ * opened again at the next use, so an object needs no close, and a name that is no longer used
+ * takes no memory. Thread-safe.
+ */
+public final class SharedStates {
+  private static final Duration IDLE = Duration.ofSeconds(10);
+
+  /** An object that is used again after its state was closed is kept in a field. */
+  private static final Duration IDLE_IF_KEPT = Duration.ofMinutes(10);
+
+  private final Environment environment;
+  private final Object lock =
+      new Object(); // Guards these collections, the entries and the handles.
+  private final Map<Object, Entry<?>> byKey = new HashMap<>();
+  private final Set<Entry<?>> open = new LinkedHashSet<>(); // Also those that were replaced.
+  private boolean hasTimers = true;
+  private volatile boolean isClosed;
+
+  SharedStates(Environment environment) {
+    this.environment = environment;
+  }
+
+  /**
+   * Opens nothing yet.
+   *
+   * @param key equal for all handles that share the state, whose type must be the same
+   * @param opener must not block
+   * @param closer must not block; it is called once for each state
+   */
+  public <V> Handle<V> handle(
+      Object key, Supplier<V> opener, Function<V, CompletableFuture<?>> closer) {
+    return new Handle<>(key, opener, closer);
+  }
+
+  public boolean isClosed() {
+    return isClosed;
+  }
+
+  /** Closes all states, also those in use. A state that is opened later is closed at once. */
+  public CompletableFuture<Void> close() {
+    List<Entry<?>> all;
+    synchronized (lock) {
+      isClosed = true;
+      all = List.copyOf(open);
+    }
+    return CompletableFuture.allOf(
+        all.stream().map(Entry::close).toArray(CompletableFuture<?>[]::new));
+  }
+
+  /** For the end of the keeper: a timer would keep a closed client in memory. */
+  public void stopTimers() {
+    synchronized (lock) {
+      hasTimers = false;
+      open.forEach(Entry::stopTimer);
+    }
+  }
+
+  /** A state that stays open until this is closed. */
+  public record Use<V>(V state, Registration end) {}
+
+  /** The access of one recipe object to its state. */
+  public final class Handle<V> {
+    private final Object key;
+    private final Supplier<V> opener;
+    private final Function<V, CompletableFuture<?>> closer;
+    private volatile @Nullable Entry<V> last;
+    private boolean isHandleClosed;
+
+    private Handle(Object key, Supplier<V> opener, Function<V, CompletableFuture<?>> closer) {
+      this.key = key;
+      this.opener = opener;
+      this.closer = closer;
+    }
+
+    /** The state, for a use that does not mind if it is closed meanwhile. */
+    public V get() {
+      Entry<V> entry = last;
+      if (entry != null && entry.isOpen) {
+        entry.usedNanos = environment.nanos();
+        return entry.state;
+      }
+      Use<V> use = use();
+      use.end().close();
+      return use.state();
+    }
+
+    /** Makes a call, and keeps the state open until it completes. */
+    public <R> CompletableFuture<R> during(Function<V, CompletableFuture<R>> call) {
+      Use<V> use = use();
+      try {
+        CompletableFuture<R> result = call.apply(use.state());
+        var unused = result.whenComplete((value, failure) -> use.end().close());
+        return result;
+      } catch (RuntimeException e) {
+        use.end().close();
+        throw e;
+      }
+    }
+
+    public Use<V> use() {
+      Entry<V> entry;
+      boolean isTooLate;
+      synchronized (lock) {
+        entry = find();
+        entry.users++;
+        isTooLate = isClosed || isHandleClosed;
+      }
+      if (isTooLate) {
+        entry.close();
+      }
+      Slot end = new Slot();
+      end.put(entry::release);
+      return new Use<>(entry.state, end);
+    }
+
+    @SuppressWarnings("unchecked") // The key determines the type.
+    private Entry<V> find() {
+      Entry<V> own = last;
+      if (own != null && own.isOpen) {
+        return own;
+      }
+      Entry<V> entry = (Entry<V>) byKey.get(key);
+      if (entry == null) {
+        entry = new Entry<>(key, opener.get(), closer, own == null ? IDLE : IDLE_IF_KEPT);
+        open.add(entry);
+        byKey.put(key, entry);
+      }
+      last = entry;
+      return entry;
+    }
+
+    /**
+     * Takes over a state that the caller has opened.
+     *
+     * @param replaces whether the other handles move to it, unless their state is in use
+     */
+    public void adopt(V state, boolean replaces) {
+      Entry<V> entry = new Entry<>(key, state, closer, IDLE);
+      Entry<?> unwanted;
+      synchronized (lock) {
+        last = entry;
+        open.add(entry);
+        entry.startTimer();
+        Entry<?> replaced = replaces ? byKey.put(key, entry) : null;
+        unwanted = isClosed ? entry : replaced != null && replaced.users == 0 ? replaced : null;
+        if (unwanted != null) {
+          unwanted.remove();
+        }
+      }
+      if (unwanted != null) {
+        unwanted.close();
+      }
+    }
+
+    /** The state, without opening it. */
+    public Optional<V> ifOpen() {
+      return Optional.ofNullable(last).filter(entry -> entry.isOpen).map(entry -> entry.state);
+    }
+
+    /** Closes the state now. The next use opens it again. */
+    @CanIgnoreReturnValue
+    public CompletableFuture<?> discard() {
+      Entry<V> entry = last;
+      return entry == null ? CompletableFuture.completedFuture(null) : entry.close();
+    }
+
+    /** Closes the state for good. For a handle that shares its key with no other. */
+    public CompletableFuture<?> close() {
+      synchronized (lock) {
+        isHandleClosed = true;
+      }
+      return discard();
+    }
+  }
+
+  private final class Entry<V> {
+    final Object key;
+    final V state;
+    final Function<V, CompletableFuture<?>> closer;
+    final Duration idle;
+    final CompletableFuture<Void> closed = new CompletableFuture<>();
+    final AtomicBoolean isCloserCalled = new AtomicBoolean();
+    volatile boolean isOpen = true;
+    volatile long usedNanos = environment.nanos();
+    int users;
+    @Nullable Registration timer;
+
+    Entry(Object key, V state, Function<V, CompletableFuture<?>> closer, Duration idle) {
+      this.key = key;
+      this.state = state;
+      this.closer = closer;
+      this.idle = idle;
+    }
+
+    void release() {
+      usedNanos = environment.nanos();
+      synchronized (lock) {
+        users--;
+        startTimer();
+      }
+    }
+
+    /** A use leaves a running timer alone, which then finds that time is left. */
+    void startTimer() {
+      if (timer == null && users == 0 && isOpen && hasTimers) {
+        timer =
+            environment.after(idle.minusNanos(environment.nanos() - usedNanos), this::closeIfIdle);
+      }
+    }
+
+    void stopTimer() {
+      if (timer != null) {
+        timer.close();
+      }
+    }
+
+    private void closeIfIdle() {
+      synchronized (lock) {
+        timer = null;
+        if (users > 0 || environment.nanos() - usedNanos < idle.toNanos()) {
+          startTimer();
+          return;
+        }
+        remove();
+      }
+      close();
+    }
+
+    void remove() {
+      isOpen = false;
+      open.remove(this);
+      byKey.remove(key, this);
+      stopTimer();
+    }
+
+    @CanIgnoreReturnValue
+    CompletableFuture<Void> close() {
+      synchronized (lock) {
+        remove();
+      }
+      if (isCloserCalled.compareAndSet(false, true)) {
+        var unused = closer.apply(state).whenComplete((done, failure) -> closed.complete(null));
+      }
+      return closed.copy();
+    }
+  }
+}

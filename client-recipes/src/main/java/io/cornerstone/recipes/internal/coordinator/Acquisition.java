@@ -1,0 +1,79 @@
+package io.cornerstone.recipes.internal.coordinator;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.cornerstone.client.Registration;
+import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.ReleaseOutcome;
+import io.cornerstone.recipes.internal.Blocking;
+import io.cornerstone.recipes.internal.Deadline;
+import io.cornerstone.recipes.internal.coordinator.RunningWork.Activity;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/** The hold of a lock or of permits, together with the work of the thread that has acquired it. */
+public final class Acquisition {
+  private final Context context;
+  private final Hold hold;
+  private final Registration claim;
+  private final Activity activity;
+  private final Lifecycle.Part part;
+
+  /** Takes over a hold. Releases it and throws if the coordinator is closing. */
+  Acquisition(Context context, Hold hold, Registration claim) {
+    this.context = context;
+    this.hold = hold;
+    this.claim = claim;
+    boolean isNested = context.work().includesCaller();
+    Activity work = context.work().begin();
+    this.activity = work;
+    try {
+      // The hold of work that still runs is never released: a successor would work beside it.
+      this.part =
+          context
+              .lifecycle()
+              .add(
+                  Lifecycle.Phase.RELEASE,
+                  () ->
+                      work.runsElsewhere()
+                          ? CompletableFuture.completedFuture(null)
+                          : hold.release(),
+                  isNested);
+    } catch (IllegalStateException closed) {
+      work.end();
+      throw closed;
+    }
+  }
+
+  public Hold hold() {
+    return hold;
+  }
+
+  public Activity activity() {
+    return activity;
+  }
+
+  /** Ends the work and starts the release. */
+  @CanIgnoreReturnValue
+  CompletableFuture<ReleaseOutcome> releaseAsync() {
+    activity.end();
+    claim.close();
+    CompletableFuture<ReleaseOutcome> release = hold.release();
+    var unused = release.whenComplete((outcome, failure) -> part.forget());
+    return release;
+  }
+
+  /** Returns false if the hold was lost. In an outage the release continues in the background. */
+  boolean release() {
+    boolean wasHeld = hold.isHeld(); // The release may stay unanswered, or in doubt.
+    CompletableFuture<ReleaseOutcome> release = releaseAsync();
+    if (!Deadline.ofCall(context.client()).awaitUninterruptibly(release)
+        || context.lifecycle().isClosing()) {
+      return wasHeld;
+    }
+    try {
+      return release.join() == ReleaseOutcome.RELEASED && wasHeld;
+    } catch (CompletionException e) {
+      throw Blocking.unchecked(e);
+    }
+  }
+}

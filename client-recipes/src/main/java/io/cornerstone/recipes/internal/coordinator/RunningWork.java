@@ -1,0 +1,145 @@
+package io.cornerstone.recipes.internal.coordinator;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.cornerstone.client.Client;
+import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.recipes.internal.Deadline;
+import io.cornerstone.recipes.internal.Threads;
+import io.cornerstone.recipes.internal.contention.HeldWork;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+
+/** The work of the user that runs in one coordinator. Closing waits for it and interrupts it. */
+public final class RunningWork {
+  /** How often a wait looks whether a thread has died or has called {@code System.exit}. */
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+  private final Client client;
+  private final ReentrantLock lock = new ReentrantLock(); // So that no interrupt follows the end.
+  private final Map<Thread, List<Activity>> byThread = new LinkedHashMap<>(); // Under the lock.
+
+  RunningWork(Client client) {
+    this.client = client;
+  }
+
+  /** Reports that the calling thread begins work. */
+  public Activity begin() {
+    Activity activity = new Activity();
+    locked(
+        () ->
+            byThread.computeIfAbsent(activity.thread, thread -> new ArrayList<>(2)).add(activity));
+    return activity;
+  }
+
+  /** Whether the calling thread runs a task, a job or a handler, or holds a lock or permits. */
+  public boolean includesCaller() {
+    return locked(() -> byThread.containsKey(Thread.currentThread()));
+  }
+
+  boolean runsElsewhere() {
+    return firstElsewhere().isPresent();
+  }
+
+  /** Waits until no other thread works. Work can begin further work meanwhile. */
+  void awaitEnd(Deadline deadline) {
+    for (Optional<Activity> next = firstElsewhere();
+        next.isPresent() && deadline.leftNanos() > 0;
+        next = firstElsewhere()) {
+      Duration pause = Duration.ofNanos(Math.min(deadline.leftNanos(), POLL_INTERVAL.toNanos()));
+      Deadline.after(pause, client).awaitUninterruptibly(next.get().ended);
+    }
+  }
+
+  void interruptAll() {
+    all().forEach(Activity::interrupt);
+  }
+
+  private Optional<Activity> firstElsewhere() {
+    return all().stream().filter(Activity::runsElsewhere).findFirst();
+  }
+
+  private List<Activity> all() {
+    return locked(() -> byThread.values().stream().flatMap(List::stream).toList());
+  }
+
+  @CanIgnoreReturnValue
+  private <T> T locked(Supplier<T> action) {
+    lock.lock();
+    try {
+      return action.get();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Work on one thread. An interrupt reaches all work of that thread. */
+  public final class Activity {
+    private final Thread thread = Thread.currentThread();
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private volatile boolean wasInterrupted;
+
+    private Activity() {}
+
+    /** Whether another thread may still be doing this work. */
+    boolean runsElsewhere() {
+      return !ended.isDone() && !isOfCaller() && !isThreadGone();
+    }
+
+    boolean isThreadGone() {
+      return Threads.isGone(thread);
+    }
+
+    boolean isOfCaller() {
+      return thread.equals(Thread.currentThread());
+    }
+
+    void interrupt() {
+      locked(
+          () -> {
+            boolean isReached = !isOfCaller() && ofSameThread().contains(this);
+            if (isReached) {
+              ofSameThread().forEach(activity -> activity.wasInterrupted = true);
+              Environment.of(client).interrupt(thread);
+            }
+            return isReached;
+          });
+    }
+
+    private List<Activity> ofSameThread() {
+      return byThread.getOrDefault(thread, List.of());
+    }
+
+    /** Reports that the work has ended. Idempotent. */
+    public void end() {
+      locked(
+          () ->
+              Optional.ofNullable(
+                  byThread.computeIfPresent(
+                      thread,
+                      (same, nested) -> nested.remove(this) && nested.isEmpty() ? null : nested)));
+      ended.complete(null);
+    }
+
+    /** Work that was interrupted may have returned before it was complete. */
+    public boolean wasInterrupted() {
+      return wasInterrupted;
+    }
+
+    /** Clears the interrupt of this work, unless it was also meant for work that still runs. */
+    public void clearInterrupt() {
+      if (wasInterrupted) {
+        HeldWork.clearInterrupt();
+        if (locked(() -> ofSameThread().stream().anyMatch(Activity::wasInterrupted))) {
+          Thread.currentThread().interrupt();
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,27 @@
+package io.cornerstone.recipes.internal.thread;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.cornerstone.recipes.internal.Deadline;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Acquires a lock or permits for the calling thread.
+ *
+ * @param <A> one acquisition
+ */
+public interface BlockingLock<A> {
+  A acquire(Deadline deadline) throws InterruptedException, TimeoutException;
+
+  /** Acquires only if that needs no wait for others. Times out if the cluster does not answer. */
+  Optional<A> tryAcquire() throws InterruptedException, TimeoutException;
+
+  /** Undoes an acquisition of the calling thread. Returns false if its hold was lost before. */
+  @CanIgnoreReturnValue
+  boolean release(A acquisition);
+
+  /** A thread of this process that holds the lock exclusively. */
+  default Optional<Thread> localHolder() {
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,34 @@
+package io.cornerstone.recipes.internal.thread;
+
+import io.cornerstone.client.Client;
+import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.internal.Blocking;
+import io.cornerstone.recipes.internal.Deadline;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * The lock in the cluster behind a {@link ThreadLock}. It is not reentrant.
+ *
+ * @param <A> one acquisition
+ */
+public interface LockSource<A> extends BlockingLock<A> {
+  Client client();
+
+  /** Names the lock in errors. */
+  String title();
+
+  Hold hold(A acquisition);
+
+  /** Starts the release for a thread that has died. Does not block. */
+  void abandon(A acquisition);
+
+  /** Whether no acquisition can succeed any longer. */
+  boolean isClosed();
+
+  /** Waits for other threads of this process, as {@link Blocking#await} does. */
+  default void awaitTurn(CompletableFuture<?> turn, Deadline deadline)
+      throws InterruptedException, TimeoutException {
+    Blocking.await(turn, deadline);
+  }
+}

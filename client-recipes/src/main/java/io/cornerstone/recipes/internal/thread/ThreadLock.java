@@ -1,0 +1,270 @@
+package io.cornerstone.recipes.internal.thread;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.internal.Deadline;
+import io.cornerstone.recipes.internal.Slot;
+import io.cornerstone.recipes.internal.thread.LockOwners.Owner;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A lock of the cluster that belongs to a thread, and is reentrant. For an exclusive lock, the
+ * threads of a process first pass a gate, so only one of them contends in the cluster. For a shared
+ * one each thread has its own contender, except that a writer reads under the hold that it has.
+ *
+ * @param <A> one acquisition
+ */
+public final class ThreadLock<A> implements Lock, BlockingLock<A> {
+  private static final Logger LOG = LoggerFactory.getLogger(ThreadLock.class);
+  private static final Duration LIFE_CHECK_INTERVAL = Duration.ofSeconds(1);
+
+  private final LockSource<A> source;
+  private final LockOwners<A> owners;
+  private final boolean isShared;
+
+  ThreadLock(LockSource<A> source, LockOwners<A> owners, boolean isShared) {
+    this.source = source;
+    this.owners = owners;
+    this.isShared = isShared;
+  }
+
+  /** A lock for which one thread of this process contends at a time. */
+  public static <A> ThreadLock<A> exclusive(LockSource<A> source) {
+    return new ThreadLock<>(source, new LockOwners<>(), false);
+  }
+
+  /** A lock whose source orders the threads of this process itself. */
+  public static <A> ThreadLock<A> ungated(LockSource<A> source) {
+    return new ThreadLock<>(source, new LockOwners<>(), true);
+  }
+
+  @Override
+  @CanIgnoreReturnValue
+  public A acquire(Deadline deadline) throws InterruptedException, TimeoutException {
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    Owner<A> owner = caller();
+    if (owner != null) {
+      if (!isShared && !owner.isExclusive) {
+        throw new IllegalStateException(
+            "a thread that holds the read lock would wait forever for " + source.title());
+      }
+      return count(owner);
+    }
+    if (!isShared) {
+      source.awaitTurn(owners.gate.enter(), deadline);
+    }
+    try {
+      return own(source.acquire(deadline));
+    } finally {
+      passOnUnlessOwned();
+    }
+  }
+
+  @Override
+  public Optional<A> tryAcquire() throws InterruptedException, TimeoutException {
+    Owner<A> owner = caller();
+    if (owner != null) {
+      return isShared || owner.isExclusive ? Optional.of(count(owner)) : Optional.empty();
+    }
+    if (!isShared && !owners.gate.tryEnter()) {
+      return Optional.empty();
+    }
+    try {
+      return source.tryAcquire().map(this::own);
+    } finally {
+      passOnUnlessOwned();
+    }
+  }
+
+  private @Nullable Owner<A> caller() {
+    return owners.byThread.get(Thread.currentThread());
+  }
+
+  private void passOnUnlessOwned() {
+    if (!isShared && caller() == null) {
+      owners.gate.leave();
+    }
+  }
+
+  private A own(A acquisition) {
+    Owner<A> owner = new Owner<>(acquisition, !isShared);
+    owners.byThread.put(owner.thread, owner);
+    return count(owner);
+  }
+
+  private A count(Owner<A> owner) {
+    owner.count(isShared, 1);
+    return owner.acquisition;
+  }
+
+  /** The acquisition of the calling thread, which must hold this side of the lock. */
+  public A current() {
+    return requireOwner().acquisition;
+  }
+
+  private Owner<A> requireOwner() {
+    Owner<A> owner = caller();
+    if (owner == null || (isShared ? owner.sharedCount : owner.exclusiveCount) == 0) {
+      throw new IllegalMonitorStateException("the calling thread does not hold " + source.title());
+    }
+    return owner;
+  }
+
+  @Override
+  public boolean release(A acquisition) {
+    Owner<A> owner = requireOwner();
+    owner.count(isShared, -1);
+    if (owner.sharedCount + owner.exclusiveCount > 0) {
+      return true;
+    }
+    if (owner.lifeCheck != null) {
+      owner.lifeCheck.close();
+    }
+    try {
+      return source.release(acquisition);
+    } finally {
+      remove(owner);
+    }
+  }
+
+  private void remove(Owner<A> owner) {
+    if (owners.byThread.remove(owner.thread, owner) && owner.isExclusive) {
+      owners.gate.leave();
+    }
+  }
+
+  @Override
+  public Optional<Thread> localHolder() {
+    return owners.byThread.values().stream()
+        .filter(owner -> owner.isExclusive)
+        .map(owner -> owner.thread)
+        .findAny();
+  }
+
+  @Override
+  public void lock() {
+    boolean isInterrupted = Thread.interrupted();
+    try {
+      while (true) {
+        try {
+          lockInterruptibly();
+          return;
+        } catch (InterruptedException e) {
+          isInterrupted = true;
+        }
+      }
+    } finally {
+      if (isInterrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  @Override
+  public void lockInterruptibly() throws InterruptedException {
+    if (hasCallerLost()) {
+      throw new HoldLostException(
+          source.title() + " was lost while this thread held it; unlock it before locking it again",
+          false);
+    }
+    try {
+      acquire(Deadline.never(source.client()));
+    } catch (TimeoutException e) {
+      throw new IllegalStateException("a wait without a limit has timed out", e);
+    }
+    watchCaller();
+  }
+
+  @Override
+  public boolean tryLock() {
+    boolean isInterrupted = Thread.interrupted();
+    try {
+      return tryLock(0, TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      isInterrupted = true;
+      return false;
+    } finally {
+      if (isInterrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  @Override
+  public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
+    if (hasCallerLost()) {
+      return false;
+    }
+    try {
+      if (time > 0) {
+        acquire(Deadline.after(Duration.ofNanos(unit.toNanos(time)), source.client()));
+      } else if (tryAcquire().isEmpty()) {
+        return false;
+      }
+    } catch (TimeoutException e) {
+      return false;
+    }
+    watchCaller();
+    return true;
+  }
+
+  private boolean hasCallerLost() {
+    Owner<A> owner = caller();
+    return owner != null && !source.hold(owner.acquisition).isHeld();
+  }
+
+  /** A user of the view can miss the unlock. The timer also keeps a held lock reachable. */
+  private void watchCaller() {
+    Owner<A> owner = requireOwner();
+    if (owner.lifeCheck == null) {
+      owner.lifeCheck = new Slot();
+      checkLife(owner, owner.lifeCheck);
+    }
+  }
+
+  private void checkLife(Owner<A> owner, Slot timer) {
+    if (!owners.byThread.containsKey(owner.thread)) {
+      return;
+    }
+    if (!owner.thread.isAlive()) {
+      LOG.warn(
+          "the thread {} has ended without unlocking {}, which is released now",
+          owner.thread.getName(),
+          source.title());
+      source.abandon(owner.acquisition);
+      remove(owner);
+    } else if (!source.isClosed()) {
+      timer.put(
+          Environment.of(source.client())
+              .after(LIFE_CHECK_INTERVAL, () -> checkLife(owner, timer)));
+    }
+  }
+
+  @Override
+  public void unlock() {
+    if (!release(current())) {
+      throw new HoldLostException(source.title() + " was lost before it was released");
+    }
+  }
+
+  @Override
+  public Condition newCondition() {
+    throw new UnsupportedOperationException("a lock of the cluster has no conditions");
+  }
+
+  @Override
+  public String toString() {
+    return source.title();
+  }
+}

@@ -1,0 +1,156 @@
+package io.cornerstone.recipes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.client.Client;
+import io.cornerstone.client.ClientConfig;
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.codec.Codec;
+import io.cornerstone.recipes.queue.Delivery;
+import io.cornerstone.recipes.queue.QueueOptions;
+import io.cornerstone.recipes.queue.Worker;
+import io.cornerstone.testkit.cluster.TestCluster;
+import io.cornerstone.testkit.junit.WithCluster;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An instance that is closed in order harms no item, no caller and no successor. */
+@WithCluster
+@Timeout(120)
+class DeploymentIT {
+  /** Longer than a test may take, so that no timeout and no expiry can make one pass. */
+  private static final Duration LONG = Duration.ofMinutes(10);
+
+  private static final CoordinatorOptions PATIENT =
+      CoordinatorOptions.DEFAULT.withSessionTtl(LONG).withCloseTimeout(LONG);
+
+  @Test
+  void anInterruptedItemKeepsItsPlaceAndIsNotCounted(Client client) throws Exception {
+    QueueOptions once = QueueOptions.DEFAULT.withDeliveriesMax(1);
+    try (Coordinator old = Coordinator.of(client, PATIENT.withCloseTimeout(Duration.ofSeconds(4)));
+        Coordinator successor = Coordinator.of(client, PATIENT)) {
+      CoordinatedQueue<String> orders = successor.queue("orders", Codec.UTF8, once);
+      orders.put("create");
+      orders.put("delete");
+      CountDownLatch busy = new CountDownLatch(1);
+      old.queue("orders", Codec.UTF8, once)
+          .onItem(
+              1,
+              item -> {
+                busy.countDown();
+                new CountDownLatch(1).await();
+              });
+      busy.await();
+
+      old.close();
+
+      Delivery<String> first = orders.async().take().get();
+      assertThat(first.payload()).isEqualTo("create");
+      assertThat(first.deliveries()).isOne();
+    }
+  }
+
+  @Test
+  void anInstanceIsUnregisteredBeforeItRefusesLocks(Client client) throws Exception {
+    TappedClient tap = new TappedClient(client);
+    try (Coordinator instance = Coordinator.of(tap.client(), PATIENT)) {
+      instance.service("orders", Codec.UTF8).register("a:1");
+      CompletableFuture<Void> deleted = new CompletableFuture<>();
+      CompletableFuture<Void> answer = tap.holdNextAnswer("commit", deleted);
+      new Thread(instance::close).start();
+      deleted.get();
+
+      try {
+        assertThat(instance.lock("cart").runIfFree(hold -> {})).isTrue();
+      } finally {
+        answer.complete(null);
+      }
+    }
+  }
+
+  @Test
+  void aHandlerClosesItsOwnWorkerWithoutWaiting(TestCluster cluster) throws Exception {
+    try (Coordinator instance =
+        Coordinator.connect(
+            ClientConfig.DEFAULT.withEndpoints(cluster.endpoints()).withCallTimeout(LONG),
+            PATIENT)) {
+      CoordinatedQueue<String> jobs = instance.queue("own", Codec.UTF8);
+      BlockingQueue<String> handled = new LinkedBlockingQueue<>();
+      for (boolean isAsync : List.of(false, true)) {
+        CompletableFuture<AutoCloseable> worker = new CompletableFuture<>();
+        Worker.Handler<String> handler =
+            item -> {
+              worker.get().close();
+              handled.add(item.payload());
+              return List.of();
+            };
+        worker.complete(
+            isAsync ? Worker.start(jobs.async(), 1, handler) : jobs.startWorker(1, handler));
+        jobs.put("job " + isAsync);
+        assertThat(handled.take()).isEqualTo("job " + isAsync);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"task", "handler", "lock"})
+  void systemExitInWorkFreesAllAtOnce(String place, TestCluster cluster, Client client)
+      throws Exception {
+    String prefix = "exit-" + place + "/";
+    Process child =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Exiting.class.getName(),
+                cluster.endpoints().get(0),
+                prefix,
+                place)
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+            .start();
+    try {
+      assertThat(child.waitFor()).isEqualTo(Exiting.STATUS);
+      assertThat(client.kv().get(KeyRange.prefix(prefix)).join().kvs())
+          .allMatch(kv -> kv.lease().isNone());
+    } finally {
+      child.destroyForcibly();
+    }
+  }
+
+  /** A process whose work ends it. */
+  static final class Exiting {
+    static final int STATUS = 17;
+
+    private Exiting() {}
+
+    public static void main(String[] arguments) throws Exception {
+      ClientConfig config =
+          ClientConfig.DEFAULT
+              .withEndpoints(List.of(arguments[0]))
+              .withKeyPrefix(arguments[1])
+              .withCallTimeout(LONG);
+      Coordinator coordinator = Coordinator.connect(config, PATIENT).closeOnShutdown();
+      switch (arguments[2]) {
+        case "task" -> coordinator.lead("leader", hold -> System.exit(STATUS));
+        case "lock" -> coordinator.lock("lock").run(LONG, hold -> System.exit(STATUS));
+        default -> {
+          coordinator.queue("jobs", Codec.UTF8).put("last");
+          coordinator.queue("jobs", Codec.UTF8).onItem(1, item -> System.exit(STATUS));
+        }
+      }
+      coordinator.awaitClose();
+    }
+  }
+}

@@ -1,0 +1,164 @@
+package io.cornerstone.recipes.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.recipes.CoordinatedEntry;
+import io.cornerstone.recipes.CoordinatedQueue;
+import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.CoordinatorOptions;
+import io.cornerstone.recipes.queue.ItemOptions;
+import io.cornerstone.recipes.queue.QueueOptions;
+import io.cornerstone.recipes.sync.ShardedCounter;
+import io.cornerstone.testkit.cluster.TestCluster;
+import io.cornerstone.testkit.junit.WithCluster;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** One name for two kinds of recipes works, fails at once, or is named in a warning. */
+@WithCluster
+@Timeout(120)
+class SharedNamesIT {
+  private static final Duration WAIT = Duration.ofSeconds(30);
+
+  private TestCluster cluster;
+  private Client client;
+  private Coordinator anna;
+  private Coordinator bert;
+  private CapturedLog log;
+
+  @BeforeEach
+  void open(TestCluster cluster, Client client) {
+    CoordinatorOptions options =
+        CoordinatorOptions.DEFAULT
+            .withSessionTtl(Duration.ofMinutes(1))
+            .withCloseTimeout(Duration.ofSeconds(2));
+    this.cluster = cluster;
+    this.client = client;
+    this.log = new CapturedLog();
+    this.anna = Coordinator.of(client, options.withInstanceName("anna"));
+    this.bert = Coordinator.of(client, options.withInstanceName("bert"));
+  }
+
+  @AfterEach
+  void close() {
+    anna.close();
+    bert.close();
+    log.close();
+  }
+
+  @Test
+  void theSecondKindFailsAtOnceUntilTheFirstIsClosed() throws Exception {
+    CoordinatedEntry<String> instance = anna.service("orders", Codec.UTF8).register("a:1");
+    anna.runEvery("report", Duration.ofHours(1), hold -> {});
+    anna.counter("count").increment();
+
+    assertThatThrownBy(() -> anna.lead("orders", hold -> {}))
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessageContainingAll("orders", "an election", "a service");
+    assertThatThrownBy(() -> anna.group("orders").join(Bytes.EMPTY))
+        .hasMessageContainingAll("a group", "a service");
+    assertThatThrownBy(() -> anna.lock("report").run(WAIT, hold -> {}))
+        .hasMessageContainingAll("report", "a lock", "a periodic job");
+    assertThatThrownBy(() -> anna.barrier("count").raise())
+        .hasMessageContainingAll("a barrier", "a counter");
+    instance.close();
+    anna.lock("orders").run(WAIT, hold -> {});
+  }
+
+  @Test
+  void aServiceSharesItsNameWithRecipesThatHaveKeysOfTheirOwn() throws Exception {
+    anna.service("billing", Codec.UTF8).register("a:1");
+    anna.service("billing/v2", Codec.UTF8).register("a:2");
+    client.kv().put("billing/shard-9", "a:3").join();
+    CoordinatedQueue<String> queue =
+        anna.queue("billing", Codec.UTF8, QueueOptions.DEFAULT.withCapacity(9));
+    queue.put("card 4111", ItemOptions.DEFAULT.withDeduplicationKey("anna"));
+    queue.put("later", ItemOptions.DEFAULT.withDelay(Duration.ofHours(1)));
+    queue.async().take().get();
+    new ShardedCounter(client, "billing", 2).increment().get();
+    assertThat(anna.readWriteLock("billing").asReadWriteLock().readLock().tryLock()).isTrue();
+    assertThat(anna.lock("billing/17").asLock().tryLock()).isTrue();
+
+    assertThat(bert.service("billing", Codec.UTF8).instances())
+        .containsExactlyInAnyOrder("a:1", "a:2", "a:3");
+  }
+
+  @Test
+  void aCandidateOfAnotherProcessWarnsAndIsNoInstance() throws Exception {
+    anna.service("shop", Codec.UTF8).register("a:1");
+    bert.lead("shop", hold -> {});
+
+    awaitLine("the name shop is used for an election, and by anna for a service");
+    assertThat(anna.service("shop", Codec.UTF8).instances()).containsExactly("a:1");
+  }
+
+  @Test
+  void aTimeoutNamesTheOtherKind() throws Exception {
+    CountDownLatch ran = new CountDownLatch(1);
+    anna.runEvery("nightly", Duration.ofHours(1), hold -> ran.countDown());
+    ran.await();
+
+    String message;
+    do { // The holder is read with a short timeout, which a busy machine can miss.
+      message =
+          catchThrowable(() -> bert.lock("nightly").run(Duration.ofMillis(1), hold -> {}))
+              .getMessage();
+    } while (!message.contains("held by anna"));
+    assertThat(message).endsWith("which uses the name for an election");
+  }
+
+  @Test
+  void aLockAndAReadWriteLockStillWorkAndWarnOnce() throws Exception {
+    for (int i = 0; i < 2; i++) {
+      anna.lock("stock")
+          .run(WAIT, hold -> anna.readWriteLock("stock").write().run(WAIT, other -> {}));
+    }
+    anna.readWriteLock("price")
+        .write()
+        .run(
+            WAIT,
+            hold ->
+                bert.lock("price")
+                    .run(
+                        WAIT,
+                        other ->
+                            awaitLine(
+                                "the name price is used for a lock, and by anna for a read-write lock")));
+
+    assertThat(log.lines("the name stock"))
+        .singleElement()
+        .asString()
+        .contains("do not exclude each other");
+  }
+
+  @Test
+  void dataThatTheServerMustScanGetsOneWarning() throws Exception {
+    for (int from = 0; from < 1_200; from += 100) {
+      client
+          .txn()
+          .then(IntStream.range(from, from + 100).mapToObj(i -> Op.put("users/" + i, "")).toList())
+          .commit()
+          .join();
+    }
+
+    anna.lock("users").run(WAIT, hold -> {});
+    anna.lock("users").run(WAIT, hold -> {});
+
+    assertThat(log.lines("such as locks/users")).hasSize(1);
+  }
+
+  private void awaitLine(String text) {
+    cluster.await("the warning: " + text, () -> !log.lines(text).isEmpty());
+  }
+}
