@@ -1,11 +1,18 @@
 package io.cornerstone.manual;
 
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.recipes.CoordinatedConfig;
 import io.cornerstone.recipes.config.LiveConfig;
 
 /** The code of {@code docs/recipes/configuration.md}. */
 @SuppressWarnings("UnusedVariable")
 abstract class ConfigurationPage extends Surroundings {
+  void withCoordinator() throws Exception {
+    CoordinatedConfig<Long> threads = coordinator.config("config/threads", Codec.DECIMAL, 4L);
+    resize(threads.get());
+    threads.onChange(count -> resize(count));
+  }
+
   void example() throws Exception {
     LiveConfig<Long> threads =
         LiveConfig.openWithDefault(client, "config/threads", Codec.DECIMAL, 4L).ready().join();

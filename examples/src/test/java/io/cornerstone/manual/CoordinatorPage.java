@@ -12,8 +12,8 @@ abstract class CoordinatorPage extends Surroundings {
   void example1() throws Exception {
     try (Coordinator coordinator = Coordinator.connect("http://127.0.0.1:2379")) {
       coordinator
-          .lock("report")
-          .run(Duration.ofSeconds(5), hold -> hold.write(Op.put("report/last", "done")));
+          .lock("locks/report")
+          .run(Duration.ofSeconds(5), hold -> hold.write(Op.put("reports/last", "done")));
     }
   }
 

@@ -9,6 +9,11 @@ import io.cornerstone.recipes.sync.SharedValue;
 /** The code of {@code docs/recipes/counters.md}. */
 @SuppressWarnings("UnusedVariable")
 abstract class CountersPage extends Surroundings {
+  void withCoordinator() throws Exception {
+    long visits = coordinator.counter("counters/visits").increment();
+    long number = coordinator.shardedCounter("counters/orders", 16).increment();
+  }
+
   void example() throws Exception {
     long visits = new Counter(client, "counters/visits").increment().join();
     ShardedCounter orders = new ShardedCounter(client, "counters/orders", 16);

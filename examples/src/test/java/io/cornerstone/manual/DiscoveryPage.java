@@ -1,6 +1,7 @@
 package io.cornerstone.manual;
 
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.recipes.CoordinatedService;
 import io.cornerstone.recipes.discovery.Balancer;
 import io.cornerstone.recipes.discovery.Service;
 import io.cornerstone.recipes.discovery.ServiceView;
@@ -14,6 +15,12 @@ import io.grpc.NameResolverRegistry;
 /** The code of {@code docs/recipes/discovery.md}. */
 @SuppressWarnings("UnusedVariable")
 abstract class DiscoveryPage extends Surroundings {
+  void withCoordinator() throws Exception {
+    CoordinatedService<String> orders = coordinator.service("services/orders", Codec.UTF8);
+    orders.register("10.0.0.7:8080"); // In each instance.
+    String address = orders.choose().orElseThrow(); // In each caller, for each call.
+  }
+
   void example() throws Exception {
     Service<String> orders = new Service<>(client, "services/orders", Codec.UTF8);
     orders.register(sessions, "10.0.0.7:8080").registered().join();

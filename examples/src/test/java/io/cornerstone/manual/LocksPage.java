@@ -13,6 +13,12 @@ import java.util.List;
 /** The code of {@code docs/recipes/locks.md}. */
 @SuppressWarnings("UnusedVariable")
 abstract class LocksPage extends Surroundings {
+  void withCoordinator() throws Exception {
+    coordinator
+        .lock("locks/report")
+        .run(Duration.ofSeconds(5), hold -> writeReport(hold.fencingToken()));
+  }
+
   void example() throws Exception {
     Session session = Session.open(client, Duration.ofSeconds(10)).join();
     try (Hold hold = new Mutex(session, "locks/report").acquire(Duration.ofSeconds(5)).join()) {

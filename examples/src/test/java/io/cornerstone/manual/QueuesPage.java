@@ -2,6 +2,7 @@ package io.cornerstone.manual;
 
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.txn.Op;
+import io.cornerstone.recipes.CoordinatedQueue;
 import io.cornerstone.recipes.queue.DeadLetter;
 import io.cornerstone.recipes.queue.DeadLetters;
 import io.cornerstone.recipes.queue.ItemOptions;
@@ -13,6 +14,12 @@ import java.util.List;
 /** The code of {@code docs/recipes/queues.md}. */
 @SuppressWarnings("UnusedVariable")
 abstract class QueuesPage extends Surroundings {
+  void withCoordinator() throws Exception {
+    CoordinatedQueue<String> photos = coordinator.queue("photos", Codec.UTF8);
+    photos.put("photo 7");
+    photos.onItem(4, photo -> shrink(photo)); // Up to four at a time in this instance.
+  }
+
   void example1() throws Exception {
     WorkQueue<String> queue = new WorkQueue<>(sessions, "jobs", Codec.UTF8);
     queue.put("photo 7").join();

@@ -113,7 +113,7 @@ class SharedNamesIT {
     do { // The holder is read with a short timeout, which a busy machine can miss.
       message =
           catchThrowable(() -> bert.lock("nightly").run(Duration.ofMillis(1), hold -> {}))
-              .getMessage();
+              .toString();
     } while (!message.contains("held by anna"));
     assertThat(message).endsWith("which uses the name for an election");
   }
