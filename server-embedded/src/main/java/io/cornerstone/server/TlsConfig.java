@@ -179,7 +179,7 @@ public final class TlsConfig {
     final KeyStore.PrivateKeyEntry entry =
         SecretCertificates.derive(Check.notNull("secret", secret));
     return withCertificate(entry)
-        .withTrustedCas(List.of((X509Certificate) entry.getCertificate()))
+        .withTrustedCas(SecretCertificates.trusted(entry))
         .withServerName(SecretCertificates.SERVER_NAME)
         .withAddressCheck(false);
   }

@@ -99,7 +99,7 @@ final class MemberChannels {
     PrivateKeyEntry secret = files.sharedSecretKey().orElse(null);
     if (secret != null) {
       key = Source.inMemory(secret);
-      trusted = Source.inMemory(List.of((X509Certificate) secret.getCertificate()));
+      trusted = Source.inMemory(SecretCertificates.trusted(secret));
     }
     TlsSettings.Rules rules =
         new TlsSettings.Rules(

@@ -5,21 +5,28 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.KeyStore.Entry.Attribute;
 import java.security.KeyStore.PrivateKeyEntry;
 import java.security.SecureRandom;
 import java.security.Signature;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.security.interfaces.EdECPrivateKey;
 import java.security.spec.NamedParameterSpec;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /**
  * Derives a key and its self-signed certificate from a shared secret. All holders of the secret get
- * the same bytes, so each side presents this certificate and trusts no other.
+ * the same bytes, so each side presents this certificate and trusts only the secret's.
  *
  * <p>Programs of different releases must agree on every constant here: see {@code docs/tls.md}.
  */
@@ -50,9 +57,48 @@ public final class SecretCertificates {
     }
     try {
       KeyPair pair = keyPair(seed(stripped));
-      return new PrivateKeyEntry(pair.getPrivate(), new Certificate[] {certificate(pair)});
+      Set<Attribute> twins = new HashSet<>();
+      for (String other : withOtherLineEnds(stripped)) {
+        twins.add(new Twin(certificate(keyPair(seed(other)))));
+      }
+      return new PrivateKeyEntry(pair.getPrivate(), new Certificate[] {certificate(pair)}, twins);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("the JVM cannot derive a key from a shared secret: " + e, e);
+    }
+  }
+
+  /**
+   * Returns the certificates that the holder of a derived key accepts: its own, and those of the
+   * same secret with other line ends. It still presents its own, which is all that 0.2.0 accepts.
+   */
+  public static List<X509Certificate> trusted(PrivateKeyEntry derived) {
+    List<X509Certificate> all = new ArrayList<>();
+    all.add((X509Certificate) derived.getCertificate());
+    for (Attribute attribute : derived.getAttributes()) {
+      if (attribute instanceof Twin twin) {
+        all.add(twin.certificate());
+      }
+    }
+    return all;
+  }
+
+  private static Set<String> withOtherLineEnds(String secret) {
+    String unix = secret.replace("\r\n", "\n");
+    Set<String> others = new HashSet<>(List.of(unix, unix.replace("\n", "\r\n")));
+    others.remove(secret);
+    return others;
+  }
+
+  /** The certificate of the same secret with other line ends. */
+  private record Twin(X509Certificate certificate) implements Attribute {
+    @Override
+    public String getName() {
+      return "twin";
+    }
+
+    @Override
+    public String getValue() {
+      return HexFormat.of().formatHex(certificate.getPublicKey().getEncoded());
     }
   }
 
@@ -90,7 +136,7 @@ public final class SecretCertificates {
   }
 
   /** The certificate has no common name, so it never stands for a user. It does not expire. */
-  private static Certificate certificate(KeyPair pair) throws GeneralSecurityException {
+  private static X509Certificate certificate(KeyPair pair) throws GeneralSecurityException {
     byte[] name = Der.sequence(Der.set(Der.sequence(Der.oid("2.5.4.10"), Der.text("Cornerstone"))));
     byte[] hosts = Der.sequence(Der.value(0x82, SERVER_NAME.getBytes(StandardCharsets.US_ASCII)));
     byte[] body =
@@ -107,7 +153,8 @@ public final class SecretCertificates {
     signature.initSign(pair.getPrivate());
     signature.update(body);
     byte[] signed = Der.sequence(body, SIGNED_WITH, Der.bits(signature.sign()));
-    return CertificateFactory.getInstance("X.509")
-        .generateCertificate(new ByteArrayInputStream(signed));
+    return (X509Certificate)
+        CertificateFactory.getInstance("X.509")
+            .generateCertificate(new ByteArrayInputStream(signed));
   }
 }

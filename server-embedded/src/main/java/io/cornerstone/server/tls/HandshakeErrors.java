@@ -2,6 +2,7 @@ package io.cornerstone.server.tls;
 
 import com.google.common.base.CharMatcher;
 import io.cornerstone.internal.input.HostNames;
+import io.cornerstone.internal.input.SecretCertificates;
 import io.grpc.netty.shaded.io.netty.handler.ssl.NotSslRecordException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
@@ -91,12 +92,14 @@ final class HandshakeErrors {
       last = cause;
     }
     final String message = String.valueOf(last.getMessage());
+    final HostNames names = HostNames.of(leaf);
     if (UNKNOWN_ISSUER.matcher(message).find()) {
-      return "certificate signed by unknown authority";
+      return names.matches(SecretCertificates.SERVER_NAME)
+          ? "the other side has a shared secret that this side does not have"
+          : "certificate signed by unknown authority";
     } else if (message.toLowerCase(Locale.ROOT).contains("extended key usage")) {
       return "certificate specifies an incompatible key usage";
     }
-    final HostNames names = HostNames.of(leaf);
     return host == null || names.matches(host)
         ? message
         : "certificate is valid for %s, not %s".formatted(names, host);

@@ -2,6 +2,7 @@ package io.cornerstone.client.internal.tls;
 
 import io.cornerstone.client.TlsFiles;
 import io.cornerstone.internal.input.Reloaded;
+import io.cornerstone.internal.input.SecretCertificates;
 import io.cornerstone.internal.input.Source;
 import io.cornerstone.internal.input.TextFile;
 import io.cornerstone.internal.input.TlsManagers;
@@ -41,7 +42,7 @@ public final class Tls {
     try {
       if (secret != null) {
         return credentials(
-            TlsManagers.trust(List.of(TlsManagers.chain(secret))), TlsManagers.key(secret), files);
+            TlsManagers.trust(SecretCertificates.trusted(secret)), TlsManagers.key(secret), files);
       }
       return credentials(trustOf(files), keyOf(files), files);
     } catch (IOException | GeneralSecurityException e) {
