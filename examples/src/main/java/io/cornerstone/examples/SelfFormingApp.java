@@ -11,9 +11,10 @@ public final class SelfFormingApp {
 
   /** Start it three times, each with {@code 127.0.0.1:7001,127.0.0.1:7002,127.0.0.1:7003}. */
   public static void main(String[] addresses) throws InterruptedException {
-    try (ClusterInstance instance = ClusterInstance.start(JoinConfig.of(addresses));
+    try (ClusterInstance instance =
+            ClusterInstance.start(JoinConfig.of(addresses)).closeOnShutdown();
         Client client = instance.newClient();
-        Coordinator coordinator = Coordinator.of(client)) {
+        Coordinator coordinator = Coordinator.of(client).closeOnShutdown()) {
       instance.ready().join();
       coordinator.lead(
           "leaders/scheduler",

@@ -1,8 +1,10 @@
 package io.cornerstone.server;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.server.boot.InstanceRun;
+import io.cornerstone.server.boot.RecoveryCall;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -11,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * <pre>{@code
  * JoinConfig join = JoinConfig.of("my-app-peers:2380").withSecret(secret);
- * try (ClusterInstance instance = ClusterInstance.start(join);
+ * try (ClusterInstance instance = ClusterInstance.start(join).closeOnShutdown();
  *     Client client = instance.newClient()) {
  *   instance.ready().join();
  *   client.kv().put("greeting", "hello").join();
@@ -30,7 +32,8 @@ public final class ClusterInstance implements AutoCloseable {
 
   /**
    * Starts an instance with {@link ServerConfig#DEFAULT}, whose data is in a temporary directory.
-   * The data of the cluster then lasts as long as a majority of the voters runs.
+   * The data of the cluster then lasts as long as an instance runs and no majority of the voters
+   * crashes.
    *
    * @throws ServerStartException if the instance cannot start; the message is one line
    */
@@ -53,6 +56,38 @@ public final class ClusterInstance implements AutoCloseable {
   }
 
   /**
+   * Recovers a cluster whose majority has lost its data for good, as {@code cornerstone recover}
+   * does. Any process with the settings of the instances may call it. The surviving instance with
+   * the newest log becomes the only voter, with a raised revision, and the others join it. Writes
+   * that it had not received are lost. Has no effect while a leader or a majority of the voters
+   * answers.
+   *
+   * <p>Blocks until that is done: the survivor first waits for the longest TTL of a lease, from ten
+   * election timeouts to a minute. Never call it automatically: if the majority is only cut off,
+   * there are two clusters afterwards.
+   *
+   * @param server only its settings for peer certificates are used
+   * @return the outcome, in one line
+   * @throws ServerStartException if no instance answers, or the recovery fails
+   */
+  public static String recover(JoinConfig join, ServerConfig server) {
+    return RecoveryCall.run(Check.notNull("join", join), Check.notNull("server", server));
+  }
+
+  /**
+   * Closes this instance when the JVM shuts down, as on SIGTERM. It first waits, for ten seconds at
+   * most, until no {@linkplain #newClient() client} of it keeps a lease alive. So a coordinator
+   * that closes on shutdown too releases its locks before the instance leaves.
+   *
+   * @return this instance
+   */
+  @CanIgnoreReturnValue
+  public ClusterInstance closeOnShutdown() {
+    run.closeOnShutdown();
+    return this;
+  }
+
+  /**
    * Returns a future that completes when the instance is {@linkplain #isReady ready} for the first
    * time. It fails if the instance stops first. It completes on an internal thread, so dependent
    * actions must not block; use the {@code Async} methods for those that do.
@@ -63,8 +98,9 @@ public final class ClusterInstance implements AutoCloseable {
 
   /**
    * Returns whether the instance is ready. A new one becomes ready when the cluster has all its
-   * voters and they are healthy, so that a rolling deployment may stop the next instance. It stays
-   * ready while the cluster has a leader, until it is closed.
+   * voters, or as many as there are instances, and they are healthy, so that a rolling deployment
+   * may stop the next instance. It stays ready until it is closed, but not without a leader unless
+   * {@link JoinConfig#withStaysReady} is set.
    */
   public boolean isReady() {
     return run.obstacle().isEmpty();
@@ -87,8 +123,9 @@ public final class ClusterInstance implements AutoCloseable {
   }
 
   /**
-   * Passes on the leadership, and the vote if another instance can take it, and stops. Blocks until
-   * that is done: about two election timeouts with a successor, and at most twenty. Idempotent.
+   * Passes on the leadership, and the vote if another instance can take it, and stops. If the
+   * instances that stay would lose the majority, the voters shrink first. Blocks until that is
+   * done: about two election timeouts with a successor, and at most twenty. Idempotent.
    */
   @Override
   public void close() {

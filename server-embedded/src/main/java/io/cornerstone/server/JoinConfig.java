@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * How the instances of a self-forming cluster find each other; the same for all of them. See {@link
@@ -19,29 +21,40 @@ public final class JoinConfig {
   private static final int VOTERS_MAX = 7;
   private static final Duration SNAPSHOT_INTERVAL_MIN = Duration.ofSeconds(1);
   private static final Duration SNAPSHOT_INTERVAL_MAX = Duration.ofDays(365);
+  private static final Pattern CLUSTER_NAME = Pattern.compile("[\\w.-]{1,63}");
 
-  private final List<String> addresses;
-  private final int voters;
-  private final boolean isJoinOnly;
-  private final Optional<String> secret;
-  private final Optional<Path> snapshotDir;
-  private final Duration snapshotInterval;
+  /** The values; changed only while a copy is made. */
+  private static final class Values {
+    List<String> addresses = List.of();
+    int voters = 3;
+    boolean isJoinOnly;
+    Optional<String> clusterName = Optional.empty();
+    Optional<String> secret = Optional.empty();
+    Optional<Path> snapshotDir = Optional.empty();
+    Duration snapshotInterval = Duration.ofHours(1);
+    boolean restoresSnapshot;
+    boolean staysReady;
+  }
 
-  private JoinConfig(
-      List<String> addresses,
-      int voters,
-      boolean isJoinOnly,
-      Optional<String> secret,
-      Optional<Path> snapshotDir,
-      Duration snapshotInterval) {
-    this.addresses = addresses;
-    this.voters = Check.range("voters", 1, VOTERS_MAX, voters);
-    this.isJoinOnly = isJoinOnly;
-    this.secret = secret;
-    this.snapshotDir = snapshotDir;
-    this.snapshotInterval =
-        Check.range(
-            "snapshotInterval", SNAPSHOT_INTERVAL_MIN, SNAPSHOT_INTERVAL_MAX, snapshotInterval);
+  private final Values values;
+
+  private JoinConfig(Values values) {
+    this.values = values;
+  }
+
+  private JoinConfig with(Consumer<Values> change) {
+    final Values copy = new Values();
+    copy.addresses = values.addresses;
+    copy.voters = values.voters;
+    copy.isJoinOnly = values.isJoinOnly;
+    copy.clusterName = values.clusterName;
+    copy.secret = values.secret;
+    copy.snapshotDir = values.snapshotDir;
+    copy.snapshotInterval = values.snapshotInterval;
+    copy.restoresSnapshot = values.restoresSnapshot;
+    copy.staysReady = values.staysReady;
+    change.accept(copy);
+    return new JoinConfig(copy);
   }
 
   /**
@@ -57,53 +70,81 @@ public final class JoinConfig {
     for (String text : Check.notNull("addresses", addresses)) {
       all.addAll(Endpoints.split(Check.notNull("an address", text)));
     }
-    return new JoinConfig(
-        Check.joinAddresses("addresses", all),
-        3,
-        false,
-        Optional.empty(),
-        Optional.empty(),
-        Duration.ofHours(1));
+    final Values values = new Values();
+    values.addresses = Check.joinAddresses("addresses", all);
+    return new JoinConfig(values);
   }
 
   /** Returns the peer addresses to ask. */
   public List<String> addresses() {
-    return addresses;
+    return values.addresses;
   }
 
   /** Returns the number of voters; from 1 to 7. Default 3. */
   public int voters() {
-    return voters;
+    return values.voters;
   }
 
   /** Returns whether the instance only joins a cluster, and never forms one. Default false. */
   public boolean isJoinOnly() {
-    return isJoinOnly;
+    return values.isJoinOnly;
   }
 
   /** Returns the shared secret. Default empty. */
   public Optional<String> secret() {
-    return secret;
+    return values.secret;
   }
 
   /** Returns the folder for periodic snapshot files; empty means none. Default empty. */
   public Optional<Path> snapshotDir() {
-    return snapshotDir;
+    return values.snapshotDir;
   }
 
   /** Returns the time between two snapshot files; from 1 s to 365 days. Default 1 hour. */
   public Duration snapshotInterval() {
-    return snapshotInterval;
+    return values.snapshotInterval;
+  }
+
+  /** Returns the name of the cluster. Default empty. */
+  public Optional<String> clusterName() {
+    return values.clusterName;
+  }
+
+  /** Returns whether a new cluster starts from the newest snapshot file. Default false. */
+  public boolean restoresSnapshot() {
+    return values.restoresSnapshot;
+  }
+
+  /** Returns whether the instance stays ready while the cluster has no leader. Default false. */
+  public boolean staysReady() {
+    return values.staysReady;
   }
 
   /** Sets the number of voters, which is also the number of instances that forming needs. */
   public JoinConfig withVoters(int voters) {
-    return new JoinConfig(addresses, voters, isJoinOnly, secret, snapshotDir, snapshotInterval);
+    return with(copy -> copy.voters = Check.range("voters", 1, VOTERS_MAX, voters));
   }
 
   /** Sets whether the instance only joins a cluster, and never forms one. */
   public JoinConfig withJoinOnly(boolean isJoinOnly) {
-    return new JoinConfig(addresses, voters, isJoinOnly, secret, snapshotDir, snapshotInterval);
+    return with(copy -> copy.isJoinOnly = isJoinOnly);
+  }
+
+  /**
+   * Names the cluster. Instances with different names never mix, even if a stale address leads from
+   * one to the other. An instance without a name mixes with all, so a rolling deployment can add
+   * the name.
+   *
+   * @param name up to 63 ASCII letters, digits, dots, dashes and underscores; different for each
+   *     application and environment
+   */
+  public JoinConfig withClusterName(String name) {
+    if (!CLUSTER_NAME.matcher(Check.notNull("name", name)).matches()) {
+      throw new IllegalArgumentException(
+          "a cluster name has 1 to 63 ASCII letters, digits, dots, dashes and underscores: \"%s\""
+              .formatted(name));
+    }
+    return with(copy -> copy.clusterName = Optional.of(name));
   }
 
   /**
@@ -114,13 +155,36 @@ public final class JoinConfig {
    */
   public JoinConfig withSecret(String secret) {
     var unused = SecretCertificates.derive(Check.notNull("secret", secret)); // Checks it.
-    return new JoinConfig(
-        addresses, voters, isJoinOnly, Optional.of(secret), snapshotDir, snapshotInterval);
+    return with(copy -> copy.secret = Optional.of(secret));
   }
 
-  /** Lets the leader write a snapshot file at this interval. The latest five files are kept. */
+  /**
+   * Lets the leader write a snapshot file at this interval. A cluster keeps its latest five files,
+   * and never deletes those of another.
+   */
   public JoinConfig withSnapshots(Path dir, Duration interval) {
-    return new JoinConfig(
-        addresses, voters, isJoinOnly, secret, Optional.of(Check.notNull("dir", dir)), interval);
+    return with(
+        copy -> {
+          copy.snapshotDir = Optional.of(Check.notNull("dir", dir));
+          copy.snapshotInterval =
+              Check.range(
+                  "snapshotInterval", SNAPSHOT_INTERVAL_MIN, SNAPSHOT_INTERVAL_MAX, interval);
+        });
+  }
+
+  /**
+   * Sets whether empty instances that form a cluster start from the newest file in the folder of
+   * {@link #withSnapshots}, which they must share. Writes after that file are lost.
+   */
+  public JoinConfig withRestoresSnapshot(boolean restoresSnapshot) {
+    return with(copy -> copy.restoresSnapshot = restoresSnapshot);
+  }
+
+  /**
+   * Sets whether an instance that has been ready stays so while the cluster has no leader. For an
+   * application that can serve without coordination.
+   */
+  public JoinConfig withStaysReady(boolean staysReady) {
+    return with(copy -> copy.staysReady = staysReady);
   }
 }

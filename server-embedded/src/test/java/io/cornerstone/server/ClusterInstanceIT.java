@@ -135,6 +135,68 @@ class ClusterInstanceIT {
   }
 
   @Test
+  void aLostMajorityIsRecoveredWithoutARestart() {
+    final JoinConfig join = list(FreePorts.some(3)).withSecret(SECRET).withStaysReady(true);
+    final List<ClusterInstance> first = startReady(3, join, i -> config("m" + i));
+    final Client client = client(first.get(2));
+    put(client);
+    assertThat(ClusterInstance.recover(join, ServerConfig.DEFAULT))
+        .startsWith("nothing to recover");
+    final long before = get(client.kv().get("key")).header().revision();
+    first.get(0).kill();
+    first.get(1).kill();
+
+    assertThatThrownBy(
+            () -> ClusterInstance.recover(join.withSecret(SECRET + "0"), ServerConfig.DEFAULT))
+        .hasMessageContaining("the other side has a shared secret that this side does not have");
+    assertThat(ClusterInstance.recover(join, ServerConfig.DEFAULT)).startsWith("recovered");
+
+    assertThat(first.get(2).isReady()).isTrue();
+    assertThat(count(client)).isEqualTo(1);
+    assertThat(get(client.kv().get("key")).header().revision()).isGreaterThan(before + 1_000_000);
+  }
+
+  @Test
+  void aNewClusterStartsFromTheNewestSnapshotFileWithLargerRevisions() {
+    final Path folder = directory.resolve("snapshots");
+    final JoinConfig join =
+        list(FreePorts.some(2))
+            .withVoters(2)
+            .withClusterName("shop")
+            .withSnapshots(folder, Duration.ofSeconds(1))
+            .withRestoresSnapshot(true);
+    final List<ClusterInstance> first = startReady(2, join, i -> config("old" + i));
+    final Client old = client(first.get(0));
+    put(old);
+    final long revision = get(old.kv().get("key")).header().revision();
+    final List<Path> before = snapshots(folder);
+    Waits.until(
+        "a file that began after the put",
+        DEADLINE,
+        () -> snapshots(folder).stream().filter(file -> !before.contains(file)).count() > 1);
+    first.forEach(ClusterInstance::kill);
+
+    final Client client = client(startReady(2, join, i -> config("new" + i)).get(0));
+
+    assertThat(count(client)).isEqualTo(1);
+    assertThat(get(client.kv().get("key")).header().revision()).isGreaterThan(revision);
+  }
+
+  @Test
+  void theLineEndsOfASecretDoNotMatter() {
+    final JoinConfig join = list(FreePorts.some(2)).withVoters(2);
+    for (String end : List.of("\n", "\r\n")) {
+      started.add(
+          ClusterInstance.start(
+              join.withSecret(SECRET + end + SECRET + end),
+              config("m" + end.length()).withRaft(RaftConfig.DEFAULT)));
+    }
+
+    started.forEach(instance -> get(instance.ready()));
+    put(client(started.get(0)));
+  }
+
+  @Test
   void aDirectoryHasOneInstance() {
     final JoinConfig join = list(FreePorts.some(3));
     started.add(ClusterInstance.start(join, config("m0")));

@@ -35,6 +35,8 @@ class SelfFormingIT {
                     + ",127.0.0.1:"
                     + Ports.free(),
                 "cornerstone.embedded.voters=2",
+                "cornerstone.embedded.cluster-name=shop",
+                "cornerstone.embedded.stay-ready=true",
                 "cornerstone.embedded.secret=only-for-this-test");
     runner.run(
         first -> {
@@ -58,6 +60,8 @@ class SelfFormingIT {
   @CsvSource({
     "join=, embedded.join",
     "voters=9, embedded.voters",
+    "cluster-name=a/b, embedded.cluster-name",
+    "restore-snapshot=true, embedded.restore-snapshot",
     "secret=hush, embedded.secret",
     "peer-url=a b, embedded.peer-url",
     "history-kept=0, embedded.history-kept"

@@ -9,6 +9,8 @@ public final class HelpText {
   public static String of(FlagTable table) {
     StringBuilder text = new StringBuilder();
     text.append("Usage: java -jar cornerstone-server.jar [flags]\n")
+        .append(
+            "       java -jar cornerstone-server.jar recover    mend a lost majority of --join\n")
         .append("       java -jar cornerstone-server.jar gateway    TCP forwarder to members\n")
         .append("       java -jar cornerstone-server.jar grpc-proxy proxy for many clients\n")
         .append(

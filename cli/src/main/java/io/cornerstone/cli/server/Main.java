@@ -29,8 +29,8 @@ import java.util.Map;
  * Main class of the executable jar: runs one member with etcd's flags and environment variables.
  * The first argument can select another command: {@code ctl} is the client; {@code console} serves
  * pages for a browser; {@code utl} and its part {@code snapshot} work offline on data directories
- * and snapshot files; {@code prepare}, used by the launcher, creates the class-data archive, and
- * runs {@code rehearse} in a child process for it.
+ * and snapshot files; {@code recover} mends a self-forming cluster; {@code prepare}, used by the
+ * launcher, creates the class-data archive, and runs {@code rehearse} in a child process for it.
  *
  * <p>Exit codes: 0 after {@code SIGTERM}, {@code SIGINT}, {@code --version} or {@code --help}; 1 if
  * the member cannot start or fails, or if a flag, variable or configuration value is not allowed; 2
@@ -82,6 +82,10 @@ public final class Main {
         }
         case "grpc-proxy" -> {
           return ProxyCommand.run(arguments.subList(1, arguments.size()), out, err);
+        }
+        case "recover" -> {
+          LogSetup.apply(LogSetup.TOOL, out, err);
+          return RecoverCommand.run(arguments.subList(1, arguments.size()), environment, out, err);
         }
         case "prepare" -> {
           LogSetup.apply(LogSetup.TOOL, out, err);

@@ -26,6 +26,12 @@ final class JoinFlags {
           "Number of voters, and of the empty instances that forming needs.");
   static final Flag<Boolean> JOIN_ONLY =
       GROUP.works("join-only", FlagType.SWITCH, "false", "Join a cluster, but never form one.");
+  static final Flag<String> CLUSTER_NAME =
+      GROUP.works(
+          "cluster-name",
+          FlagType.TEXT,
+          "",
+          "Name of the cluster; instances with different names never mix.");
   static final Flag<String> SECRET_FILE =
       GROUP.works(
           "join-secret-file",
@@ -47,6 +53,12 @@ final class JoinFlags {
   static final Flag<Duration> SNAPSHOT_INTERVAL =
       GROUP.works(
           "snapshot-interval", FlagType.duration(), "1h", "Time between two snapshot files.");
+  static final Flag<Boolean> RESTORE_SNAPSHOT =
+      GROUP.works(
+          "restore-snapshot",
+          FlagType.SWITCH,
+          "false",
+          "Start a new cluster from the newest file in --snapshot-dir.");
 
   private JoinFlags() {}
 

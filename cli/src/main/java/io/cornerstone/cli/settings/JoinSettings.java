@@ -20,6 +20,10 @@ public final class JoinSettings {
     return isSet(values, JoinFlags.JOIN);
   }
 
+  static boolean hasSecret(FlagValues values) {
+    return isSet(values, JoinFlags.SECRET) || isSet(values, JoinFlags.SECRET_FILE);
+  }
+
   /**
    * Returns the settings. Reads the file of the secret.
    *
@@ -41,7 +45,11 @@ public final class JoinSettings {
     JoinConfig join =
         JoinConfig.of(values.get(JoinFlags.JOIN))
             .withVoters(Math.toIntExact(values.get(JoinFlags.BOOTSTRAP_EXPECT)))
-            .withJoinOnly(values.get(JoinFlags.JOIN_ONLY));
+            .withJoinOnly(values.get(JoinFlags.JOIN_ONLY))
+            .withRestoresSnapshot(values.get(JoinFlags.RESTORE_SNAPSHOT));
+    if (isSet(values, JoinFlags.CLUSTER_NAME)) {
+      join = join.withClusterName(values.get(JoinFlags.CLUSTER_NAME));
+    }
     if (isSet(values, JoinFlags.SNAPSHOT_DIR)) {
       join =
           join.withSnapshots(
@@ -75,6 +83,10 @@ public final class JoinSettings {
     }
     if (isSet(values, JoinFlags.SECRET) && isSet(values, JoinFlags.SECRET_FILE)) {
       throw new BadUsageException("set only one of join-secret and join-secret-file");
+    }
+    if (values.get(JoinFlags.RESTORE_SNAPSHOT) && !isSet(values, JoinFlags.SNAPSHOT_DIR)) {
+      throw new BadUsageException(
+          values.source(JoinFlags.RESTORE_SNAPSHOT) + " needs --snapshot-dir");
     }
     var unused = withoutSecretFile(values);
   }

@@ -70,9 +70,9 @@ public final class TlsSettings {
     final TlsSettings settings = new TlsSettings(values);
     final List<URI> urls = new ArrayList<>(values.get(MemberFlags.LISTEN_CLIENT_URLS));
     urls.addAll(values.get(MemberFlags.LISTEN_CLIENT_HTTP_URLS));
-    final Optional<URI> url = encrypted(urls);
+    final Optional<URI> url = settings.needingCertificate(urls);
     final boolean hasMetrics =
-        encrypted(values.get(MonitoringFlags.LISTEN_METRICS_URLS)).isPresent();
+        settings.needingCertificate(values.get(MonitoringFlags.LISTEN_METRICS_URLS)).isPresent();
     if (settings.hasNoCertificate(TlsFlags.CLIENTS)) {
       if (url.isPresent()) {
         throw new BadUsageException(
@@ -101,7 +101,7 @@ public final class TlsSettings {
   /** Like {@link #clients}, for other members. */
   public static TlsConfig peers(FlagValues values) {
     final TlsSettings settings = new TlsSettings(values);
-    final Optional<URI> url = encrypted(values.get(MemberFlags.LISTEN_PEER_URLS));
+    final Optional<URI> url = settings.needingCertificate(values.get(MemberFlags.LISTEN_PEER_URLS));
     if (url.isPresent() && settings.hasNoCertificate(TlsFlags.PEERS)) {
       throw new BadUsageException(
           "cannot listen on TLS for %s: KeyFile and CertFile are not presented"
@@ -122,8 +122,11 @@ public final class TlsSettings {
     return names.isEmpty() ? config : config.withAllowedNames(names);
   }
 
-  private static Optional<URI> encrypted(List<URI> urls) {
-    return urls.stream().filter(url -> "https".equals(url.getScheme())).findFirst();
+  /** Returns an https URL, unless a shared secret replaces the certificates. */
+  private Optional<URI> needingCertificate(List<URI> urls) {
+    return JoinSettings.hasSecret(values)
+        ? Optional.empty()
+        : urls.stream().filter(url -> "https".equals(url.getScheme())).findFirst();
   }
 
   private static String quoted(Set<String> words) {

@@ -27,7 +27,8 @@ class JoinSettingsTest {
   void theFlagsBecomeSettings() {
     FlagValues values =
         read(
-            "--join a:1,b:1 --bootstrap-expect 5 --join-only --snapshot-dir s --snapshot-interval 5m",
+            "--join a:1,b:1 --bootstrap-expect 5 --join-only --snapshot-dir s --snapshot-interval 5m"
+                + " --cluster-name shop --restore-snapshot",
             Map.of("ETCD_JOIN_SECRET", SECRET));
 
     JoinConfig join = JoinSettings.of(values);
@@ -38,6 +39,8 @@ class JoinSettingsTest {
     assertThat(join.secret()).contains(SECRET);
     assertThat(join.snapshotDir()).contains(Path.of("s"));
     assertThat(join.snapshotInterval()).hasMinutes(5);
+    assertThat(join.clusterName()).contains("shop");
+    assertThat(join.restoresSnapshot()).isTrue();
     assertThat(values.warnings()).isEmpty();
   }
 
@@ -51,6 +54,17 @@ class JoinSettingsTest {
     assertThat(listeners.clientUrls()).containsExactly(URI.create("http://0.0.0.0:7"));
     assertThat(listeners.advertisedPeerUrls()).isEmpty();
     assertThat(listeners.advertisedClientUrls()).isEmpty();
+  }
+
+  @Test
+  void aSecretIsEnoughForHttpsUrls() {
+    FlagValues values =
+        read(
+            "--join a:1 --listen-client-urls https://0.0.0.0:7 --listen-peer-urls https://0.0.0.0:1"
+                + " --listen-metrics-urls https://0.0.0.0:8",
+            Map.of("ETCD_JOIN_SECRET", SECRET));
+
+    assertThat(ServerSettings.toConfig(values).clientTls().selfSignedValidity()).isEmpty();
   }
 
   @Test
@@ -68,6 +82,8 @@ class JoinSettingsTest {
         "--bootstrap-expect 5 | --bootstrap-expect needs --join",
         "--join a | a must have the form host:port",
         "--join a:1 --initial-cluster default=http://a:1 | cannot be used with --join",
+        "--join a:1 --restore-snapshot | --restore-snapshot needs --snapshot-dir",
+        "--join a:1 --cluster-name a/b | a cluster name has 1 to 63",
         "--join a:1 --enable-v2 | cannot be used with --join",
         "--join a:1 --discovery-srv example.invalid | cannot be used with --join",
         "--join a:1 --join-secret 0123456789abcdef | use --join-secret-file or ETCD_JOIN_SECRET",

@@ -172,6 +172,21 @@ final class MemberRegistry {
     return MemberRemoveResponse.newBuilder().addAllMembers(members).build();
   }
 
+  /** Makes a member the only one and a voter, even if it was removed or is not listed yet. */
+  void keepOnly(Member survivor) {
+    final long id = survivor.getID();
+    final SortedSet<Long> others = new TreeSet<>(removed);
+    others.remove(id);
+    removed = Collections.unmodifiableSortedSet(others);
+    engine.removeState(REMOVED_BUCKET, Ids.encode(id));
+    store(survivor);
+    for (Member other : members) {
+      if (other.getID() != id) {
+        remove(MemberRemoveRequest.newBuilder().setID(other.getID()).build());
+      }
+    }
+  }
+
   private void checkNotRemoved(long id) {
     if (removed.contains(id)) {
       throw new RefusedException(EtcdError.MEMBER_NOT_FOUND);

@@ -3,61 +3,48 @@ package io.cornerstone.server.autopilot;
 import io.cornerstone.server.autopilot.LeaderReply.Standing;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The decisions of one instance. Not thread-safe.
  *
- * <pre>
- * empty   → standby  the founders are chosen, or another instance reports its cluster
- * standby → member   it is a founder, or the leader lists its id; the leader makes it a voter later
- * member  → standby  the leader reports that its id was removed; it continues under a new one
- * any     → left     it wants to leave, and its vote is passed on or nobody can take it
- * </pre>
- *
- * An instance never changes its cluster. It calls the leader at every tick, and now and then one
- * other address; without a leader it calls all addresses that it knows.
+ * <p>It exchanges reports, follows the leader, and passes the rest to its parts: {@link Binding}
+ * chooses the cluster, {@link MembershipPlanner} changes the members while this instance leads,
+ * {@link Recovery} overcomes a lost majority, and {@link Departure} ends it. {@link Phase} lists
+ * the transitions.
  */
 public final class Autopilot {
-  private static final int TICKS_PER_LOOK_AROUND = 5;
+  /** What an instance waits for before it is ready. */
+  private enum Readiness {
+    AWAITS_WHOLE_CLUSTER,
+    /** It has started with the data of a member, so it has taken no vote away. */
+    AWAITS_OWN_VOTE,
+    REACHED
+  }
 
   private final Profile self;
   private final Timing timing;
-  private final RandomGenerator random;
   private final Effects effects;
+  private final Affiliation own;
   private final Contacts contacts;
-  private final Forming forming;
+  private final Survey survey;
+  private final Poller poller;
+  private final LeaderLink link;
+  private final Binding binding;
+  private final Recovery recovery;
+  private final Departure departure;
   private final Notices notices;
-  private final Map<String, Long> askedAt = new TreeMap<>(); // The calls in progress.
-  private final Set<String> silent = new TreeSet<>(); // Those whose last call has failed.
 
-  private InstanceState state;
-  private Seeds seeds = Seeds.NONE;
-  private boolean isCreating;
-  private Report.Condition condition = Report.Condition.IDLE;
-  private List<MemberInfo> ownMembers = List.of();
-  private List<MemberInfo> knownMembers = List.of();
-  private @Nullable MembershipPlanner planner;
-  private @Nullable String leaderUrl;
-  private @Nullable LeaderReply reply;
-  private long leaderId; // The leader that gave it.
-  private long repliedAt;
-  private long quietUntil; // No complaint before, since the problem may still pass.
-  private long ticks;
-  private boolean isReturning; // It has started with the data of a member that is not removed.
-  private boolean wasReady;
-  private boolean isLeaving;
-  private long leavingSince;
-  private boolean hasLeft;
+  private MemberStatus member = MemberStatus.NONE;
+  private Readiness readiness = Readiness.AWAITS_OWN_VOTE;
+  private @Nullable MembershipPlanner planner; // While it leads.
 
   /**
-   * @param state as it is on disk; if it has a member, the caller runs that
+   * @param state as it is on disk
    */
   public Autopilot(
       Profile self,
@@ -67,113 +54,106 @@ public final class Autopilot {
       Effects effects,
       long now) {
     this.self = self;
-    this.state = state;
     this.timing = timing;
-    this.random = random;
     this.effects = effects;
-    this.contacts = new Contacts(timing);
-    this.forming = new Forming(self, timing, random, now);
-    this.notices = new Notices(timing, effects);
-    this.repliedAt = now;
-    this.quietUntil = now + timing.leaderless();
-    this.isReturning = state.isMember();
+    this.own = new Affiliation(state, random, effects);
+    final Surroundings around = new Surroundings(self, timing, now);
+    this.contacts = around.contacts();
+    this.survey = around.survey();
+    this.link = around.link();
+    this.poller = new Poller(timing, contacts, survey);
+    this.notices = new Notices(self.url(), timing, effects, now);
+    this.binding =
+        new Binding(own, around, new Forming(self, timing, random, effects, now), notices, now);
+    this.recovery = new Recovery(own, around, binding, effects);
+    this.departure = new Departure(timing);
   }
 
   /** The configured addresses were resolved. */
-  public void resolved(Seeds found) {
-    seeds = found;
+  public void resolved(Seeds found, long now) {
+    survey.resolved(found);
+    binding.resumeIfAlone(now);
   }
 
-  /**
-   * The state of this instance's member, before each tick.
-   *
-   * @param members empty if it does not run
-   */
-  public void memberIs(Report.Condition current, boolean leads, List<MemberInfo> members) {
-    condition = current;
-    ownMembers = members;
-    if (!leads) {
+  /** The state of this instance's member, before each tick. */
+  public void memberIs(MemberStatus current, long now) {
+    member = current;
+    if (!current.leads()) {
       planner = null;
     }
-    if (leaderUrl == null && !members.isEmpty()) {
-      knownMembers = members;
+    if (!link.isSteady(now)) {
+      link.membersAre(current.members());
     }
   }
 
   /** Called at intervals of {@link Timing#tick}. */
   public void tick(long now) {
-    ticks++;
     contacts.forgetOld(now);
-    final Report own = report(PaxosRequest.NONE, null);
-    contacts.heard(own, now);
-    contacts.answered(own.id(), now);
-    if (!state.cluster().exists() && !isLeaving) {
-      forming.tick(state, seeds, contacts.within(timing.fresh(), now), now);
-    } else if (MemberInfo.contains(state.cluster().founders(), state.id())) {
-      create(state.cluster());
+    survey.forgetOld(now);
+    final Report current = report(null, now);
+    contacts.heard(current, now);
+    contacts.answered(current.id(), now);
+    if (departure.hasEnded()) {
+      return;
     }
-    final LeaderReply ownReply = replyTo(own, now);
-    if (ownReply != null) {
-      follow(self.url(), report(PaxosRequest.NONE, ownReply), ownReply, now);
+    if (!own.state().isMember() && readiness == Readiness.AWAITS_OWN_VOTE) {
+      readiness = Readiness.AWAITS_WHOLE_CLUSTER;
     }
-    askAround(now);
-    if (isLeaving) {
-      hasLeft |= isTiredOfWaiting(now);
-    } else if (now - repliedAt > timing.leaderless() && now - quietUntil > 0) {
-      quietUntil = now + timing.dead();
-      complain(now);
+    binding.tick(current, now);
+    recovery.tick(current, member.ttl(), now);
+    final LeaderReply reply = replyTo(current, now);
+    if (reply != null) {
+      follow(report(reply, now), reply, now, now);
+    }
+    poll(now);
+    if (departure.hasBegun()) {
+      departure.tick(mayBeNeeded(now), now);
+    } else if (link.silence(now) > timing.leaderless() && notices.isDue(now)) {
+      logNoProgress(current, now);
     }
   }
 
   /** Answers the call of another instance. */
   public Report called(Report caller, long now) {
-    hear(caller, now);
-    save(state.after(caller.request()));
-    return report(PaxosRequest.NONE, replyTo(caller, now));
+    if (!accepts(caller)) {
+      return report(null, now);
+    }
+    survey.called(caller, now);
+    onReport(caller, now);
+    binding.vote(caller.request(), departure.hasBegun(), now);
+    return report(replyTo(caller, now), now);
   }
 
   /**
    * The end of {@link Effects#ask}.
    *
-   * @param answer null if the call has failed
+   * @param received null if the call has failed
    */
-  public void answered(String url, Report question, @Nullable Report answer, long now) {
-    final long sentAt = Objects.requireNonNull(askedAt.remove(url));
-    if (answer == null) {
-      silent.add(url);
-    } else {
-      silent.remove(url);
+  public void answered(String url, Report question, @Nullable Report received, long now) {
+    final long sentAt = poller.ended(url);
+    final Report answer = received != null && accepts(received) ? received : null;
+    survey.answered(url, answer, now);
+    if (answer != null) {
       contacts.answered(answer.id(), sentAt);
-      hear(answer, now);
+      onReport(answer, now);
+      binding.onAnswer(url, answer, now);
     }
-    final LeaderReply told = answer == null ? null : answer.reply();
-    if (answer != null && told != null && answer.clusterId() == state.cluster().clusterId()) {
-      if (isRival(answer, now)) {
-        notices.rival(answer, now);
-      } else {
-        follow(answer.url(), answer, told, now);
-      }
-    } else if (url.equals(leaderUrl)) {
-      leaderUrl = null;
+    final LeaderReply reply = answer == null ? null : answer.reply();
+    if (answer == null || reply == null || answer.clusterId() != own.clusterId()) {
+      link.missed(url);
+    } else if (isRival(answer, now)) {
+      notices.rival(answer, now);
+    } else {
+      follow(answer, reply, sentAt, now);
     }
-    if (!state.cluster().exists()) {
-      final PaxosRequest before = forming.request();
-      forming
-          .answered(url, question.request(), answer, now)
-          .ifPresent(chosen -> enter(chosen, now));
-      if (forming.request().bootstrap().exists() && !forming.request().equals(before)) {
-        askAround(now);
-      }
+    if (binding.count(url, question.request(), answer, now)) {
+      poll(now);
     }
   }
 
   /** The end of {@link Effects#create}. */
   public void created(long memberId, boolean hasSucceeded) {
-    isCreating = false;
-    if (hasSucceeded && memberId == state.id()) {
-      save(state.asMember());
-      effects.run();
-    }
+    own.created(memberId, hasSucceeded);
   }
 
   /**
@@ -184,80 +164,103 @@ public final class Autopilot {
   public Optional<Change> leads(LeaderView view, long now) {
     MembershipPlanner current = planner;
     if (current == null || current.term() != view.term()) {
-      current = new MembershipPlanner(state.id(), self.voters(), timing, contacts, view);
+      final Roster roster = new Roster(own.id(), self.voters(), timing, contacts, view, now);
+      current = new MembershipPlanner(roster, timing, contacts);
       planner = current;
     }
     current.observe(view, now);
-    return current.decide();
+    return departure.hasEnded() ? Optional.empty() : current.decide();
+  }
+
+  /** Asks for a recovery from a lost majority; {@link Effects#recoveryEnded} follows. */
+  public void recover(long now) {
+    recovery.request(now);
+    if (departure.hasBegun()) {
+      recovery.cancel();
+    }
+  }
+
+  /** The end of {@link Effects#recover}. */
+  public void recovered(boolean hasSucceeded) {
+    recovery.done(hasSucceeded);
   }
 
   /** Begins to leave; see {@link #hasLeft}. */
   public void leave(long now) {
-    if (!isLeaving) {
-      isLeaving = true;
-      leavingSince = now;
-      hasLeft = !state.cluster().exists();
+    if (!departure.hasBegun()) {
+      departure.begin(now);
+      recovery.cancel();
+      if (own.phase() == Phase.EMPTY && !mayBeNeeded(now)) {
+        departure.end();
+      }
       tick(now);
     }
   }
 
   /** Returns whether the instance may stop now. */
   public boolean hasLeft() {
-    return hasLeft;
+    return departure.hasEnded();
   }
 
-  /** Returns why the instance is not ready; empty if it is. */
-  public String obstacle(long now) {
-    if (isLeaving) {
+  /** Returns whether the leader replies right now. */
+  public boolean isFollowing(long now) {
+    return link.isSteady(now);
+  }
+
+  /**
+   * Returns why the instance is not ready; empty if it is.
+   *
+   * @param needsLeader false if an instance that was ready stays so without a leader
+   */
+  public String obstacle(boolean needsLeader, long now) {
+    if (departure.hasBegun()) {
       return "the instance is leaving";
     }
-    if (!state.cluster().exists()) {
+    if (readiness == Readiness.REACHED && (link.hasLeader(now) || !needsLeader)) {
+      return "";
+    }
+    if (own.phase() == Phase.EMPTY) {
       return "there is no cluster yet";
     }
-    if (reply == null || now - repliedAt > timing.leaderless()) {
-      return "the cluster has no leader";
-    }
-    return wasReady ? "" : "the cluster does not have all its voters yet";
+    return link.hasLeader(now)
+        ? "the cluster does not have all its voters yet"
+        : "the cluster has no leader";
   }
 
   /** Returns the URLs that clients should use; empty before the first contact with a leader. */
   public List<String> clientUrls() {
-    return reply == null ? List.of() : reply.clientUrls();
+    return link.clientUrls();
   }
 
   /** Returns where the members were heard lately, which the cluster may not have registered. */
   public Map<Long, String> addresses(long now) {
     final Map<Long, String> urls = new TreeMap<>();
     for (Report report : contacts.within(timing.dead(), now)) {
-      if (report.state().isMember() && report.clusterId() == state.cluster().clusterId()) {
+      if (report.state().isMember() && report.clusterId() == own.clusterId()) {
         urls.put(report.id(), report.url());
       }
     }
     return urls;
   }
 
-  private void hear(Report other, long now) {
+  private boolean accepts(Report other) {
+    if (!self.mixesWith(other.profile())) {
+      survey.sawOtherName(other);
+      notices.otherName(other);
+      return false;
+    }
+    return true;
+  }
+
+  private void onReport(Report other, long now) {
     if (other.profile().run() != self.run()) {
       contacts.heard(other, now);
     }
-    if (!other.state().cluster().exists()) {
-      forming.saw(other.state().promised(), now);
-      forming.saw(other.request().ballot(), now);
-    } else if (!state.cluster().exists()) {
-      enter(other.state().cluster(), now);
-    } else if (other.clusterId() != state.cluster().clusterId()) {
-      notices.foreignCluster(state.cluster().clusterId(), other);
-    } else if (reply == null && ownMembers.isEmpty() && !other.members().isEmpty()) {
-      knownMembers = other.members();
-    }
-  }
-
-  private void enter(BootstrapConfig bootstrap, long now) {
-    save(state.in(bootstrap));
-    quietUntil = now + timing.dead();
-    effects.inform("the instance belongs to cluster %x".formatted(bootstrap.clusterId()));
-    if (MemberInfo.contains(bootstrap.founders(), state.id())) {
-      create(bootstrap);
+    binding.onReport(other, now);
+    if (other.clusterId() == own.clusterId()
+        && !link.hasHadLeader()
+        && member.members().isEmpty()) {
+      link.membersAre(other.members());
     }
   }
 
@@ -265,125 +268,116 @@ public final class Autopilot {
     final MembershipPlanner current = planner;
     return current != null
             && current.isCurrent(now)
-            && asker.clusterId() == state.cluster().clusterId()
+            && !departure.hasEnded()
+            && (!asker.isBound() || asker.clusterId() == own.clusterId())
         ? current.replyTo(asker, now)
         : null;
   }
 
   /**
-   * Whether a leader contradicts the one that still answers this instance. A new cluster that was
-   * forced while the old one runs has its id, and would have it delete its data.
+   * Whether a leader contradicts the one that still answers this instance. A cluster that was
+   * recovered while the old one runs has its id, and would have it delete its data.
    */
   private boolean isRival(Report leader, long now) {
-    if (leader.id() == state.id()) {
-      return false;
-    }
-    return (planner != null && planner.isCurrent(now))
-        || (reply != null
-            && now - repliedAt <= timing.leaderless()
-            && !MemberInfo.contains(leader.members(), leaderId));
+    return leader.id() != own.id()
+        && (recovery.isDecided()
+            || (planner != null && planner.isCurrent(now))
+            || link.isContradictedBy(leader, contacts, now));
   }
 
-  private void follow(String url, Report leader, LeaderReply told, long now) {
-    leaderUrl = url;
-    knownMembers = leader.members();
-    reply = told;
-    leaderId = leader.id();
-    repliedAt = now;
+  private void follow(Report leader, LeaderReply reply, long sentAt, long now) {
+    link.replied(leader, reply, now);
     notices.leaderFound();
-    if (told.about() != state.id()) {
+    recovery.leaderReplied(leader, sentAt);
+    if (reply.about() != own.id()) {
       return;
     }
-    final Standing standing = told.standing();
-    wasReady |= standing == Standing.WHOLE || (standing == Standing.VOTING && isReturning);
-    hasLeft |= isLeaving && (standing == Standing.DISMISSED || standing == Standing.REMOVED);
-    if (standing == Standing.REMOVED) {
+    final Standing standing = reply.standing();
+    if (standing == Standing.WHOLE
+        || (standing == Standing.VOTING && readiness == Readiness.AWAITS_OWN_VOTE)) {
+      readiness = Readiness.REACHED;
+      own.confirm();
+    }
+    if (departure.hasBegun() && (standing == Standing.DISMISSED || standing == Standing.REMOVED)) {
+      departure.end(); // It keeps its data: the last copy, if the other voters never return.
+    } else if (standing == Standing.REMOVED) {
       // Only a leader's word counts: until there is one, this member's vote may be needed.
-      effects.inform("member %x was removed; its data is deleted".formatted(state.id()));
-      save(state.renewed(random));
-      isReturning = false;
-      effects.discard();
-    } else if (MemberInfo.contains(leader.members(), state.id())) {
-      create(new BootstrapConfig(state.cluster().clusterId(), told.founders()));
-    }
-  }
-
-  private void create(BootstrapConfig bootstrap) {
-    if (!state.isMember() && !isCreating && !isLeaving) {
-      isCreating = true;
-      effects.create(state.id(), bootstrap);
-    }
-  }
-
-  private void askAround(long now) {
-    final Set<String> urls = new TreeSet<>(seeds.urls());
-    knownMembers.forEach(member -> urls.addAll(member.peerUrls()));
-    for (Report report : contacts.within(timing.dead(), now)) {
-      urls.add(report.url());
-      if (leaderUrl == null && report.clusterId() == state.cluster().clusterId()) {
-        report.members().forEach(member -> urls.addAll(member.peerUrls()));
+      effects.inform("member %x was removed; its data is deleted".formatted(own.id()));
+      own.renew(Phase.STANDBY);
+    } else if (MemberInfo.contains(leader.members(), own.id())) {
+      own.resume();
+      if (!departure.hasBegun() || own.isFounder()) {
+        own.create(new BootstrapConfig(own.clusterId(), reply.founders()));
       }
     }
-    silent.retainAll(urls);
-    final String leader = leaderUrl;
-    if (leader == null || now - repliedAt > timing.election() / 2) {
-      urls.forEach(url -> ask(url, now));
-      return;
+  }
+
+  private void poll(long now) {
+    final Set<String> urls =
+        link.isSteady(now)
+            ? poller.following(report(null, now), link.url(now), link.members(), now)
+            : poller.searching(own.clusterId(), link.members(), now);
+    if (own.phase() == Phase.EMPTY) {
+      urls.add(self.url()); // It is an acceptor too, even if the addresses do not list it.
     }
-    if (!leader.equals(self.url()) || planner == null) {
-      ask(leader, now);
-    } else { // A newcomer is ready once all voters have answered.
-      MemberInfo.voters(ownMembers).stream()
-          .filter(voter -> !contacts.ranAfterAll(voter.id()))
-          .forEach(voter -> voter.peerUrls().forEach(url -> ask(url, now)));
-    }
-    if (ticks % TICKS_PER_LOOK_AROUND == 0) {
-      ask(List.copyOf(urls).get((int) (ticks / TICKS_PER_LOOK_AROUND % urls.size())), now);
-    }
+    urls.stream().filter(url -> !poller.isBusy(url)).forEach(url -> ask(url, now));
   }
 
   private void ask(String url, long now) {
-    if (!askedAt.containsKey(url)) {
-      final PaxosRequest request = state.cluster().exists() ? PaxosRequest.NONE : forming.request();
-      // First on its own disk, so that it never uses a ballot twice.
-      save(state.after(request));
-      askedAt.put(url, now);
-      effects.ask(url, report(request, null));
+    final PaxosRequest request = binding.request();
+    // First on its own disk, so that it never uses a ballot twice.
+    binding.vote(request, departure.hasBegun(), now);
+    poller.sent(url, now);
+    final Report question = report(request, null, survey.seeds().urls().contains(url), now);
+    effects.ask(url, question.with(binding.stateFor(url)));
+  }
+
+  /** Whether a leaver has a vote, or may get one, and a leader may still come to pass it on. */
+  private boolean mayBeNeeded(long now) {
+    if (own.phase() == Phase.EMPTY) {
+      return binding.mayBecomeFounder(now);
     }
+    if (own.phase().isVacant() && !own.isFounder()) {
+      return false;
+    }
+    final List<MemberInfo> voters = MemberInfo.voters(link.members());
+    return link.silence(now) <= timing.leaderless()
+        || voters.stream().filter(voter -> isRunning(voter, now)).count() > voters.size() / 2;
   }
 
-  private boolean isTiredOfWaiting(long now) {
-    final long patience =
-        reply != null && reply.hasSuccessor() && state.isMember()
-            ? timing.leaderless()
-            : 3 * timing.tick();
-    return now - leavingSince > timing.leave()
-        || (now - leavingSince > patience && now - repliedAt > patience);
+  private boolean isRunning(MemberInfo voter, long now) {
+    return contacts.fresh(voter.id(), now).filter(Report::hasWorkingMember).isPresent();
   }
 
-  private void complain(long now) {
-    if (reply == null
-        && !isReturning
-        && MemberInfo.contains(state.cluster().founders(), state.id())) {
-      notices.noFirstLeader(state.cluster().founders());
-    } else if (state.cluster().exists()) {
-      notices.noLeader(
-          MemberInfo.voters(knownMembers),
-          voter -> contacts.fresh(voter.id(), now).filter(r -> !r.members().isEmpty()).isPresent());
+  private void logNoProgress(Report current, long now) {
+    final boolean isStarting = !link.hasHadLeader() && link.silence(now) < timing.starting();
+    if (own.phase() == Phase.EMPTY) {
+      binding.logNoCluster(current, isStarting, now);
+    } else if (own.phase() == Phase.RETURNING) {
+      notices.heldBack(own.clusterId(), survey.liveClusters());
+    } else if (isStarting && own.isFounder() && readiness == Readiness.AWAITS_WHOLE_CLUSTER) {
+      notices.noFirstLeader(own.founders());
     } else {
-      final int candidates = forming.candidates(contacts.within(timing.fresh(), now)).size();
-      notices.notFormed(self, candidates, seeds, silent);
+      notices.noLeader(
+          MemberInfo.voters(link.members()), voter -> isRunning(voter, now), isStarting);
     }
   }
 
-  private Report report(PaxosRequest request, @Nullable LeaderReply told) {
-    return new Report(self, state, condition, isLeaving, ownMembers, request, told);
+  private Report report(@Nullable LeaderReply reply, long now) {
+    return report(PaxosRequest.NONE, reply, false, now);
   }
 
-  private void save(InstanceState next) {
-    if (!next.equals(state)) {
-      effects.save(next);
-      state = next;
-    }
+  private Report report(
+      PaxosRequest request, @Nullable LeaderReply reply, boolean isToSeed, long now) {
+    final LogEnd log = recovery.isDecided() ? LogEnd.RECOVERED : member.log();
+    return new Report(
+        self,
+        own.state(),
+        member.condition(),
+        departure.hasBegun(),
+        member.members(),
+        request,
+        reply,
+        new Report.Details(link.url(now), log, recovery.isRequested(), isToSeed));
   }
 }

@@ -5,9 +5,9 @@ import java.util.List;
 /**
  * The value that forming agrees on.
  *
- * @param founders the first voters; empty if the cluster was not formed by its instances
+ * @param founders the first voters; may be empty in an instance that has joined later
  */
-public record BootstrapConfig(long clusterId, List<MemberInfo> founders) {
+public record BootstrapConfig(long clusterId, List<MemberInfo> founders, Origin origin) {
   /** No cluster. */
   public static final BootstrapConfig NONE = new BootstrapConfig(0, List.of());
 
@@ -15,7 +15,15 @@ public record BootstrapConfig(long clusterId, List<MemberInfo> founders) {
     founders = List.copyOf(founders);
   }
 
+  public BootstrapConfig(long clusterId, List<MemberInfo> founders) {
+    this(clusterId, founders, Origin.NONE);
+  }
+
   public boolean exists() {
     return clusterId != 0;
+  }
+
+  public boolean hasFounder(long id) {
+    return MemberInfo.contains(founders, id);
   }
 }

@@ -1,5 +1,6 @@
 package io.cornerstone.server.autopilot;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,8 +12,9 @@ final class Contacts {
   /**
    * @param since when this process of the instance was first heard
    * @param at when it was last heard
+   * @param stayingAt when it was first heard to leave; else like {@code at}
    */
-  record Contact(Report report, long since, long at) {}
+  record Contact(Report report, long since, long at, long stayingAt) {}
 
   private final Timing timing;
   private final Map<Long, Contact> byId = new TreeMap<>();
@@ -32,9 +34,10 @@ final class Contacts {
       // One process has one id, and one address has one process.
       byId.values()
           .removeIf(old -> old.report().url().equals(report.url()) && !old.report().isLeaving());
-      byId.put(report.id(), new Contact(report, now, now));
+      byId.put(report.id(), new Contact(report, now, now, now));
     } else if (report.isLeaving() || !before.report().isLeaving()) { // Else it was overtaken.
-      byId.put(report.id(), new Contact(report, before.since(), now));
+      final long stayingAt = before.report().isLeaving() ? before.stayingAt() : now;
+      byId.put(report.id(), new Contact(report, before.since(), now, stayingAt));
     }
   }
 
@@ -63,6 +66,21 @@ final class Contacts {
     return byId.get(id);
   }
 
+  /** Returns the reports of a cluster's instances that are at most this old. */
+  List<Report> of(long clusterId, long age, long now) {
+    return within(age, now).stream()
+        .filter(report -> report.isBound() && report.clusterId() == clusterId)
+        .toList();
+  }
+
+  /** Returns the last report of the instance with this URL. */
+  Optional<Report> at(String url) {
+    return byId.values().stream()
+        .filter(contact -> contact.report().url().equals(url))
+        .max(Comparator.comparing(Contact::at))
+        .map(Contact::report);
+  }
+
   /** Returns the report of an instance if it is current. */
   Optional<Report> fresh(long id, long now) {
     return Optional.ofNullable(byId.get(id))
@@ -76,6 +94,12 @@ final class Contacts {
         .filter(contact -> now - contact.at() <= age)
         .map(Contact::report)
         .toList();
+  }
+
+  /** Returns for how long an instance is known to be leaving; 0 if it is not. */
+  long leavingFor(long id, long now) {
+    final Contact contact = byId.get(id);
+    return contact != null && contact.report().isLeaving() ? now - contact.stayingAt() : 0;
   }
 
   boolean isLeaving(long id) {

@@ -1,5 +1,7 @@
 package io.cornerstone.server.autopilot;
 
+import java.util.Optional;
+
 /** Carries out the decisions of an {@link Autopilot}. No method calls back before it returns. */
 public interface Effects {
   /** Stores the state durably before it returns, or throws. */
@@ -7,6 +9,9 @@ public interface Effects {
 
   /** Sends a report. The answer or the failure goes to {@link Autopilot#answered}. */
   void ask(String url, Report report);
+
+  /** Returns what a cluster that is founded now starts from; empty if that is not known yet. */
+  Optional<Origin> origin();
 
   /** Creates the data of a new member, and then calls {@link Autopilot#created}. */
   void create(long memberId, BootstrapConfig bootstrap);
@@ -16,6 +21,15 @@ public interface Effects {
 
   /** Stops the member, if there is one, and deletes its data. */
   void discard();
+
+  /**
+   * Stops the member, makes it the only one, raises its revision, and runs it again. Then calls
+   * {@link Autopilot#recovered}.
+   */
+  void recover(long memberId);
+
+  /** The request of {@link Autopilot#recover} has ended. */
+  void recoveryEnded(RecoveryResult result);
 
   /** Tells the operator of a change. */
   void inform(String line);

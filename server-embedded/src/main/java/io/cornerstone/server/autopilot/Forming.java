@@ -1,6 +1,7 @@
 package io.cornerstone.server.autopilot;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * idle      → preparing  enough empty instances are there, and no rival was seen lately
  * preparing → proposing  every address has answered or failed, and a quorum has promised
  * proposing → chosen     a quorum of those that have promised has accepted
- * any       → idle       a higher ballot appears, or the attempt takes too long
+ * any       → idle       a higher ballot or a cluster appears, or the attempt takes too long
  * </pre>
  *
  * Preparing waits for all addresses, so that an instance with data is heard if it can be reached.
@@ -27,18 +28,22 @@ final class Forming {
   private final Profile self;
   private final Timing timing;
   private final RandomGenerator random;
+  private final Effects effects;
   private final Set<String> awaited = new TreeSet<>();
   private final Map<String, Report> promises = new TreeMap<>();
   private final Map<String, Long> acceptances = new TreeMap<>();
   private PaxosRequest request = PaxosRequest.NONE;
   private Seeds acceptors = Seeds.NONE;
+  private Origin origin = Origin.NONE;
+  private long abandonedId; // A cluster that has died before it had any data.
   private long highestRound;
   private long until; // The end of the attempt, or of the pause before the next one.
 
-  Forming(Profile self, Timing timing, RandomGenerator random, long now) {
+  Forming(Profile self, Timing timing, RandomGenerator random, Effects effects, long now) {
     this.self = self;
     this.timing = timing;
     this.random = random;
+    this.effects = effects;
     this.until = now;
   }
 
@@ -52,7 +57,10 @@ final class Forming {
     final Map<Long, Report> byId = new TreeMap<>();
     for (Report report : reports) {
       final Profile other = report.profile();
-      if (other.mayForm() && other.voters() == self.voters() && !report.isLeaving()) {
+      if (other.mayForm()
+          && other.voters() == self.voters()
+          && !report.isLeaving()
+          && !report.isBound()) {
         byId.put(report.id(), report);
       }
     }
@@ -67,6 +75,11 @@ final class Forming {
     if (!request.equals(PaxosRequest.NONE)) {
       pause(now);
     } else if (self.mayForm() && candidates(present).size() >= self.voters()) {
+      final Optional<Origin> found = effects.origin();
+      if (found.isEmpty()) {
+        return;
+      }
+      origin = found.get();
       highestRound = Math.max(highestRound, own.promised().round()) + 1;
       request = new PaxosRequest(new Ballot(highestRound, own.id()), BootstrapConfig.NONE);
       acceptors = seeds;
@@ -92,6 +105,18 @@ final class Forming {
     }
   }
 
+  /** Gives up the attempt, if there is one. */
+  void stop(long now) {
+    if (!request.equals(PaxosRequest.NONE)) {
+      pause(now);
+    }
+  }
+
+  /** Never proposes this cluster again, although acceptors may still hold it. */
+  void abandon(long clusterId) {
+    abandonedId = clusterId;
+  }
+
   private void pause(long now) {
     request = PaxosRequest.NONE;
     until = now + timing.election() / 2 + random.nextLong(timing.election());
@@ -109,8 +134,11 @@ final class Forming {
       return Optional.empty();
     }
     if (!request.bootstrap().exists()) {
-      awaited.remove(url);
-      if (answer != null && answer.state().promised().equals(request.ballot())) {
+      // An instance withholds its promise while its own addresses may lead to a cluster.
+      if (answer == null) {
+        awaited.remove(url);
+      } else if (!answer.isBound() && answer.state().promised().equals(request.ballot())) {
+        awaited.remove(url);
         promises.put(url, answer);
       }
       if (awaited.isEmpty()) {
@@ -135,7 +163,8 @@ final class Forming {
     for (Map.Entry<String, Report> promise : promises.entrySet()) {
       votes.put(promise.getKey(), promise.getValue().id());
       final PaxosRequest accepted = promise.getValue().state().accepted();
-      if (accepted.ballot().isAbove(latest.ballot())) {
+      if (accepted.ballot().isAbove(latest.ballot())
+          && accepted.bootstrap().clusterId() != abandonedId) {
         latest = accepted;
       }
     }
@@ -151,12 +180,23 @@ final class Forming {
   }
 
   private BootstrapConfig bootstrap(List<Report> candidates) {
+    final List<Report> founders =
+        candidates.stream()
+            .sorted(Comparator.comparing(Report::isLegacy))
+            .limit(self.voters())
+            .toList();
+    final boolean hasLegacy = founders.stream().anyMatch(Report::isLegacy);
+    if (hasLegacy) {
+      effects.warn(
+          "a founder runs 0.2.0, so the new cluster starts empty and at revision 1: its fencing"
+              + " tokens may be below those of an earlier cluster");
+    }
     return new BootstrapConfig(
         InstanceState.newId(random),
-        candidates.stream()
-            .limit(self.voters())
+        founders.stream()
             .map(
                 c -> new MemberInfo(c.id(), c.profile().name(), List.of(c.url()), List.of(), false))
-            .toList());
+            .toList(),
+        hasLegacy ? Origin.NONE : origin);
   }
 }

@@ -8,7 +8,7 @@ import java.util.random.RandomGenerator;
  *
  * @param id the id of its member, now or when it gets one; never used again after a loss of data
  * @param isMember whether a member with this id may have run, so that its data must exist
- * @param cluster the cluster that it belongs to for good, also while it has no member
+ * @param cluster the cluster that it belongs to, also while it has no member
  * @param promised it accepts no lower ballot
  * @param accepted the last request with a configuration that it has accepted
  */

@@ -8,14 +8,14 @@ import java.util.List;
  * @param about the id of that instance
  * @param founders the members at the start of the log, with which a new member begins
  * @param clientUrls of the voters that clients should use
- * @param hasSuccessor whether another instance can take a vote
+ * @param isWorthWaiting whether a leaver should wait for the next leader; only 0.2.0 reads it
  */
 public record LeaderReply(
     long about,
     Standing standing,
     List<MemberInfo> founders,
     List<String> clientUrls,
-    boolean hasSuccessor) {
+    boolean isWorthWaiting) {
   public LeaderReply {
     founders = List.copyOf(founders);
     clientUrls = List.copyOf(clientUrls);
@@ -27,7 +27,10 @@ public record LeaderReply(
     WAITING,
     /** It is a healthy voter, but the cluster is not whole. */
     VOTING,
-    /** All expected voters stay, and have been seen healthy since the instance started. */
+    /**
+     * All expected voters stay, or as many as there are instances, and have been seen healthy since
+     * the instance started.
+     */
     WHOLE,
     /** It wants to leave, and waiting would gain nothing. */
     DISMISSED,

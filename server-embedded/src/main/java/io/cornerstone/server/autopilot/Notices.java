@@ -9,26 +9,46 @@ import java.util.function.Predicate;
 final class Notices {
   private static final String REMEDY =
       "stop the instances of one cluster and delete their data directories";
+  private static final String NAMES = "give each application a cluster name of its own";
 
+  private final String url;
   private final Timing timing;
   private final Effects effects;
   private final Set<Long> foreignClusters = new TreeSet<>();
+  private final Set<String> otherNames = new TreeSet<>();
   private String problem = "";
+  private long quietUntil; // The problem may still pass.
   private long rivalId;
   private long rivalSince;
   private long rivalAt;
   private long reportedRivalId;
 
-  Notices(Timing timing, Effects effects) {
+  Notices(String url, Timing timing, Effects effects, long now) {
+    this.url = url;
+    this.quietUntil = now + timing.leaderless();
     this.timing = timing;
     this.effects = effects;
+  }
+
+  /** Returns whether it is time to look for a problem; if so, the next time is set. */
+  boolean isDue(long now) {
+    final boolean isDue = now - quietUntil > 0;
+    if (isDue) {
+      postpone(now);
+    }
+    return isDue;
+  }
+
+  void postpone(long now) {
+    quietUntil = now + timing.dead();
   }
 
   void foreignCluster(long own, Report other) {
     if (foreignClusters.add(other.clusterId())) {
       effects.warn(
-          "two clusters have met and stay apart: this instance belongs to %x, but %s to %x; %s"
-              .formatted(own, other.url(), other.clusterId(), REMEDY));
+          ("two clusters have met and stay apart: this instance belongs to %x, but %s to %x; for"
+                  + " two applications, %s; else %s")
+              .formatted(own, other.url(), other.clusterId(), NAMES, REMEDY));
     }
   }
 
@@ -42,13 +62,12 @@ final class Notices {
     if (now - rivalSince > timing.dead() && reportedRivalId != rivalId) {
       reportedRivalId = rivalId;
       effects.warn(
-          "two clusters have met and stay apart: %s leads another one since a forced start; %s"
+          "two clusters have met and stay apart: %s leads another one since a recovery; %s"
               .formatted(leader.url(), REMEDY));
     }
   }
 
-  void notFormed(Profile self, int candidates, Seeds seeds, Set<String> silent) {
-    final List<String> missing = seeds.urls().stream().filter(silent::contains).toList();
+  void notFormed(Profile self, int candidates, Seeds seeds, List<String> missing) {
     final String addresses =
         seeds.urls().isEmpty()
             ? "the name has no address"
@@ -71,24 +90,72 @@ final class Notices {
             .formatted(founders.stream().map(MemberInfo::name).toList()));
   }
 
-  void noLeader(List<MemberInfo> voters, Predicate<MemberInfo> isPresent) {
+  /**
+   * @param isStarting whether the instance has only just started, as the missing voters may do
+   */
+  void noLeader(List<MemberInfo> voters, Predicate<MemberInfo> isPresent, boolean isStarting) {
     final List<String> missing =
         voters.stream()
             .filter(isPresent.negate())
             .map(member -> "%s (%x)".formatted(member.name(), member.id()))
             .toList();
+    final String absence =
+        voters.isEmpty()
+            ? "no voter has answered"
+            : "of %d voters, %s are missing".formatted(voters.size(), missing);
     if (voters.size() - missing.size() > voters.size() / 2) {
       report("no leader, although a majority of the voters answers: writes are refused");
-      return;
+    } else if (isStarting) {
+      report("waiting for the voters to start: " + absence);
+    } else {
+      report(
+          ("the majority is lost and writes are refused: %s; the cluster resumes when they return;"
+                  + " if their data is gone for good, keep this instance running and run %s")
+              .formatted(absence, command(url)));
     }
+  }
+
+  /** An empty instance neither forms nor joins, since a neighbour belongs to a cluster. */
+  void notJoined(Report neighbour, Set<Long> liveClusters, boolean isStarting) {
+    final String owner =
+        "%s belongs to cluster %x".formatted(neighbour.url(), neighbour.clusterId());
+    if (liveClusters.size() > 1) {
+      report(
+          "the addresses lead to the live clusters %s, so this instance joins none: %s"
+              .formatted(hex(liveClusters), NAMES));
+    } else if (neighbour.hasLeader()) {
+      report("not joining yet: " + owner + ", but the addresses do not lead to its leader");
+    } else if (isStarting) {
+      report("waiting for the voters to start: " + owner + ", which has no leader");
+    } else {
+      report(
+          "%s, which has no leader; if the data of its voters is gone for good, run %s"
+              .formatted(owner, command(neighbour.url())));
+    }
+  }
+
+  void heldBack(long own, Set<Long> liveClusters) {
     report(
-        ("the majority is lost and writes are refused: %s; the cluster resumes when they return,"
-                + " or, if their data is gone for good, when one remaining voter is restarted once"
-                + " with --force-new-cluster (ClusterConfig.withForcesNewCluster)")
-            .formatted(
-                voters.isEmpty()
-                    ? "all voters are missing"
-                    : "of %d voters, %s are missing".formatted(voters.size(), missing)));
+        ("the data directory belongs to cluster %x, but the addresses lead to the live cluster %s,"
+                + " so the member does not start: delete the directory if it is an old one, or %s")
+            .formatted(own, hex(liveClusters), NAMES));
+  }
+
+  void otherName(Report other) {
+    if (otherNames.add(other.profile().clusterName())) {
+      effects.inform(
+          "ignoring %s, whose cluster has another name: %s"
+              .formatted(other.url(), other.profile().clusterName()));
+    }
+  }
+
+  private static String command(String url) {
+    return "\"cornerstone recover --join %s\" with the secret of the instances"
+        .formatted(url.replaceFirst("^\\w+://", ""));
+  }
+
+  private static List<String> hex(Set<Long> ids) {
+    return ids.stream().map(Long::toHexString).toList();
   }
 
   void leaderFound() {

@@ -7,5 +7,14 @@ package io.cornerstone.server.autopilot;
  * @param url where other instances reach it
  * @param voters the number of voters that it expects
  * @param mayForm false if it only joins
+ * @param clusterName empty if it has none
  */
-public record Profile(long run, String name, String url, int voters, boolean mayForm) {}
+public record Profile(
+    long run, String name, String url, int voters, boolean mayForm, String clusterName) {
+  /** An instance without a name mixes with all, so that a rolling deployment can add the name. */
+  boolean mixesWith(Profile other) {
+    return clusterName.isEmpty()
+        || other.clusterName.isEmpty()
+        || clusterName.equals(other.clusterName);
+  }
+}

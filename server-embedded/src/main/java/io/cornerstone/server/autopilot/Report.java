@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param members as its member has applied them; empty without a member
  * @param request what the caller asks a vote on
- * @param reply the answer of a leader to an instance of its cluster; else null
+ * @param reply the answer of a leader to an instance of its cluster or of none; else null
+ * @param details null from an instance of 0.2.0
  */
 public record Report(
     Profile profile,
@@ -18,7 +19,8 @@ public record Report(
     boolean isLeaving,
     List<MemberInfo> members,
     PaxosRequest request,
-    @Nullable LeaderReply reply) {
+    @Nullable LeaderReply reply,
+    @Nullable Details details) {
   public Report {
     members = List.copyOf(members);
   }
@@ -32,8 +34,57 @@ public record Report(
     BROKEN
   }
 
+  /**
+   * The fields that were added in 0.3.0.
+   *
+   * @param leaderUrl the leader that has answered it lately; empty if none has
+   * @param isRecovering whether it was asked to recover from a lost majority
+   * @param isToSeed whether this is a call to one of the caller's configured addresses
+   */
+  public record Details(String leaderUrl, LogEnd log, boolean isRecovering, boolean isToSeed) {}
+
+  /** Returns this report with another state. */
+  Report with(InstanceState other) {
+    return new Report(profile, other, condition, isLeaving, members, request, reply, details);
+  }
+
+  boolean isLegacy() {
+    return details == null;
+  }
+
   boolean isServing() {
     return condition == Condition.SERVING;
+  }
+
+  /** Whether it has a member that runs or may still start. */
+  boolean hasWorkingMember() {
+    return state.isMember() && condition != Condition.BROKEN;
+  }
+
+  /** Whether its cluster is live. 0.2.0 only tells that it has had a leader. */
+  boolean hasLeader() {
+    return reply != null || (details == null ? isServing() : !details.leaderUrl().isEmpty());
+  }
+
+  String leaderUrl() {
+    return details == null ? "" : details.leaderUrl();
+  }
+
+  LogEnd log() {
+    return details == null ? LogEnd.UNKNOWN : details.log();
+  }
+
+  boolean isRecovering() {
+    return details != null && details.isRecovering();
+  }
+
+  /** 0.2.0 does not tell, so all its calls may be. */
+  boolean mayBeToSeed() {
+    return details == null || details.isToSeed();
+  }
+
+  boolean isBound() {
+    return state.cluster().exists();
   }
 
   long id() {

@@ -2,6 +2,9 @@ package io.cornerstone.server.autopilot;
 
 /** All periods, in nanoseconds, as multiples of the election timeout. */
 public record Timing(long election) {
+  /** A recovery waits for the longest TTL of a lease, but at most a minute. */
+  static final long RECOVERY_WAIT_MAX = 60_000_000_000L;
+
   /** Between two ticks. */
   public long tick() {
     return election / 10;
@@ -30,6 +33,11 @@ public record Timing(long election) {
   /** A member that is silent for this long is replaced. */
   long dead() {
     return 10 * election;
+  }
+
+  /** A member whose instance reports that it is still starting is replaced only after this. */
+  long starting() {
+    return 12 * dead();
   }
 
   /** Longer than an election takes: an instance without a leader for this long is not ready. */

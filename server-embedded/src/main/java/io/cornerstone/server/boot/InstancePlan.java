@@ -49,6 +49,9 @@ final class InstancePlan {
             : isHttps(config.listeners().peerUrls().get(0)) || hasSecret;
     this.lookup = new SeedLookup(join.addresses(), isEncrypted ? "https" : "http", resolver);
     check();
+    if (join.restoresSnapshot() && join.snapshotDir().isEmpty()) {
+      throw new ServerStartException("restoring a snapshot file needs the folder of the files");
+    }
   }
 
   private static ServerConfig secured(ServerConfig config, String secret) {
@@ -94,7 +97,9 @@ final class InstancePlan {
     }
     final List<URI> urls = new ArrayList<>();
     for (URI seed : seeds()) {
-      if (address(seed).filter(InstancePlan::isLocal).isPresent()) {
+      if (isLoopbackOnlyHere(seed)) {
+        urls.add(URI.create(seed.getScheme() + "://0.0.0.0:" + Endpoints.port(seed)));
+      } else if (address(seed).filter(InstancePlan::isLocal).isPresent()) {
         urls.add(seed);
       }
     }
@@ -150,7 +155,29 @@ final class InstancePlan {
 
   /** Replaces a host that stands for all interfaces by an address of this machine. */
   private URI reachable(URI url) {
-    return isWildcard(url) ? lookup.url(ownAddress(), Endpoints.port(url)) : url;
+    if (!isWildcard(url)) {
+      return url;
+    }
+    final int port = Endpoints.port(url);
+    return seeds().stream()
+        .filter(this::isLoopbackOnlyHere)
+        .findFirst()
+        .map(own -> at(url.getScheme(), own, port))
+        .orElseGet(() -> lookup.url(ownAddress(), port));
+  }
+
+  /**
+   * Whether this is the name of this machine, which its hosts file maps to loopback, as Debian's
+   * does with 127.0.1.1. The other machines reach that name at another address.
+   */
+  private boolean isLoopbackOnlyHere(URI seed) {
+    return !isLoopback(seed)
+        && resolvesToLoopback(seed)
+        && !seeds().stream().allMatch(this::resolvesToLoopback);
+  }
+
+  private boolean resolvesToLoopback(URI url) {
+    return address(url).filter(InetAddress::isLoopbackAddress).isPresent();
   }
 
   static boolean isWildcard(URI url) {

@@ -12,6 +12,7 @@ import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;
 import io.cornerstone.server.StorageConfig;
 import io.cornerstone.server.autopilot.Profile;
+import io.cornerstone.server.autopilot.RecoveryResult;
 import io.cornerstone.server.autopilot.Report;
 import io.cornerstone.server.autopilot.Seeds;
 import io.cornerstone.server.autopilot.Timing;
@@ -29,6 +30,7 @@ import io.cornerstone.server.instance.Host;
 import io.cornerstone.server.instance.Housekeeping;
 import io.cornerstone.server.instance.InstanceFiles;
 import io.cornerstone.server.instance.SeedLookup;
+import io.cornerstone.server.instance.SnapshotFolder;
 import io.cornerstone.server.member.RunningMember;
 import io.cornerstone.server.peer.EventLoops;
 import io.cornerstone.server.peer.GrpcPeerNetwork;
@@ -51,6 +53,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +70,8 @@ public final class InstanceRun {
   private final ServerConfig config;
   private final Port peerPort;
   private final AutopilotLoop loop;
-  private final ServerServiceDefinition reports;
+  private final List<ServerServiceDefinition> services;
+  private final ShutdownHook hook = new ShutdownHook(new SystemClock(), this::close);
   private volatile String obstacle = "the instance is starting";
   private volatile List<String> clientUrls = List.of();
   private volatile @Nullable Served served;
@@ -76,7 +80,10 @@ public final class InstanceRun {
   private InstanceRun(JoinConfig join, InstancePlan plan) throws IOException {
     this.join = join;
     this.timing = new Timing(plan.config().raft().electionTimeout().toNanos());
-    this.reports = ReportCalls.service(this::called);
+    final String clusterName = join.clusterName().orElse("");
+    this.services =
+        List.of(
+            ReportCalls.service(this::called), RecoveryCall.service(clusterName, this::recover));
     try {
       final InstanceFiles files = lock(plan.config().storage());
       final Scheduler scheduler =
@@ -86,7 +93,7 @@ public final class InstanceRun {
       opened.push(plainLoops::close);
       peerPort = bindPeerPort(plan, files.dataDir(), plainLoops, scheduler);
       opened.push(peerPort::closeNow);
-      peerPort.serve(List.of(reports));
+      peerPort.serve(services);
       final ServerConfig planned = plan.listeningOn(peerPort.urls().get(0));
       config = planned.withStorage(planned.storage().withDataDir(files.dataDir()));
       final TlsSetup tls = new TlsSetup(config, files.dataDir(), new SystemClock(), scheduler);
@@ -98,15 +105,20 @@ public final class InstanceRun {
       opened.push(calls::close);
       opened.push(names::close); // First, or a lookup could connect on event loops that have ended.
       final SecureRandom random = new SecureRandom();
+      final Optional<SnapshotFolder> snapshots =
+          join.snapshotDir()
+              .map(
+                  dir ->
+                      new SnapshotFolder(files.disk(), dir, clusterName, join.restoresSnapshot()));
       loop =
           new AutopilotLoop(
-              new Profile(
-                  random.nextLong(), config.name(), peerUrl(), join.voters(), !join.isJoinOnly()),
-              timing,
+              profile(random.nextLong(), clusterName),
+              new AutopilotLoop.Settings(
+                  timing, config.cluster().forcesNewCluster(), !join.staysReady(), snapshots),
               files,
               new Sockets(plan.lookup(), calls, vacant),
               new AutopilotLoop.Seams(new SystemClock(), scheduler, random));
-      keepHouse(files.disk(), scheduler.serial("upkeep-" + config.name()));
+      keepHouse(snapshots, scheduler.serial("upkeep-" + config.name()));
     } catch (IOException | RuntimeException e) {
       opened.close();
       throw e;
@@ -188,17 +200,25 @@ public final class InstanceRun {
     }
   }
 
-  private void keepHouse(Disk disk, SerialExecutor thread) {
-    final Housekeeping housekeeping =
-        new Housekeeping(loop::member, disk, new SystemClock(), thread);
+  private Profile profile(long run, String clusterName) {
+    return new Profile(
+        run, config.name(), peerUrl(), join.voters(), !join.isJoinOnly(), clusterName);
+  }
+
+  private void keepHouse(Optional<SnapshotFolder> snapshots, SerialExecutor thread) {
+    final Housekeeping housekeeping = new Housekeeping(loop::member, new SystemClock(), thread);
     thread.execute(housekeeping::defragment);
-    join.snapshotDir()
-        .ifPresent(
-            dir -> thread.execute(() -> housekeeping.writeSnapshots(dir, join.snapshotInterval())));
+    snapshots.ifPresent(
+        folder ->
+            thread.execute(() -> housekeeping.writeSnapshots(folder, join.snapshotInterval())));
   }
 
   private CompletableFuture<Report> called(Report caller) {
     return loop.called(caller);
+  }
+
+  private CompletableFuture<RecoveryResult> recover() {
+    return loop.recover();
   }
 
   private String peerUrl() {
@@ -217,12 +237,20 @@ public final class InstanceRun {
 
   /** Returns a client that follows the voters. */
   public Client newClient(ClientConfig settings) {
-    return LocalClients.of(
-        this::localVoter,
-        this::otherVoters,
-        join.secret()
-            .map(secret -> settings.withTls(TlsFiles.DEFAULT.withSharedSecret(secret)))
-            .orElse(settings));
+    final Client client =
+        LocalClients.of(
+            this::localVoter,
+            this::otherVoters,
+            join.secret()
+                .map(secret -> settings.withTls(TlsFiles.DEFAULT.withSharedSecret(secret)))
+                .orElse(settings));
+    hook.awaits(client);
+    return client;
+  }
+
+  /** Closes the instance when the JVM shuts down, after its clients have ended their sessions. */
+  public void closeOnShutdown() {
+    hook.add();
   }
 
   /** Returns the server of this instance if clients should use it: not as a learner or leaving. */
@@ -266,6 +294,7 @@ public final class InstanceRun {
     try (opened) {
       stopLoop.run();
     } finally {
+      hook.remove();
       served = null;
       obstacle = "the instance has stopped";
       ready.completeExceptionally(new RefusedException(EtcdError.STOPPED));
@@ -307,7 +336,6 @@ public final class InstanceRun {
     private final SeedLookup lookup;
     private final ReportCalls calls;
     private final VacantPorts vacant;
-    private boolean hasStarted;
 
     Sockets(SeedLookup lookup, ReportCalls calls, VacantPorts vacant) {
       this.lookup = lookup;
@@ -327,13 +355,11 @@ public final class InstanceRun {
 
     @Override
     public Hosted start(BiFunction<PeerIdentity, PeerNetwork, PeerNetwork> network) {
-      // Only the member that is on disk at the start may drop the others, and only once.
-      final boolean forces = config.cluster().forcesNewCluster() && !hasStarted;
-      hasStarted = true;
       vacant.close();
+      // The autopilot decides on a forced start, after it has asked the others.
       final ServerRun run =
           ServerRun.start(
-              config.withCluster(config.cluster().withForcesNewCluster(forces)), new Lent(network));
+              config.withCluster(config.cluster().withForcesNewCluster(false)), new Lent(network));
       final Served started =
           new Served(run, run.ready(), FoundingPlan.texts(run.advertisedClientUrls()));
       served = started;
@@ -342,10 +368,9 @@ public final class InstanceRun {
 
     @Override
     public void vacated() {
-      hasStarted = true;
       if (served != null) {
         served = null;
-        peerPort.serve(List.of(reports));
+        peerPort.serve(services);
         peerPort.dropConnections(); // Their streams lead to the member that has stopped.
       }
       try {
@@ -380,7 +405,8 @@ public final class InstanceRun {
 
     @Override
     public Optional<Consumer<ServerServiceDefinition>> peerPort() {
-      return Optional.of(service -> peerPort.serve(List.of(reports, service)));
+      return Optional.of(
+          service -> peerPort.serve(Stream.concat(services.stream(), Stream.of(service)).toList()));
     }
 
     @Override

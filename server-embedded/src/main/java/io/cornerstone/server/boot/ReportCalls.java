@@ -23,8 +23,10 @@ import java.io.IOException;
 import java.net.SocketException;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -143,11 +145,25 @@ final class ReportCalls {
             || status.getCause() instanceof SocketException
             || Throwables.getRootCause(failure) instanceof UnknownHostException;
     if (!isAbsent && refusing.size() < CHANNELS_MAX && refusing.add(url)) {
-      log.info(
-          "an address does not answer as an instance with these settings: url={} reason={}",
-          url,
-          Throwables.getRootCause(failure).getMessage());
+      final String line = "an address does not answer as an instance with these settings";
+      if (refusedCertificate(failure).isPresent()) {
+        log.warn("{}: url={} reason={}", line, url, reason(failure));
+      } else { // An instance that stops, or that drops its member, also ends calls.
+        log.info("{}: url={} reason={}", line, url, reason(failure));
+      }
     }
+  }
+
+  /** A refused certificate has an explanation above the JDK's own cause. */
+  static String reason(Throwable failure) {
+    return String.valueOf(
+        refusedCertificate(failure).orElse(Throwables.getRootCause(failure)).getMessage());
+  }
+
+  private static Optional<Throwable> refusedCertificate(Throwable failure) {
+    return Throwables.getCausalChain(failure).stream()
+        .filter(CertificateException.class::isInstance)
+        .findFirst();
   }
 
   /** On a busy machine, a TLS handshake can outlast a call, and a new one would be no faster. */

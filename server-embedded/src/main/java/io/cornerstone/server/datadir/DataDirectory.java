@@ -162,7 +162,8 @@ public final class DataDirectory implements AutoCloseable {
     disk.syncDirectory(parent == null ? target : parent);
   }
 
-  private void fill(InitialCluster initial, StoreContent content) throws IOException {
+  /** Creates an initial member with content in this empty directory; see {@link #restore}. */
+  public void fill(InitialCluster initial, StoreContent content) throws IOException {
     stores.create(initial, RESTORED, content);
     final SnapshotMeta start = new SnapshotMeta(RESTORED, StateMachine.config(initial.members()));
     final Wal wal = Wal.create(disk, walPath, initial.identity(), start, walOptions);

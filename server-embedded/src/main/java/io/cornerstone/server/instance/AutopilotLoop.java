@@ -5,7 +5,9 @@ import io.cornerstone.server.autopilot.BootstrapConfig;
 import io.cornerstone.server.autopilot.Change;
 import io.cornerstone.server.autopilot.Effects;
 import io.cornerstone.server.autopilot.InstanceState;
+import io.cornerstone.server.autopilot.Origin;
 import io.cornerstone.server.autopilot.Profile;
+import io.cornerstone.server.autopilot.RecoveryResult;
 import io.cornerstone.server.autopilot.Report;
 import io.cornerstone.server.autopilot.Seeds;
 import io.cornerstone.server.autopilot.Timing;
@@ -19,6 +21,7 @@ import io.cornerstone.server.raft.Role;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +39,15 @@ public final class AutopilotLoop {
   /** Access of an instance to time, threads and randomness. */
   public record Seams(Clock clock, Scheduler scheduler, RandomGenerator random) {}
 
+  /**
+   * @param isForced whether this start asks for a recovery from a lost majority
+   * @param needsLeader false if the instance stays ready without a leader
+   */
+  public record Settings(
+      Timing timing, boolean isForced, boolean needsLeader, Optional<SnapshotFolder> snapshots) {}
+
   private final Profile self;
+  private final Settings settings;
   private final Timing timing;
   private final InstanceFiles files;
   private final Host host;
@@ -44,7 +55,10 @@ public final class AutopilotLoop {
   private final SerialExecutor thread;
   private final SerialExecutor lookups;
   private final MemberKeeper keeper;
+  private final MemberWatch watch;
+  private final OriginSearch origins;
   private final Autopilot autopilot;
+  private final List<CompletableFuture<RecoveryResult>> recoveries = new ArrayList<>();
   private final CompletableFuture<Void> left = new CompletableFuture<>();
 
   private @Nullable CompletableFuture<?> leaderWork; // A view or a change in progress.
@@ -60,10 +74,11 @@ public final class AutopilotLoop {
    *
    * @throws IOException with a message of one line, if the directory cannot be used
    */
-  public AutopilotLoop(Profile self, Timing timing, InstanceFiles files, Host host, Seams seams)
+  public AutopilotLoop(Profile self, Settings settings, InstanceFiles files, Host host, Seams seams)
       throws IOException {
     this.self = self;
-    this.timing = timing;
+    this.settings = settings;
+    this.timing = settings.timing();
     this.files = files;
     this.host = host;
     this.clock = seams.clock();
@@ -76,12 +91,21 @@ public final class AutopilotLoop {
             self,
             seams.scheduler().serial("keeper-" + self.name()),
             Duration.ofNanos(timing.answer()));
+    this.watch = new MemberWatch(keeper);
+    this.origins = new OriginSearch(settings.snapshots(), clock, lookups);
+    final boolean isNewlyForced = files.noteForced(settings.isForced());
     final InstanceState state = state(seams.random());
     this.autopilot = new Autopilot(self, state, timing, seams.random(), new Shell(), now());
-    if (state.isMember()) {
-      keeper.run();
-    } else {
+    if (!state.isMember()) {
       keeper.discard();
+    }
+    if (isNewlyForced && state.isMember()) {
+      autopilot.recover(now());
+    } else if (settings.isForced()) {
+      log.warn(
+          "force-new-cluster has no effect, since {}: name={}",
+          isNewlyForced ? "this instance has no data" : "the last start had it too",
+          self.name());
     }
   }
 
@@ -145,6 +169,17 @@ public final class AutopilotLoop {
     return CompletableFuture.supplyAsync(() -> autopilot.called(caller, now()), thread);
   }
 
+  /** Recovers from a lost majority, if this instance is the one to do it. */
+  public CompletableFuture<RecoveryResult> recover() {
+    final CompletableFuture<RecoveryResult> result = new CompletableFuture<>();
+    thread.execute(
+        () -> {
+          recoveries.add(result);
+          autopilot.recover(now());
+        });
+    return result;
+  }
+
   /** Passes on leadership and vote, if possible. Completes when the instance may stop. */
   public CompletableFuture<Void> leave() {
     thread.execute(() -> step(() -> autopilot.leave(now())));
@@ -168,25 +203,21 @@ public final class AutopilotLoop {
     try {
       final Seeds seeds = host.resolve();
       canResolve = true;
-      thread.execute(() -> autopilot.resolved(seeds));
+      thread.execute(() -> autopilot.resolved(seeds, now()));
     } catch (IOException e) {
       if (canResolve) {
         log.warn("cannot resolve the addresses: name={} reason={}", self.name(), e.getMessage());
       }
       canResolve = false;
-      thread.execute(() -> autopilot.resolved(Seeds.NONE));
+      thread.execute(() -> autopilot.resolved(Seeds.NONE, now()));
     }
   }
 
   private void tick() {
     thread.schedule(Duration.ofNanos(timing.tick()), this::tick);
-    final Optional<RunningMember> member = keeper.member();
     final Optional<RunningMember> leader =
-        member.filter(own -> own.raftStatus().role() == Role.LEADER);
-    autopilot.memberIs(
-        keeper.condition(),
-        leader.isPresent(),
-        member.map(own -> MembershipAdapter.of(own.members())).orElse(List.of()));
+        keeper.member().filter(own -> own.raftStatus().role() == Role.LEADER);
+    autopilot.memberIs(watch.status(autopilot.isFollowing(now())), now());
     step(() -> autopilot.tick(now()));
     keeper.heard(autopilot.addresses(now()));
     final CompletableFuture<?> work = leaderWork;
@@ -218,7 +249,13 @@ public final class AutopilotLoop {
         change.kind(),
         Long.toHexString(change.memberId()),
         change.peerUrls());
-    await(MembershipAdapter.make(change, member, self.voters()), done -> {});
+    await(
+        MembershipAdapter.make(change, member, self.voters()),
+        done -> {
+          if (change.kind() == Change.Kind.REMOVE) {
+            await(MembershipAdapter.syncCommit(member), synced -> {});
+          }
+        });
   }
 
   /** After a failure, the next tick begins again with a new view. */
@@ -243,7 +280,7 @@ public final class AutopilotLoop {
     } catch (UncheckedIOException e) {
       log.debug("step abandoned: name={}", self.name(), e);
     }
-    final String found = autopilot.obstacle(now());
+    final String found = autopilot.obstacle(settings.needsLeader(), now());
     if (!found.equals(obstacle) || !autopilot.clientUrls().equals(clientUrls)) {
       obstacle = found;
       clientUrls = autopilot.clientUrls();
@@ -285,11 +322,40 @@ public final class AutopilotLoop {
     }
 
     @Override
+    public Optional<Origin> origin() {
+      return origins.poll();
+    }
+
+    @Override
     public void create(long memberId, BootstrapConfig bootstrap) {
       keeper.create(
           memberId,
           bootstrap,
-          isDone -> thread.execute(() -> step(() -> autopilot.created(memberId, isDone))));
+          settings.snapshots(),
+          isDone ->
+              thread.execute(
+                  () -> {
+                    if (isDone) {
+                      origins.announce(bootstrap.origin());
+                    }
+                    step(() -> autopilot.created(memberId, isDone));
+                  }));
+    }
+
+    @Override
+    public void recover(long memberId) {
+      log.warn("this member becomes the only voter of its cluster: name={}", self.name());
+      keeper.recover(
+          memberId,
+          origins.revision(),
+          isDone -> thread.execute(() -> autopilot.recovered(isDone)));
+    }
+
+    @Override
+    public void recoveryEnded(RecoveryResult result) {
+      log.warn("the request to recover has ended: {}: name={}", result.text(), self.name());
+      recoveries.forEach(waiting -> waiting.complete(result));
+      recoveries.clear();
     }
 
     @Override
@@ -299,6 +365,7 @@ public final class AutopilotLoop {
 
     @Override
     public void discard() {
+      watch.forget();
       keeper.discard();
     }
 

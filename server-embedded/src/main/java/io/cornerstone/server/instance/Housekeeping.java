@@ -17,11 +17,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -33,21 +29,14 @@ public final class Housekeeping {
   private static final Duration LOOK_PAUSE = Duration.ofMinutes(1);
   private static final long WASTE_BYTES_MAX = 64L << 20;
   private static final int FILES_KEPT = 5;
-  private static final DateTimeFormatter NAME =
-      DateTimeFormatter.ofPattern("'snapshot-'uuuuMMdd'T'HHmmss'Z.db'", Locale.ROOT)
-          .withZone(ZoneOffset.UTC);
-  private static final String NAMES = "snapshot-\\d{8}T\\d{6}Z\\.db";
-  private static final String UNFINISHED = ".part";
 
   private final Supplier<Optional<RunningMember>> member;
-  private final Disk disk;
   private final Clock clock;
   private final SerialExecutor thread;
 
   public Housekeeping(
-      Supplier<Optional<RunningMember>> member, Disk disk, Clock clock, SerialExecutor thread) {
+      Supplier<Optional<RunningMember>> member, Clock clock, SerialExecutor thread) {
     this.member = member;
-    this.disk = disk;
     this.clock = clock;
     this.thread = thread;
   }
@@ -68,54 +57,59 @@ public final class Housekeeping {
     return bytes - bytesInUse > Math.max(wasteMax, bytesInUse / 2);
   }
 
-  /** Starts to write a file whenever the newest one in the folder is older than the interval. */
-  public void writeSnapshots(Path folder, Duration interval) {
+  /** Starts to write a file whenever the cluster's newest one is older than the interval. */
+  public void writeSnapshots(SnapshotFolder folder, Duration interval) {
     final Duration pause = interval.compareTo(LOOK_PAUSE) < 0 ? interval : LOOK_PAUSE;
     final Optional<RunningMember> leader =
         member.get().filter(own -> own.raftStatus().role() == Role.LEADER);
     CompletableFuture<Void> written = CompletableFuture.completedFuture(null);
     try {
-      if (leader.isPresent() && isDue(folder, interval)) {
-        written = leader.get().view().thenAcceptAsync(view -> write(view, folder), thread);
+      if (leader.isPresent() && isDue(folder, leader.get().clusterId(), interval)) {
+        final long clusterId = leader.get().clusterId();
+        written =
+            leader.get().view().thenAcceptAsync(view -> write(view, folder, clusterId), thread);
       }
     } catch (IOException e) {
       written = CompletableFuture.failedFuture(e);
     }
     var unused =
         written
-            .exceptionally(failure -> failed("write a snapshot file to " + folder, failure))
+            .exceptionally(failure -> failed("write a snapshot file to " + folder.path(), failure))
             .thenRun(() -> thread.schedule(pause, () -> writeSnapshots(folder, interval)));
   }
 
-  /** The names sort by time. Those from the future, written by a wrong clock, do not count. */
-  private boolean isDue(Path folder, Duration interval) throws IOException {
-    final String from = name(clock.wallMillis() - interval.toMillis());
-    final String until = name(clock.wallMillis() + interval.toMillis());
-    return files(folder).stream().noneMatch(n -> n.compareTo(from) > 0 && n.compareTo(until) < 0);
+  /** Files from the future, written by a wrong clock, do not count. */
+  private boolean isDue(SnapshotFolder folder, long clusterId, Duration interval)
+      throws IOException {
+    final String from = folder.name(clusterId, clock.wallMillis() - interval.toMillis());
+    final String until = folder.name(clusterId, clock.wallMillis() + interval.toMillis());
+    return folder.filesOf(clusterId, "").stream()
+        .noneMatch(name -> name.compareTo(from) > 0 && name.compareTo(until) < 0);
   }
 
-  private void write(Engine.View view, Path folder) {
-    final String name = name(clock.wallMillis());
-    final Path unfinished = folder.resolve(name + UNFINISHED);
+  /** Deletes only files of this cluster: those of another may be the last copy of its data. */
+  private void write(Engine.View view, SnapshotFolder folder, long clusterId) {
+    final Disk disk = folder.disk();
+    final Path path = folder.path();
+    final String name = folder.name(clusterId, clock.wallMillis());
+    final Path unfinished = path.resolve(name + SnapshotFolder.UNFINISHED);
     try (view) {
-      disk.createDirectories(folder);
-      for (String other : disk.list(folder)) {
-        if (other.matches(NAMES + "\\" + UNFINISHED)) {
-          disk.delete(folder.resolve(other));
-        }
+      disk.createDirectories(path);
+      for (String other : folder.filesOf(clusterId, SnapshotFolder.UNFINISHED)) {
+        disk.delete(path.resolve(other));
       }
       try (DiskFile file = disk.create(unfinished)) {
         copy(new SnapshotContent(view), file);
       }
-      disk.rename(unfinished, folder.resolve(name));
-      disk.syncDirectory(folder);
-      final List<String> all = files(folder);
+      disk.rename(unfinished, path.resolve(name));
+      disk.syncDirectory(path);
+      final List<String> all = folder.filesOf(clusterId, "");
       for (String old : all.subList(0, Math.max(0, all.size() - FILES_KEPT))) {
         if (!old.equals(name)) {
-          disk.delete(folder.resolve(old));
+          disk.delete(path.resolve(old));
         }
       }
-      log.info("wrote a snapshot file: file={}", folder.resolve(name));
+      log.info("wrote a snapshot file: file={}", path.resolve(name));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -135,14 +129,6 @@ public final class Housekeeping {
     }
     file.write(ByteBuffer.wrap(digest.hash().asBytes()), position);
     file.sync();
-  }
-
-  private List<String> files(Path folder) throws IOException {
-    return disk.list(folder).stream().filter(name -> name.matches(NAMES)).toList();
-  }
-
-  private static String name(long wallMillis) {
-    return NAME.format(Instant.ofEpochMilli(wallMillis));
   }
 
   private static @Nullable Void failed(String what, Throwable failure) {

@@ -2,11 +2,20 @@ package io.cornerstone.server.instance;
 
 import io.cornerstone.server.autopilot.BootstrapConfig;
 import io.cornerstone.server.autopilot.InstanceState;
+import io.cornerstone.server.autopilot.MemberInfo;
+import io.cornerstone.server.autopilot.Origin;
+import io.cornerstone.server.backup.Import;
+import io.cornerstone.server.backup.SnapshotFile;
 import io.cornerstone.server.datadir.DataDirectory;
 import io.cornerstone.server.datadir.FileSizes;
 import io.cornerstone.server.datadir.InitialCluster;
+import io.cornerstone.server.datadir.SurvivorStore;
 import io.cornerstone.server.env.Disk;
 import io.cornerstone.server.env.DiskFile;
+import io.cornerstone.server.mvcc.Engine;
+import io.cornerstone.server.mvcc.MvccStore;
+import io.cornerstone.server.mvcc.RevisionRaise;
+import io.cornerstone.server.raft.LogPosition;
 import io.cornerstone.server.wal.Wal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -106,14 +115,57 @@ public record InstanceFiles(Disk disk, Path dataDir, @Nullable Path walDir, File
   }
 
   /** Creates the data of a member, in place of any that an earlier one has left. */
-  void createMember(long memberId, BootstrapConfig bootstrap) throws IOException {
+  void createMember(long memberId, BootstrapConfig bootstrap, Optional<SnapshotFolder> snapshots)
+      throws IOException {
     deleteMember();
+    final InitialCluster initial =
+        new InitialCluster(
+            new Wal.Metadata(bootstrap.clusterId(), memberId),
+            bootstrap.founders().stream().map(MembershipAdapter::member).toList());
     try (DataDirectory directory = lockMember()) {
-      directory.create(
-          new InitialCluster(
-              new Wal.Metadata(bootstrap.clusterId(), memberId),
-              bootstrap.founders().stream().map(MembershipAdapter::member).toList()));
+      if (bootstrap.origin().equals(Origin.NONE)) {
+        directory.create(initial);
+      } else {
+        directory.fill(initial, engine -> fill(engine, bootstrap.origin(), snapshots));
+      }
     }
+  }
+
+  private static void fill(Engine engine, Origin origin, Optional<SnapshotFolder> snapshots)
+      throws IOException {
+    final String name = origin.snapshot();
+    if (!name.isEmpty()) {
+      final SnapshotFolder folder =
+          snapshots.orElseThrow(
+              () -> new IOException("the cluster starts from " + name + ": set its folder"));
+      try (SnapshotFile file = folder.open(name)) {
+        Import.run(file, engine, 0);
+      }
+    }
+    engine.commit(LogPosition.ZERO);
+    RevisionRaise.write(engine, MvccStore.open(engine).currentRevision(), origin.revision());
+  }
+
+  /** Makes the stopped member the only one of its cluster, at this revision or above. */
+  void recoverMember(MemberInfo survivor, long revision) throws IOException {
+    try (DataDirectory directory = lockMember()) {
+      SurvivorStore.recover(directory, MembershipAdapter.member(survivor), revision);
+    }
+  }
+
+  /** Notes whether this start is forced. Returns true if it is, and the last one was not. */
+  boolean noteForced(boolean isForced) throws IOException {
+    final Path mark = dataDir.resolve("instance.forced");
+    if (isForced == disk.exists(mark)) {
+      return false;
+    }
+    if (isForced) {
+      disk.create(mark).close();
+    } else {
+      disk.delete(mark);
+    }
+    disk.syncDirectory(dataDir);
+    return isForced;
   }
 
   void deleteMember() throws IOException {

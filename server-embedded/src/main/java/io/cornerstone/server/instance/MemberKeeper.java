@@ -1,6 +1,7 @@
 package io.cornerstone.server.instance;
 
 import io.cornerstone.server.autopilot.BootstrapConfig;
+import io.cornerstone.server.autopilot.MemberInfo;
 import io.cornerstone.server.autopilot.Profile;
 import io.cornerstone.server.autopilot.Report;
 import io.cornerstone.server.env.SerialExecutor;
@@ -10,6 +11,7 @@ import io.cornerstone.server.peer.PeerIdentity;
 import io.cornerstone.server.peer.PeerNetwork;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -76,14 +78,20 @@ final class MemberKeeper {
     return start();
   }
 
-  void create(long memberId, BootstrapConfig bootstrap, Consumer<Boolean> then) {
+  void create(
+      long memberId,
+      BootstrapConfig bootstrap,
+      Optional<SnapshotFolder> snapshots,
+      Consumer<Boolean> then) {
     thread.execute(
         () -> {
           try {
-            files.createMember(memberId, bootstrap);
+            files.createMember(memberId, bootstrap, snapshots);
+            hasFailed = false;
             then.accept(true);
           } catch (IOException | RuntimeException e) {
             report("cannot create the data of a member", e);
+            hasFailed = true;
             thread.schedule(pause, () -> then.accept(false));
           }
         });
@@ -102,18 +110,42 @@ final class MemberKeeper {
         () -> {
           isWanted = false;
           hasFailed = false;
-          final Host.Hosted ending = hosted;
-          hosted = null;
           try {
-            if (ending != null) {
-              ending.close();
-            }
+            stop();
             files.deleteMember();
           } catch (IOException | RuntimeException e) {
             report("cannot delete the data of a removed member", e);
           }
           vacate();
         });
+  }
+
+  /** Stops the member, makes it the only one at this revision or above, and starts it again. */
+  void recover(long memberId, long revision, Consumer<Boolean> then) {
+    final MemberInfo survivor =
+        new MemberInfo(memberId, self.name(), List.of(self.url()), List.of(), false);
+    thread.execute(
+        () -> {
+          boolean isDone = false;
+          try {
+            stop();
+            vacate();
+            files.recoverMember(survivor, revision);
+            isDone = true;
+          } catch (IOException | RuntimeException e) {
+            report("cannot recover the data of the member", e);
+          }
+          then.accept(isDone);
+          startIfWanted();
+        });
+  }
+
+  private void stop() {
+    final Host.Hosted ending = hosted;
+    hosted = null;
+    if (ending != null) {
+      ending.close();
+    }
   }
 
   /** Completes when the work that was requested before is done. */

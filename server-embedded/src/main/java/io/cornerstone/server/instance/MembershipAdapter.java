@@ -1,5 +1,6 @@
 package io.cornerstone.server.instance;
 
+import io.cornerstone.protocol.LeaseCheckpointRequest;
 import io.cornerstone.protocol.Member;
 import io.cornerstone.protocol.MemberPromoteRequest;
 import io.cornerstone.protocol.MemberRemoveRequest;
@@ -59,6 +60,15 @@ final class MembershipAdapter {
         of(leadership.founders()),
         leadership.removed(),
         matchIndexes);
+  }
+
+  /**
+   * Writes an entry without effect, since the commit index reaches the disk only with an entry. The
+   * last of two voters that forgot a removal in a crash would wait for the other one for ever.
+   */
+  static CompletableFuture<?> syncCommit(RunningMember member) {
+    return member.propose(
+        CommandKind.LEASE_CHECKPOINT, LeaseCheckpointRequest.getDefaultInstance(), Identity.SERVER);
   }
 
   /**

@@ -1,10 +1,13 @@
 package io.cornerstone.server.instance;
 
+import com.google.common.primitives.Longs;
 import io.cornerstone.server.autopilot.Ballot;
 import io.cornerstone.server.autopilot.BootstrapConfig;
 import io.cornerstone.server.autopilot.InstanceState;
 import io.cornerstone.server.autopilot.LeaderReply;
+import io.cornerstone.server.autopilot.LogEnd;
 import io.cornerstone.server.autopilot.MemberInfo;
+import io.cornerstone.server.autopilot.Origin;
 import io.cornerstone.server.autopilot.PaxosRequest;
 import io.cornerstone.server.autopilot.Profile;
 import io.cornerstone.server.autopilot.Report;
@@ -21,7 +24,12 @@ import java.util.List;
 /**
  * The bytes of reports and instance states: the fields in the order of their records, as {@link
  * DataOutputStream} writes them, and lists after their length. Readers of a report ignore bytes
- * after its end, so that later programs can add fields.
+ * after its end, so that later programs can add fields; the cluster name and the details are such
+ * fields.
+ *
+ * <p>0.2.0 stores and passes on a bootstrap configuration, and would drop a field that it does not
+ * know. Founders must never disagree on the {@link Origin}, so that travels in a field which 0.2.0
+ * keeps and leaves empty: the client URLs of the first founder.
  */
 public final class ReportCodec {
   private static final int VERSION = 1;
@@ -49,14 +57,27 @@ public final class ReportCodec {
    */
   public static Report report(byte[] bytes) throws IOException {
     final DataInputStream in = opened(bytes);
+    final long run = in.readLong();
+    final String name = in.readUTF();
+    final String url = in.readUTF();
+    final int voters = in.readInt();
+    final boolean mayForm = in.readBoolean();
+    final InstanceState state = readState(in);
+    final Report.Condition condition = readEnum(in, Report.Condition.values());
+    final boolean isLeaving = in.readBoolean();
+    final List<MemberInfo> members = readList(in, ReportCodec::readMember);
+    final PaxosRequest request = readRequest(in);
+    final LeaderReply reply = in.readBoolean() ? readReply(in) : null;
+    final boolean hasDetails = in.available() > 0;
     return new Report(
-        new Profile(in.readLong(), in.readUTF(), in.readUTF(), in.readInt(), in.readBoolean()),
-        readState(in),
-        readEnum(in, Report.Condition.values()),
-        in.readBoolean(),
-        readList(in, ReportCodec::readMember),
-        readRequest(in),
-        in.readBoolean() ? readReply(in) : null);
+        new Profile(run, name, url, voters, mayForm, hasDetails ? in.readUTF() : ""),
+        state,
+        condition,
+        isLeaving,
+        members,
+        request,
+        reply,
+        hasDetails ? readDetails(in) : null);
   }
 
   static InstanceState state(byte[] bytes) throws IOException {
@@ -104,8 +125,22 @@ public final class ReportCodec {
       writeEnum(out, reply.standing(), LeaderReply.Standing.values());
       writeList(out, reply.founders(), ReportCodec::writeMember);
       writeList(out, reply.clientUrls(), DataOutputStream::writeUTF);
-      out.writeBoolean(reply.hasSuccessor());
+      out.writeBoolean(reply.isWorthWaiting());
     }
+    final Report.Details details = report.details();
+    if (details != null) {
+      out.writeUTF(profile.clusterName());
+      out.writeUTF(details.leaderUrl());
+      out.writeLong(details.log().term());
+      out.writeLong(details.log().index());
+      out.writeBoolean(details.isRecovering());
+      out.writeBoolean(details.isToSeed());
+    }
+  }
+
+  private static Report.Details readDetails(DataInputStream in) throws IOException {
+    return new Report.Details(
+        in.readUTF(), new LogEnd(in.readLong(), in.readLong()), in.readBoolean(), in.readBoolean());
   }
 
   private static LeaderReply readReply(DataInputStream in) throws IOException {
@@ -151,11 +186,34 @@ public final class ReportCodec {
   private static void writeBootstrap(DataOutputStream out, BootstrapConfig bootstrap)
       throws IOException {
     out.writeLong(bootstrap.clusterId());
-    writeList(out, bootstrap.founders(), ReportCodec::writeMember);
+    final Origin origin = bootstrap.origin();
+    final List<String> texts = List.of(Long.toString(origin.revision()), origin.snapshot());
+    writeList(
+        out,
+        origin.equals(Origin.NONE) ? bootstrap.founders() : carrying(bootstrap.founders(), texts),
+        ReportCodec::writeMember);
   }
 
   private static BootstrapConfig readBootstrap(DataInputStream in) throws IOException {
-    return new BootstrapConfig(in.readLong(), readList(in, ReportCodec::readMember));
+    final long clusterId = in.readLong();
+    final List<MemberInfo> founders = readList(in, ReportCodec::readMember);
+    final List<String> texts = founders.isEmpty() ? List.of() : founders.get(0).clientUrls();
+    if (texts.isEmpty()) {
+      return new BootstrapConfig(clusterId, founders);
+    }
+    final Long revision = texts.size() == 2 ? Longs.tryParse(texts.get(0)) : null;
+    if (revision == null) {
+      throw new IOException("it has an unknown origin: " + texts);
+    }
+    return new BootstrapConfig(
+        clusterId, carrying(founders, List.of()), new Origin(revision, texts.get(1)));
+  }
+
+  private static List<MemberInfo> carrying(List<MemberInfo> founders, List<String> texts) {
+    final List<MemberInfo> changed = new ArrayList<>(founders);
+    final MemberInfo first = founders.get(0);
+    changed.set(0, new MemberInfo(first.id(), first.name(), first.peerUrls(), texts, false));
+    return changed;
   }
 
   private static void writeMember(DataOutputStream out, MemberInfo member) throws IOException {

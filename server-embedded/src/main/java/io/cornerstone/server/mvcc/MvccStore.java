@@ -38,8 +38,8 @@ public final class MvccStore {
   /** The revision of an empty store. The first change gets the next one. */
   static final long FIRST_REVISION = 1;
 
-  private static final String META_BUCKET = "meta";
-  private static final ByteString COMPACT_REVISION_KEY = ByteString.copyFromUtf8("compactRevision");
+  static final String META_BUCKET = "meta";
+  static final ByteString COMPACT_REVISION_KEY = ByteString.copyFromUtf8("compactRevision");
   private static final long NEVER_COMPACTED = -1;
 
   // A read of the latest revision restarts if a compaction overtakes it. After this many restarts,

@@ -29,6 +29,11 @@ class InstancePlanTest {
       new SeedLookup.Resolver() {
         @Override
         public List<InetAddress> addresses(String host) {
+          if (host.matches(
+              "(my|other)host")) { // Debian maps the name of the machine itself to 127.0.1.1.
+            return List.of(
+                InetAddresses.forString(host.equals("myhost") ? "127.0.1.1" : "192.0.2.1"));
+          }
           return (InetAddresses.isInetAddress(host)
                   ? Stream.of(host)
                   : Stream.of("127.0.0.3", "::1", "127.0.0.2"))
@@ -72,6 +77,17 @@ class InstancePlanTest {
     assertThat(plan(JoinConfig.of("peers:7").withSecret(SECRET), ServerConfig.DEFAULT).peerUrls())
         .map(URI::toString)
         .containsExactly("https://127.0.0.2:7", "https://127.0.0.3:7", "https://127.0.0.2:0");
+  }
+
+  @Test
+  void aNameThatIsLoopbackOnlyHereIsServedOnAllInterfaces() {
+    final InstancePlan plan =
+        plan(JoinConfig.of("myhost:7,otherhost:7").withSecret(SECRET), ServerConfig.DEFAULT);
+
+    final ServerConfig config = plan.listeningOn(plan.peerUrls().get(0));
+
+    assertThat(config.listeners().peerUrls()).hasToString("[https://0.0.0.0:7]");
+    assertThat(config.listeners().advertisedPeerUrls()).hasToString("[https://myhost:7]");
   }
 
   @Test

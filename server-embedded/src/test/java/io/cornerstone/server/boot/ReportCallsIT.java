@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.server.Waits;
 import io.cornerstone.server.autopilot.InstanceState;
+import io.cornerstone.server.autopilot.LogEnd;
 import io.cornerstone.server.autopilot.PaxosRequest;
 import io.cornerstone.server.autopilot.Profile;
 import io.cornerstone.server.autopilot.Report;
@@ -32,13 +33,14 @@ class ReportCallsIT {
   private static final Duration DEADLINE = Duration.ofSeconds(60);
   private static final Report REPORT =
       new Report(
-          new Profile(1, "a", "http://a:1", 3, true),
+          new Profile(1, "a", "http://a:1", 3, true, "shop"),
           InstanceState.blank(new Random(1)),
           Report.Condition.IDLE,
           false,
           List.of(),
           PaxosRequest.NONE,
-          null);
+          null,
+          new Report.Details("http://b:1", new LogEnd(2, 9), true, false));
 
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final EventLoops loops = EventLoops.start("caller");

@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -47,7 +48,7 @@ class AutopilotLoopTest {
 
   @BeforeEach
   void createMember() throws IOException {
-    files(null).createMember(5, CLUSTER);
+    files(null).createMember(5, CLUSTER, Optional.empty());
   }
 
   @Test
@@ -98,6 +99,7 @@ class AutopilotLoopTest {
     final AutopilotLoop loop = create(files(null));
     whileStarting = loop::close;
 
+    loop.start();
     runTasks();
 
     assertThat(isMemberClosed).isTrue();
@@ -112,14 +114,14 @@ class AutopilotLoopTest {
   }
 
   private void start(InstanceFiles files) throws IOException {
-    create(files);
+    create(files).start();
     runTasks();
   }
 
   private AutopilotLoop create(InstanceFiles files) throws IOException {
     return new AutopilotLoop(
-        new Profile(1, "a", "http://a:1", 3, true),
-        new Timing(1000),
+        new Profile(1, "a", "http://a:1", 3, true, ""),
+        new AutopilotLoop.Settings(new Timing(1000), false, true, Optional.empty()),
         files,
         new FakeHost(),
         new AutopilotLoop.Seams(new SystemClock(), new ManualThreads(), new Random(2)));

@@ -7,6 +7,7 @@ import io.cornerstone.server.autopilot.Ballot;
 import io.cornerstone.server.autopilot.BootstrapConfig;
 import io.cornerstone.server.autopilot.InstanceState;
 import io.cornerstone.server.autopilot.MemberInfo;
+import io.cornerstone.server.autopilot.Origin;
 import io.cornerstone.server.autopilot.PaxosRequest;
 import io.cornerstone.server.datadir.FileSizes;
 import io.cornerstone.server.env.FileDisk;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +29,12 @@ class InstanceFilesTest {
           + "000a687474703a2f2f613a3100000000000000000000000003000000000000000900000000000000"
           + "020000000000000005000000000000000700000001000000000000000500016100000001000a6874"
           + "74703a2f2f613a3100000000001a90d736";
+
+  /** The same version, from a cluster that was formed with a start revision and a snapshot. */
+  private static final String WITH_ORIGIN =
+      "00000001000000000000000501000000000000000700000001000000000000000500016100000001"
+          + "000a687474703a2f2f613a31000000020004313233340004732e6462000000000000000000000000"
+          + "000000000000000000000000000000000000000000000000000000000000000000d6585be0";
 
   private static final BootstrapConfig BOOTSTRAP =
       new BootstrapConfig(
@@ -50,6 +58,27 @@ class InstanceFilesTest {
   }
 
   @Test
+  void anOriginTravelsInAFieldThatVersionOneKeeps() throws IOException {
+    final BootstrapConfig raised =
+        new BootstrapConfig(7, BOOTSTRAP.founders(), new Origin(1234, "s.db"));
+    final InstanceState state = new InstanceState(5, true, raised, Ballot.NONE, PaxosRequest.NONE);
+
+    files(null).save(state);
+
+    assertThat(directory.resolve("instance"))
+        .hasBinaryContent(HexFormat.of().parseHex(WITH_ORIGIN));
+    assertThat(files(null).read()).contains(state);
+  }
+
+  @Test
+  void aForcedStartActsAgainOnlyAfterAStartWithoutIt() throws IOException {
+    assertThat(files(null).noteForced(true)).isTrue();
+    assertThat(files(null).noteForced(true)).isFalse();
+    assertThat(files(null).noteForced(false)).isFalse();
+    assertThat(files(null).noteForced(true)).isTrue();
+  }
+
+  @Test
   void damageIsNoticed() throws IOException {
     final byte[] bytes = HexFormat.of().parseHex(FIXTURE);
     for (int length : new int[] {0, 3, bytes.length - 1}) {
@@ -70,7 +99,7 @@ class InstanceFilesTest {
   void deletingAMemberLeavesOtherFilesBesideItsLog() throws IOException {
     final Path log = directory.resolve("log");
     final InstanceFiles files = files(log);
-    files.createMember(5, BOOTSTRAP);
+    files.createMember(5, BOOTSTRAP, Optional.empty());
     final Path foreign = Files.createFile(log.resolve("foreign"));
     assertThat(files.hasMember()).isTrue();
 

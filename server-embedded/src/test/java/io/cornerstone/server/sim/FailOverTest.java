@@ -9,11 +9,13 @@ import io.cornerstone.protocol.PutRequest;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.apply.Outcome;
 import io.cornerstone.server.auth.Identity;
+import io.cornerstone.server.autopilot.Seeds;
 import io.cornerstone.server.member.RunningMember;
 import io.cornerstone.server.raft.Message;
 import java.util.List;
-import java.util.SplittableRandom;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -30,12 +32,12 @@ class FailOverTest {
   private static long pause(int seed) {
     final Fleet fleet = formed(seed, seed == 4 ? 5 : 3);
     final RunningMember follower = follower(fleet);
-    final long start = fleet.events().now();
+    final long start = fleet.site().events().now();
     fleet.leader().orElseThrow().kill(false);
     final CompletableFuture<Outcome> write = put(follower);
-    fleet.await("a write", write::isDone);
+    fleet.site().await("a write", write::isDone);
     assertThat(write).isCompleted();
-    return fleet.events().now() - start;
+    return fleet.site().events().now() - start;
   }
 
   @Test
@@ -44,21 +46,22 @@ class FailOverTest {
     final RunningMember follower = follower(fleet);
     final SimInstance leader = fleet.leader().orElseThrow();
     fleet
+        .site()
         .network()
         .observe(
             (from, message) -> {
               if (from == follower.memberId() && message instanceof Message.ForwardedProposals) {
-                fleet.events().after(1, () -> leader.kill(false));
+                fleet.site().events().after(1, () -> leader.kill(false));
               }
             });
 
     final CompletableFuture<Outcome> write = put(follower);
-    fleet.run(3 * SECOND / 2);
+    fleet.site().run(3 * SECOND / 2);
 
     assertThat(write).isDone();
     assertThat(Scenario.refusalOf(write)).isEqualTo(EtcdError.TIMEOUT_DUE_TO_LEADER_FAIL);
     final var read = follower.range(KvClient.rangeOf("x"), Identity.SERVER);
-    fleet.await("a read", read::isDone);
+    fleet.site().await("a read", read::isDone);
     assertThat(read.join().kvs()).isEmpty();
   }
 
@@ -70,9 +73,9 @@ class FailOverTest {
     final RunningMember follower = follower(fleet);
 
     for (boolean isCut : List.of(true, false)) {
-      fleet.network().setCut(follower.memberId(), leader.memberId(), isCut);
-      fleet.network().setCut(leader.memberId(), follower.memberId(), isCut);
-      fleet.run(3 * SECOND);
+      fleet.site().network().setCut(follower.memberId(), leader.memberId(), isCut);
+      fleet.site().network().setCut(leader.memberId(), follower.memberId(), isCut);
+      fleet.site().run(3 * SECOND);
     }
 
     assertThat(follower.raftStatus().leader()).isEqualTo(leader.memberId());
@@ -93,12 +96,17 @@ class FailOverTest {
   }
 
   private static Fleet formed(long seed, int voters) {
-    final Fleet fleet = new Fleet(seed, new SplittableRandom(seed), voters, true);
+    final Seeds seeds =
+        new Seeds(IntStream.range(0, voters).mapToObj(i -> "http://h" + i + ":1").toList(), true);
+    final Fleet fleet =
+        new Fleet(
+            new Site("FailOverTest", seed),
+            new SimInstance.Settings("i", "", voters, any -> seeds, Optional.empty()));
     for (int i = 0; i < voters; i++) {
-      fleet.add();
+      fleet.add(seeds.urls().get(i));
     }
     fleet.machines().forEach(SimInstance::start);
-    fleet.await("the full number of voters", fleet::isWhole);
+    fleet.site().await("the full number of voters", fleet::isWhole);
     return fleet;
   }
 

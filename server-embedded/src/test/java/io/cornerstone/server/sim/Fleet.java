@@ -5,83 +5,49 @@ import io.cornerstone.protocol.PutRequest;
 import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.auth.Identity;
-import io.cornerstone.server.autopilot.Report;
-import io.cornerstone.server.autopilot.Seeds;
 import io.cornerstone.server.member.RunningMember;
 import io.cornerstone.server.mvcc.RangeResult;
 import io.cornerstone.server.raft.Role;
 import io.cornerstone.testkit.simulation.internal.env.SimEvents;
-import io.cornerstone.testkit.simulation.internal.env.SimNetwork;
-import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
-import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The machines of a self-forming cluster with their network, a client that writes all the time, and
- * the oracles: one cluster, and no acknowledged write lost.
+ * The machines of one application, a client that writes all the time, and the oracles: one cluster,
+ * and no acknowledged write lost.
  */
 final class Fleet {
-  private static final int TRACE_MAX = 80;
-
-  private final long seed;
-  private final int voters;
-  private final boolean isList;
-  private final RandomGenerator random;
-  private final SimEvents events = new SimEvents();
-  private final SimNetwork network;
+  private final Site site;
+  private final SimInstance.Settings settings;
   private final List<SimInstance> machines = new ArrayList<>();
-  private final Set<SimInstance> apart = new LinkedHashSet<>();
-  private final Set<List<Long>> cuts = new HashSet<>();
   private final Map<Long, String> acknowledged = new TreeMap<>(); // Keys by revision.
-  private final Deque<String> trace = new ArrayDeque<>();
+  private final Set<Long> deadClusters = new TreeSet<>();
   private long clusterId;
   private int names;
   private int writes;
-  private @Nullable AssertionError failure;
 
-  /**
-   * @param isList whether the addresses are a fixed list; else a name has those of all machines
-   */
-  Fleet(long seed, RandomGenerator random, int voters, boolean isList) {
-    this.seed = seed;
-    this.random = random;
-    this.voters = voters;
-    this.isList = isList;
-    this.network = new SimNetwork(events, random, id -> 0);
-    events.after(0, this::route);
-    events.after(0, this::write);
+  Fleet(Site site, SimInstance.Settings settings) {
+    this.site = site;
+    this.settings = settings;
+    site.events().after(0, this::write);
   }
 
-  RandomGenerator random() {
-    return random;
+  Site site() {
+    return site;
   }
 
-  SimEvents events() {
-    return events;
-  }
-
-  SimNetwork network() {
-    return network;
+  SimInstance.Settings settings() {
+    return settings;
   }
 
   int voters() {
-    return voters;
-  }
-
-  boolean isList() {
-    return isList;
+    return settings.voters();
   }
 
   List<SimInstance> machines() {
@@ -92,81 +58,21 @@ final class Fleet {
     return acknowledged.size();
   }
 
-  SimInstance add() {
-    final SimInstance machine = new SimInstance("i" + names, newUrl(), this);
+  SimInstance add(String url) {
+    final SimInstance machine = new SimInstance(settings.application() + names++, url, this);
     machines.add(machine);
     return machine;
   }
 
-  String newUrl() {
-    return "http://h" + names++ + ":1";
-  }
-
-  Seeds seeds() {
-    return new Seeds(machines.stream().map(SimInstance::url).sorted().toList(), isList);
-  }
-
-  /** Separates these machines from the others. */
-  void partition(List<SimInstance> side) {
-    trace("apart: " + side.stream().map(SimInstance::url).toList());
-    apart.clear();
-    apart.addAll(side);
-  }
-
-  boolean areConnected(SimInstance one, SimInstance other) {
-    return apart.contains(one) == apart.contains(other);
-  }
-
-  /** Cuts the links between members that are apart, or that dial an old address. */
-  private void route() {
-    events.after(20 * SimEvents.MILLI, this::route);
-    for (SimInstance from : machines) {
-      for (SimInstance to : machines) {
-        if (from.member().isPresent() && to.member().isPresent()) {
-          final List<Long> link =
-              List.of(from.member().get().memberId(), to.member().get().memberId());
-          final boolean isCut = !areConnected(from, to) || !from.dials(link.get(1), to.url());
-          if (isCut ? cuts.add(link) : cuts.remove(link)) {
-            network.setCut(link.get(0), link.get(1), isCut);
-          }
-        }
-      }
-    }
-  }
-
-  CompletableFuture<Report> call(SimInstance from, String url, Report report, Duration timeout) {
-    final CompletableFuture<Report> result = new CompletableFuture<>();
-    events.after(timeout.toNanos(), () -> result.cancel(false));
-    events.after(
-        delay(),
-        () -> {
-          final Optional<SimInstance> to =
-              machines.stream().filter(m -> m.isUp() && m.url().equals(url)).findFirst();
-          if (to.isEmpty()) {
-            result.cancel(false);
-          } else if (areConnected(from, to.get())) {
-            var unused =
-                to.get()
-                    .called(report)
-                    .thenAccept(answer -> events.after(delay(), () -> result.complete(answer)));
-          }
-        });
-    return result;
-  }
-
-  private long delay() {
-    return random.nextLong((random.nextInt(200) == 0 ? 500 : 20) * SimEvents.MILLI);
-  }
-
   private void write() {
-    events.after(random.nextLong(500 * SimEvents.MILLI), this::write);
+    site.events().after(site.random().nextLong(500 * SimEvents.MILLI), this::write);
     if (machines.isEmpty()) {
       return;
     }
     final String key = "k" + writes++;
     final PutRequest put = PutRequest.newBuilder().setKey(KvClient.bytes(key)).build();
     machines
-        .get(random.nextInt(machines.size()))
+        .get(site.random().nextInt(machines.size()))
         .member()
         .ifPresent(
             member ->
@@ -176,12 +82,25 @@ final class Fleet {
   }
 
   private void acknowledge(long revision, String key) {
-    check(acknowledged.put(revision, key) == null, "two writes have the revision " + revision);
+    site.check(acknowledged.put(revision, key) == null, "two writes have the revision " + revision);
   }
 
   void started(RunningMember member) {
-    check(clusterId == 0 || clusterId == member.clusterId(), "there are two clusters");
-    clusterId = member.clusterId();
+    if (!deadClusters.contains(member.clusterId())) {
+      site.check(clusterId == 0 || clusterId == member.clusterId(), "there are two clusters");
+      clusterId = member.clusterId();
+    }
+  }
+
+  /** Allows one new cluster. */
+  void mayBeginAnew() {
+    deadClusters.add(clusterId);
+    clusterId = 0;
+  }
+
+  /** Allows the loss of the writes so far. */
+  void forgetWrites() {
+    acknowledged.clear();
   }
 
   /** Returns the machine that leads in the highest term of all running members. */
@@ -213,10 +132,10 @@ final class Fleet {
   boolean isWhole() {
     final List<Member> members =
         leader().flatMap(SimInstance::member).map(RunningMember::members).orElse(List.of());
-    return members.size() == voters
+    return members.size() == voters()
         && members.stream().allMatch(this::isRunningVoter)
         && machines.stream().allMatch(SimInstance::isReady)
-        && machines.stream().filter(machine -> machine.member().isPresent()).count() == voters;
+        && machines.stream().filter(machine -> machine.member().isPresent()).count() == voters();
   }
 
   private boolean isRunningVoter(Member member) {
@@ -226,66 +145,30 @@ final class Fleet {
             .isPresent();
   }
 
+  Map<Long, String> acknowledged() {
+    return new TreeMap<>(acknowledged);
+  }
+
   void checkWrites() {
-    final Map<Long, String> expected = new TreeMap<>(acknowledged);
+    checkWrites(acknowledged());
+  }
+
+  void checkWrites(Map<Long, String> expected) {
     final RangeRequest all =
         RangeRequest.newBuilder()
             .setKey(KvClient.bytes("k"))
             .setRangeEnd(KvClient.bytes("l"))
             .build();
     for (SimInstance machine : machines) {
-      if (machine.member().isPresent()) {
+      if (machine.isVoter()) {
         final CompletableFuture<RangeResult> read =
             machine.member().get().range(all, Identity.SERVER);
-        await("a read", read::isDone);
+        site.await("a read", read::isDone);
         final Map<Long, String> found = new TreeMap<>();
         read.join().kvs().forEach(kv -> found.put(kv.getModRevision(), kv.getKey().toStringUtf8()));
-        check(found.entrySet().containsAll(expected.entrySet()), "an acknowledged write is lost");
+        site.check(
+            found.entrySet().containsAll(expected.entrySet()), "an acknowledged write is lost");
       }
     }
-  }
-
-  void run(long nanos) {
-    events.runUntil(events.now() + nanos);
-    if (failure != null) {
-      throw failure; // The code under test caught the failure.
-    }
-  }
-
-  void await(String what, BooleanSupplier condition) {
-    final long until = events.now() + 90 * SimEvents.SECOND;
-    while (!condition.getAsBoolean()) {
-      check(events.now() < until, "waited in vain for " + what);
-      run(10 * SimEvents.MILLI);
-    }
-  }
-
-  void trace(String line) {
-    if (trace.size() == TRACE_MAX) {
-      trace.remove();
-    }
-    trace.add("%9.3f s  %s".formatted(events.now() / 1e9, line));
-  }
-
-  List<String> lastEvents() {
-    return List.copyOf(trace);
-  }
-
-  void check(boolean holds, String what) {
-    if (!holds) {
-      throw failure(what, null);
-    }
-  }
-
-  /** Marks the run as failed. Returns the first failure of the run. */
-  AssertionError failure(String what, @Nullable Throwable cause) {
-    if (failure == null) {
-      failure =
-          new AssertionError(
-              "%s\nreplay with -Dtest=SelfFormingSimulationTest -Dcornerstone.seeds=%d-%d\n  %s"
-                  .formatted(what, seed, seed, String.join("\n  ", trace)),
-              cause);
-    }
-    return failure;
   }
 }

@@ -2,15 +2,11 @@ package io.cornerstone.server.sim;
 
 import io.cornerstone.protocol.Member;
 import io.cornerstone.server.autopilot.InstanceState;
-import io.cornerstone.server.env.ServerLog;
+import io.cornerstone.server.autopilot.Seeds;
 import io.cornerstone.server.member.RunningMember;
 import io.cornerstone.testkit.simulation.internal.env.SimEvents;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
-import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /**
@@ -21,57 +17,65 @@ final class FleetRun {
   private static final long SECOND = SimEvents.SECOND;
   private static final int FAULTS = 14;
 
+  private final Site site;
   private final RandomGenerator random;
   private final Fleet fleet;
   private final boolean hasTwoGroups; // Each half of a list has enough machines to form.
+  private final boolean isList; // Else a name has the addresses of all machines.
+  private int urls;
 
   private FleetRun(long seed) {
-    this.random = new SplittableRandom(seed);
+    this.site = new Site("SelfFormingSimulationTest", seed);
+    this.random = site.random();
     this.hasTwoGroups = seed % 8 == 0;
     final int voters = !hasTwoGroups && random.nextInt(5) == 0 ? 5 : 3;
-    this.fleet = new Fleet(seed, random, voters, hasTwoGroups || random.nextBoolean());
+    this.isList = hasTwoGroups || random.nextBoolean();
+    this.fleet =
+        new Fleet(
+            site, new SimInstance.Settings("i", "", voters, any -> seeds(), Optional.empty()));
     final int spares = hasTwoGroups ? voters : List.of(0, 0, 1, 3).get(random.nextInt(4));
     for (int i = voters + spares; i > 0; i--) {
-      fleet.add();
+      fleet.add(newUrl());
     }
   }
 
   /** Returns the fleet at the end of the run. */
   static Fleet run(long seed) {
     final FleetRun run = new FleetRun(seed);
-    final ServerLog.Sink before = ServerLog.copyTo((level, line, cause) -> run.logged(line));
-    try {
-      run.form();
-      for (int i = 0; i < FAULTS; i++) {
-        run.fault();
-        run.fleet.run(run.random.nextLong((run.random.nextInt(6) == 0 ? 15 : 3) * SECOND));
-      }
-      run.heal();
-      run.roll();
-      run.heal();
-      return run.fleet;
-    } finally {
-      ServerLog.copyTo(before);
-    }
+    run.site.traced(run::play);
+    return run.fleet;
   }
 
-  private void logged(String line) {
-    if (line.contains(": name=")) {
-      fleet.trace(line);
+  private void play() {
+    form();
+    for (int i = 0; i < FAULTS; i++) {
+      fault();
+      site.run(random.nextLong((random.nextInt(6) == 0 ? 15 : 3) * SECOND));
     }
+    heal();
+    roll();
+    heal();
+  }
+
+  private String newUrl() {
+    return "http://h" + urls++ + ":1";
+  }
+
+  private Seeds seeds() {
+    return new Seeds(fleet.machines().stream().map(SimInstance::url).sorted().toList(), isList);
   }
 
   private void form() {
     if (hasTwoGroups || random.nextBoolean()) {
-      fleet.partition(shuffled().subList(0, fleet.machines().size() / 2));
+      site.partition(shuffled().subList(0, fleet.machines().size() / 2));
     }
     final long spread = random.nextBoolean() ? 1 : SECOND;
     for (SimInstance machine : shuffled()) {
       machine.start();
-      fleet.run(random.nextLong(spread));
+      site.run(random.nextLong(spread));
     }
     for (int i = random.nextInt(4); i > 0; i--) { // In the middle of the agreement.
-      fleet.run(random.nextLong(SECOND / 5));
+      site.run(random.nextLong(SECOND / 5));
       final SimInstance machine = any();
       machine.kill(true);
       if (mayLose(machine) && random.nextBoolean()) {
@@ -79,7 +83,7 @@ final class FleetRun {
       }
       machine.start();
     }
-    fleet.run(random.nextLong(10 * SECOND));
+    site.run(random.nextLong(10 * SECOND));
   }
 
   private void fault() {
@@ -87,8 +91,8 @@ final class FleetRun {
     switch (random.nextInt(12)) {
       case 0 -> machine.kill(random.nextBoolean());
       case 1 -> machine.leave(() -> {});
-      case 2 -> fleet.partition(shuffled().subList(0, 1 + random.nextInt(fleet.voters() - 1)));
-      case 3 -> fleet.partition(List.of());
+      case 2 -> site.partition(shuffled().subList(0, 1 + random.nextInt(fleet.voters() - 1)));
+      case 3 -> site.partition(List.of());
       case 4 -> wipe(machine);
       case 5 -> {
         wipe(machine);
@@ -97,9 +101,9 @@ final class FleetRun {
       case 6 -> move(shuffled().subList(0, 2));
       case 7 -> move(shuffled());
       case 8 -> machine.leave(() -> wipe(machine));
-      case 9 -> fleet.network().setBad(random.nextBoolean());
+      case 9 -> site.network().setBad(random.nextBoolean());
       default -> {
-        fleet.partition(List.of());
+        site.partition(List.of());
         fleet.machines().forEach(SimInstance::start);
       }
     }
@@ -108,8 +112,8 @@ final class FleetRun {
   private void wipe(SimInstance machine) {
     if (mayLose(machine)) {
       machine.wipe();
-      if (!fleet.isList() && random.nextBoolean()) {
-        machine.moveTo(fleet.newUrl());
+      if (!isList && random.nextBoolean()) {
+        machine.moveTo(newUrl());
       }
     }
     machine.start();
@@ -117,10 +121,10 @@ final class FleetRun {
 
   /** Gives the machines new addresses, or those of each other. */
   private void move(List<SimInstance> machines) {
-    final boolean swaps = fleet.isList() || random.nextBoolean();
-    final List<String> urls = machines.stream().map(SimInstance::url).toList();
+    final boolean swaps = isList || random.nextBoolean();
+    final List<String> old = machines.stream().map(SimInstance::url).toList();
     for (int i = 0; i < machines.size(); i++) {
-      machines.get(i).moveTo(swaps ? urls.get((i + 1) % urls.size()) : fleet.newUrl());
+      machines.get(i).moveTo(swaps ? old.get((i + 1) % old.size()) : newUrl());
     }
     machines.forEach(SimInstance::start);
   }
@@ -152,28 +156,28 @@ final class FleetRun {
     final long left =
         voters.stream()
             .flatMap(voter -> fleet.running(voter.getID()).stream())
-            .filter(m -> !m.equals(lost) && !m.isLeaving() && fleet.areConnected(m, leader.get()))
+            .filter(m -> !m.equals(lost) && !m.isLeaving() && site.areConnected(m, leader.get()))
             .count();
     return left > voters.size() / 2;
   }
 
   private void heal() {
-    fleet.partition(List.of());
-    fleet.network().setBad(false);
-    fleet.await(
+    site.partition(List.of());
+    site.network().setBad(false);
+    site.await(
         "those that leave", () -> fleet.machines().stream().noneMatch(SimInstance::isLeaving));
     fleet.machines().forEach(SimInstance::start);
-    fleet.await("the full number of voters", fleet::isWhole);
-    fleet.run(3 * SECOND);
-    fleet.await("the full number of voters", fleet::isWhole);
+    site.await("the full number of voters", fleet::isWhole);
+    site.run(3 * SECOND);
+    site.await("the full number of voters", fleet::isWhole);
     fleet.checkWrites();
   }
 
   private void roll() {
-    final boolean surges = !fleet.isList() && random.nextBoolean();
+    final boolean surges = !isList && random.nextBoolean();
     for (SimInstance old : shuffled()) {
       if (surges) {
-        startAndAwait(fleet.add());
+        startAndAwait(fleet.add(newUrl()));
       }
       final boolean isAwaited = !surges || random.nextBoolean();
       final Runnable gone = surges ? () -> fleet.machines().remove(old) : () -> {};
@@ -182,12 +186,12 @@ final class FleetRun {
         gone.run();
       } else {
         old.leave(gone);
-        fleet.await("an instance to leave", () -> !isAwaited || !old.isUp());
-        fleet.run(SECOND / 5); // The next process takes longer to start than a report to arrive.
+        site.await("an instance to leave", () -> !isAwaited || !old.isUp());
+        site.run(SECOND / 5); // The next process takes longer to start than a report to arrive.
       }
       if (!surges) {
         old.wipe();
-        old.moveTo(fleet.isList() ? old.url() : fleet.newUrl());
+        old.moveTo(isList ? old.url() : newUrl());
         startAndAwait(old);
       }
     }
@@ -195,7 +199,7 @@ final class FleetRun {
 
   private void startAndAwait(SimInstance machine) {
     machine.start();
-    fleet.await("readiness", machine::isReady);
+    site.await("readiness", machine::isReady);
   }
 
   private SimInstance any() {
@@ -203,8 +207,6 @@ final class FleetRun {
   }
 
   private List<SimInstance> shuffled() {
-    final List<SimInstance> all = new ArrayList<>(fleet.machines());
-    Collections.shuffle(all, new Random(random.nextLong()));
-    return all;
+    return site.shuffled(fleet.machines());
   }
 }

@@ -31,6 +31,8 @@ record Mutation(String name, List<Tests> tests, List<Edit> edits) {
     SOLE_VOTER("sole voter", "io.cornerstone.server.sim.SoleVoterReadTest"),
     /** Clusters that form and heal themselves, with the seeds of a build. */
     SELF_FORMING("self-forming", "io.cornerstone.server.sim.SelfFormingSimulationTest"),
+    /** Such clusters under an orchestrator, with the seeds of a build. */
+    ORCHESTRATED("orchestrator", "io.cornerstone.server.sim.OrchestratorSimulationTest"),
     /** The recorded Raft scripts. */
     SCRIPTS("script", "io.cornerstone.server.raft.RaftScriptTest");
 
@@ -84,6 +86,14 @@ record Mutation(String name, List<Tests> tests, List<Edit> edits) {
     return new Mutation(
         "autopilot: " + name,
         List.of(Tests.SELF_FORMING),
+        List.of(new Edit(file, original, replacement)));
+  }
+
+  /** Creates a mutation that shows only when an orchestrator runs the cluster. */
+  static Mutation ofOrchestrated(String name, String file, String original, String replacement) {
+    return new Mutation(
+        "autopilot, orchestrated: " + name,
+        List.of(Tests.ORCHESTRATED),
         List.of(new Edit(file, original, replacement)));
   }
 

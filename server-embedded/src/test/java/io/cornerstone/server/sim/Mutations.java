@@ -184,26 +184,14 @@ final class Mutations {
               " caller.authRevision() < revision,\n",
               " caller.authRevision() < 0,\n"));
 
-  private static final List<Mutation> OF_AUTOPILOT =
-      List.of(
-          Mutation.ofAutopilot(
-              "a wiped member keeps its id",
-              "instance/AutopilotLoop.java",
-              "InstanceState.blank(random)",
-              "InstanceState.blank(new java.util.Random(self.name().hashCode()))"),
-          Mutation.ofAutopilot(
-              "a removal ignores the quorum",
-              "autopilot/MembershipPlanner.java",
-              "!isHealthy(voter) && hasQuorumWithout(voter)",
-              "true"),
-          Mutation.ofAutopilot(
-              "two groups form at once",
-              "autopilot/Seeds.java",
-              "> urls.size() / 2",
-              ">= urls.size() / 2"));
-
   static final List<Mutation> ALL =
-      Stream.of(OF_MEMBERS, OF_FILES, OF_MEMBERSHIP, OF_ACCESS, OF_AUTOPILOT, RaftMutations.ALL)
+      Stream.of(
+              OF_MEMBERS,
+              OF_FILES,
+              OF_MEMBERSHIP,
+              OF_ACCESS,
+              AutopilotMutations.ALL,
+              RaftMutations.ALL)
           .flatMap(List::stream)
           .toList();
 

@@ -2,6 +2,7 @@ package io.cornerstone.server.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -12,12 +13,9 @@ import org.junit.jupiter.api.TestFactory;
  * seeds.
  */
 class SelfFormingSimulationTest {
-  private static final String BUILD_SEEDS = "1-16";
-
   @TestFactory
   Stream<DynamicTest> oneClusterKeepsItsWritesAndRegainsItsVoters() {
-    return ClusterSimulationTest.seeds(System.getProperty("cornerstone.seeds", BUILD_SEEDS))
-        .stream()
+    return SimSeeds.chosenOr(4, 200).stream()
         .map(
             seed ->
                 DynamicTest.dynamicTest(
@@ -27,6 +25,6 @@ class SelfFormingSimulationTest {
 
   @Test
   void aSeedReplaysTheSameRun() {
-    assertThat(FleetRun.run(3).lastEvents()).isEqualTo(FleetRun.run(3).lastEvents());
+    assertThat(FleetRun.run(3).site().lastEvents()).isEqualTo(FleetRun.run(3).site().lastEvents());
   }
 }

@@ -2,6 +2,7 @@ package io.cornerstone.server.sim;
 
 import io.cornerstone.server.autopilot.InstanceState;
 import io.cornerstone.server.autopilot.Profile;
+import io.cornerstone.server.autopilot.RecoveryResult;
 import io.cornerstone.server.autopilot.Report;
 import io.cornerstone.server.autopilot.Seeds;
 import io.cornerstone.server.autopilot.Timing;
@@ -9,7 +10,9 @@ import io.cornerstone.server.datadir.FileSizes;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.instance.AutopilotLoop;
 import io.cornerstone.server.instance.Host;
+import io.cornerstone.server.instance.Housekeeping;
 import io.cornerstone.server.instance.InstanceFiles;
+import io.cornerstone.server.instance.SnapshotFolder;
 import io.cornerstone.server.member.MemberLimits;
 import io.cornerstone.server.member.MemberOptions;
 import io.cornerstone.server.member.MemberSeams;
@@ -36,6 +39,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,8 +52,29 @@ final class SimInstance {
       new FileSizes(
           new Wal.Options(20_000), SegmentEngine.Options.DEFAULT.withSegmentBytes(20_000));
 
+  /** The wall clocks show a time in 2023, and differ by up to twice the skew. */
+  private static final long EPOCH_MILLIS = 1_700_000_000_000L;
+
+  private static final long SKEW_MILLIS_MAX = 200;
+
+  static final Duration SNAPSHOT_INTERVAL = Duration.ofSeconds(4);
+
+  /**
+   * What all instances of an application share.
+   *
+   * @param seeds resolves the addresses for an instance
+   */
+  record Settings(
+      String application,
+      String clusterName,
+      int voters,
+      Function<SimInstance, Seeds> seeds,
+      Optional<SnapshotFolder> snapshots) {}
+
   private final String name;
   private final Fleet fleet;
+  private final Site site;
+  private boolean isForced;
   private SimDisk disk = new SimDisk();
   private String url;
   private @Nullable Life life;
@@ -58,6 +84,7 @@ final class SimInstance {
     this.name = name;
     this.url = url;
     this.fleet = fleet;
+    this.site = fleet.site();
   }
 
   String url() {
@@ -85,6 +112,53 @@ final class SimInstance {
     return life == null ? Optional.empty() : life.loop.member();
   }
 
+  /** Whether it runs a member that lists itself as a voter. */
+  boolean isVoter() {
+    return member().stream()
+        .anyMatch(
+            own ->
+                own.members().stream()
+                    .anyMatch(one -> one.getID() == own.memberId() && !one.getIsLearner()));
+  }
+
+  /** Whether its member lists this one. */
+  boolean lists(long memberId) {
+    return member().stream()
+        .anyMatch(own -> own.members().stream().anyMatch(one -> one.getID() == memberId));
+  }
+
+  /** Returns the members that a client of this instance may call. */
+  List<RunningMember> clientTargets() {
+    final List<String> urls = life == null ? List.of() : life.clientUrls;
+    return site.machines().stream()
+        .filter(other -> urls.contains(other.url + "0") && site.areConnected(this, other))
+        .flatMap(other -> other.member().stream())
+        .filter(
+            member -> state().stream().anyMatch(s -> s.cluster().clusterId() == member.clusterId()))
+        .toList();
+  }
+
+  /** Returns a check of whether the process that runs now still runs its application. */
+  BooleanSupplier process() {
+    final Life current = life;
+    return () -> current != null && current.equals(life) && !current.isLeaving;
+  }
+
+  /** Sets force-new-cluster for the next starts. */
+  void setForced(boolean isForced) {
+    this.isForced = isForced;
+  }
+
+  CompletableFuture<RecoveryResult> recover() {
+    site.trace(name + " is asked to recover");
+    return Objects.requireNonNull(life).loop.recover();
+  }
+
+  /** Holds up the threads with this prefix, as a starved processor does. */
+  void stall(String prefix, long nanos) {
+    Objects.requireNonNull(life).scheduler.stall(prefix, site.events().now() + nanos);
+  }
+
   /** Whether its member calls another member at this URL. An unknown one announces its URL. */
   boolean dials(long memberId, String at) {
     final List<?> urls = life == null ? null : (List<?>) life.peerUrls.get(memberId);
@@ -102,22 +176,24 @@ final class SimInstance {
 
   void start() {
     if (life == null) {
-      fleet.trace(name + " starts at " + url);
+      site.trace(name + " starts at " + url);
       try {
         life = new Life();
       } catch (IOException e) {
-        throw fleet.failure(name + " cannot start", e);
+        throw site.failure(name + " cannot start", e);
       }
-      life.loop.start();
+      site.machines().add(this);
+      life.start();
     }
   }
 
   void kill(boolean losesPower) {
     final Life ending = life;
     if (ending != null) {
-      fleet.trace(name + " is killed");
+      site.trace(name + " is killed");
       life = null;
-      disk = losesPower ? disk.crash(fleet.random()) : disk.kill();
+      site.machines().remove(this);
+      disk = losesPower ? disk.crash(site.random()) : disk.kill();
       ending.loop.kill();
       ending.scheduler.close();
     }
@@ -129,7 +205,7 @@ final class SimInstance {
     if (ending == null || ending.isLeaving) {
       return;
     }
-    fleet.trace(name + " leaves");
+    site.trace(name + " leaves");
     ending.isLeaving = true;
     final Runnable stop =
         () -> {
@@ -139,12 +215,12 @@ final class SimInstance {
             then.run();
           }
         };
-    var unused = ending.loop.leave().thenRun(() -> fleet.events().after(1, stop));
+    var unused = ending.loop.leave().thenRun(() -> site.events().after(1, stop));
   }
 
   void wipe() {
     kill(false);
-    fleet.trace(name + " loses its disk");
+    site.trace(name + " loses its disk");
     disk = new SimDisk();
     state = null;
   }
@@ -158,45 +234,66 @@ final class SimInstance {
   private final class Life implements Host {
     private final SimClock clock =
         new SimClock(
-            fleet.events(),
-            fleet.random().nextLong(1L << 50),
-            1 + (fleet.random().nextDouble() * 2 - 1) * SimClock.DRIFT_MAX);
+            site.events(),
+            site.random().nextLong(1L << 50),
+            1 + (site.random().nextDouble() * 2 - 1) * SimClock.DRIFT_MAX);
     private final SimScheduler scheduler = scheduler();
     private final SimDisk used = disk;
     private final AutopilotLoop loop;
     private Map<?, ?> peerUrls = Map.of();
+    private List<String> clientUrls = List.of();
     private boolean isReady;
     private boolean isLeaving;
 
     Life() throws IOException {
+      clock.jump(EPOCH_MILLIS + site.random().nextLong(-SKEW_MILLIS_MAX, SKEW_MILLIS_MAX));
+      final Settings settings = fleet.settings();
       loop =
           new AutopilotLoop(
-              new Profile(fleet.random().nextLong(), name, url, fleet.voters(), true),
-              new Timing(SimEvents.SECOND),
+              new Profile(
+                  site.random().nextLong(),
+                  name,
+                  url,
+                  settings.voters(),
+                  true,
+                  settings.clusterName()),
+              new AutopilotLoop.Settings(
+                  new Timing(SimEvents.SECOND), isForced, true, settings.snapshots()),
               new InstanceFiles(used, DIRECTORY, null, SIZES),
               this,
-              new AutopilotLoop.Seams(clock, scheduler, fleet.random()));
+              new AutopilotLoop.Seams(clock, scheduler, site.random()));
+    }
+
+    void start() {
+      loop.start();
+      fleet
+          .settings()
+          .snapshots()
+          .ifPresent(
+              folder ->
+                  new Housekeeping(loop::member, clock, scheduler.serial("upkeep-" + name))
+                      .writeSnapshots(folder, SNAPSHOT_INTERVAL));
     }
 
     private SimScheduler scheduler() {
       return new SimScheduler(
-          fleet.events(),
-          fleet.random(),
+          site.events(),
+          site.random(),
           clock,
           () -> {},
           cause -> {
-            throw fleet.failure("a task of " + name + " failed", cause);
+            throw site.failure("a task of " + name + " failed", cause);
           });
     }
 
     @Override
     public Seeds resolve() {
-      return fleet.seeds();
+      return fleet.settings().seeds().apply(SimInstance.this);
     }
 
     @Override
     public CompletableFuture<Report> ask(String to, Report report, Duration timeout) {
-      return fleet.call(SimInstance.this, to, sent(report), timeout);
+      return site.call(SimInstance.this, to, sent(report), timeout);
     }
 
     @Override
@@ -207,7 +304,7 @@ final class SimInstance {
         final RunningMember member =
             RunningMember.open(
                 options(),
-                new MemberSeams(clock, threads, fleet.random(), used),
+                new MemberSeams(clock, threads, site.random(), used),
                 new MemberStart(DIRECTORY, null, Life::noData, null, false, SIZES),
                 self -> network.apply(self, watched(self)),
                 cause -> failed(cause, stopped));
@@ -217,7 +314,7 @@ final class SimInstance {
         var unused = stopped.thenRun(running::close);
         return running;
       } catch (IOException e) {
-        throw fleet.failure(name + " cannot open its member", e);
+        throw site.failure(name + " cannot open its member", e);
       }
     }
 
@@ -227,14 +324,14 @@ final class SimInstance {
 
     private void failed(Throwable cause, CompletableFuture<Void> stopped) {
       if (!(cause instanceof MemberRemovedException)) {
-        throw fleet.failure("the member of " + name + " failed", cause);
+        throw site.failure("the member of " + name + " failed", cause);
       }
-      fleet.events().after(1, () -> stopped.complete(null));
+      site.events().after(1, () -> stopped.complete(null));
     }
 
     /** The simulated network finds members by id, so this notes the URLs that would be dialled. */
     private PeerNetwork watched(PeerIdentity self) {
-      final PeerNetwork network = fleet.network().of(self);
+      final PeerNetwork network = site.network().of(self);
       peerUrls = self.peerUrls();
       return (PeerNetwork)
           Proxy.newProxyInstance(
@@ -263,7 +360,8 @@ final class SimInstance {
     public void vacated() {}
 
     @Override
-    public void changed(String obstacle, List<String> clientUrls) {
+    public void changed(String obstacle, List<String> urls) {
+      clientUrls = urls;
       isReady = obstacle.isEmpty();
     }
   }

@@ -78,6 +78,9 @@ public record CornerstoneProperties(
    *     belongs to this machine.
    * @param snapshotDir Directory for periodic snapshot files of the instances' cluster.
    * @param snapshotInterval Time between two snapshot files.
+   * @param restoreSnapshot Whether a new cluster starts from the newest snapshot file.
+   * @param clusterName Name of the cluster of the instances. Different names never mix.
+   * @param stayReady Whether the application stays ready while the cluster has no leader.
    */
   public record Embedded(
       @DefaultValue("false") boolean enabled,
@@ -90,7 +93,10 @@ public record CornerstoneProperties(
       @Nullable String secret,
       @Nullable String peerUrl,
       @Nullable String snapshotDir,
-      @DefaultValue("1h") Duration snapshotInterval) {
+      @DefaultValue("1h") Duration snapshotInterval,
+      @DefaultValue("false") boolean restoreSnapshot,
+      @Nullable String clusterName,
+      @DefaultValue("false") boolean stayReady) {
     /** Leaves out the secret. */
     @Override
     public String toString() {

@@ -43,6 +43,12 @@ final class EmbeddedStart {
     if (settings.snapshotDir() != null) {
       throw SetupException.invalid("cornerstone.embedded.snapshot-dir", reason);
     }
+    if (settings.clusterName() != null) {
+      throw SetupException.invalid("cornerstone.embedded.cluster-name", reason);
+    }
+    if (settings.restoreSnapshot()) {
+      throw SetupException.invalid("cornerstone.embedded.restore-snapshot", reason);
+    }
   }
 
   private static ServerConfig server(CornerstoneProperties.Embedded settings) {
@@ -84,11 +90,21 @@ final class EmbeddedStart {
             "embedded.voters",
             join.withJoinOnly(settings.joinOnly())::withVoters,
             settings.voters());
+    join =
+        join.withStaysReady(settings.stayReady()).withRestoresSnapshot(settings.restoreSnapshot());
+    String name = settings.clusterName();
+    if (name != null) {
+      join = SetupException.set("embedded.cluster-name", join::withClusterName, name);
+    }
     String secret = settings.secret();
     JoinConfig secured =
         secret == null ? join : SetupException.set("embedded.secret", join::withSecret, secret);
     String snapshotDir = settings.snapshotDir();
     if (snapshotDir == null) {
+      if (settings.restoreSnapshot()) {
+        throw SetupException.invalid(
+            "cornerstone.embedded.restore-snapshot", "it needs cornerstone.embedded.snapshot-dir");
+      }
       return secured;
     }
     Path directory = SetupException.set("embedded.snapshot-dir", Path::of, snapshotDir);

@@ -1,0 +1,122 @@
+package io.cornerstone.server.autopilot;
+
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/**
+ * The stored state of an instance and its {@link Phase}. Each transition saves the state before it
+ * touches the member, so that a crash never leaves a member that the state does not explain.
+ */
+final class Affiliation {
+  private final RandomGenerator random;
+  private final Effects effects;
+  private InstanceState state;
+  private Phase phase;
+
+  Affiliation(InstanceState state, RandomGenerator random, Effects effects) {
+    this.state = state;
+    this.phase = Phase.of(state);
+    this.random = random;
+    this.effects = effects;
+  }
+
+  InstanceState state() {
+    return state;
+  }
+
+  Phase phase() {
+    return phase;
+  }
+
+  long id() {
+    return state.id();
+  }
+
+  long clusterId() {
+    return state.cluster().clusterId();
+  }
+
+  List<MemberInfo> founders() {
+    return state.cluster().founders();
+  }
+
+  boolean isFounder() {
+    return state.cluster().hasFounder(state.id());
+  }
+
+  void vote(PaxosRequest request) {
+    save(state.after(request));
+  }
+
+  void join(BootstrapConfig cluster) {
+    save(state.in(cluster));
+    phase = Phase.JOINING;
+    effects.inform("the instance belongs to cluster %x".formatted(cluster.clusterId()));
+  }
+
+  /** The cluster is whole, so it exists until an operator says otherwise. */
+  void confirm() {
+    if (phase == Phase.JOINING) {
+      phase = Phase.STANDBY;
+    }
+  }
+
+  void create(BootstrapConfig bootstrap) {
+    if (phase.isVacant()) {
+      phase = Phase.CREATING;
+      effects.create(state.id(), bootstrap);
+    }
+  }
+
+  void created(long memberId, boolean hasSucceeded) {
+    if (phase == Phase.CREATING && memberId == state.id()) {
+      phase = Phase.STANDBY;
+      if (hasSucceeded) {
+        save(state.asMember());
+        run();
+      }
+    }
+  }
+
+  /** Starts the member of a returning instance. */
+  void resume() {
+    if (phase == Phase.RETURNING) {
+      run();
+    }
+  }
+
+  private void run() {
+    phase = Phase.MEMBER;
+    effects.run();
+  }
+
+  void recover() {
+    phase = Phase.RECOVERING;
+    effects.recover(state.id());
+  }
+
+  void recovered() {
+    phase = Phase.MEMBER;
+  }
+
+  /** Deletes the member, and goes on in the same cluster under a new id. */
+  void renew(Phase next) {
+    save(state.renewed(random));
+    phase = next;
+    effects.discard();
+  }
+
+  /** Goes on like an instance with an empty disk. Requires that it has no member. */
+  void forget() {
+    effects.inform("no data of cluster %x is left, so it is given up".formatted(clusterId()));
+    save(InstanceState.blank(random));
+    phase = Phase.EMPTY;
+  }
+
+  private void save(InstanceState next) {
+    if (!next.equals(state)) {
+      effects.save(next);
+      state = next;
+    }
+  }
+}

@@ -1,0 +1,196 @@
+package io.cornerstone.server.autopilot;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides to which cluster an instance belongs.
+ *
+ * <p>Two rules keep applications, and generations of one cluster, apart. Apart from founding, only
+ * a live leader that the instance's own addresses lead to binds it. And it takes no part in {@link
+ * Forming} while a neighbour belongs to a cluster.
+ */
+final class Binding {
+  private final Timing timing;
+  private final Affiliation own;
+  private final Surroundings around;
+  private final Survey survey;
+  private final LeaderLink link;
+  private final Forming forming;
+  private final Notices notices;
+  private long candidateUntil; // It has voted, and may still learn that it is a founder.
+
+  Binding(Affiliation own, Surroundings around, Forming forming, Notices notices, long now) {
+    this.timing = around.timing();
+    this.own = own;
+    this.around = around;
+    this.survey = around.survey();
+    this.link = around.link();
+    this.forming = forming;
+    this.notices = notices;
+    this.candidateUntil = now;
+  }
+
+  void tick(Report current, long now) {
+    if (mayVote() && !current.isLeaving()) {
+      forming.tick(own.state(), survey.seeds(), present(current, now), now);
+    } else {
+      forming.stop(now);
+    }
+    resumeIfAlone(now);
+    if (isStillborn(current, now) || isOutdated(now)) {
+      giveUp(now);
+    } else if (own.isFounder() && !link.hasLeader(now)) {
+      own.create(own.state().cluster()); // Also a leaver, since the first election may need it.
+    }
+  }
+
+  /** Handles any report of another instance. */
+  void onReport(Report other, long now) {
+    if (!other.isBound()) {
+      forming.saw(other.state().promised(), now);
+      forming.saw(other.request().ballot(), now);
+    } else if (own.phase() == Phase.EMPTY && other.state().cluster().hasFounder(own.id())) {
+      join(other.state().cluster(), now);
+    }
+  }
+
+  /** Handles an answer, which may be that of a leader. */
+  void onAnswer(String url, Report answer, long now) {
+    if (!answer.isBound() || answer.clusterId() == own.clusterId()) {
+      return;
+    }
+    if (own.phase() == Phase.EMPTY
+        && answer.reply() != null
+        && survey.leadsOnlyTo(answer.clusterId())) {
+      join(new BootstrapConfig(answer.clusterId(), List.of()), now);
+    } else if (link.hasLeader(now) && answer.hasLeader() && survey.seeds().urls().contains(url)) {
+      notices.foreignCluster(own.clusterId(), answer);
+    }
+  }
+
+  /** Returns the state for a call. A leader of 0.2.0 replies only if that names its cluster. */
+  InstanceState stateFor(String url) {
+    return around
+        .contacts()
+        .at(url)
+        .filter(other -> own.phase() == Phase.EMPTY && other.isLegacy())
+        .filter(other -> survey.leadsOnlyTo(other.clusterId()))
+        .map(other -> own.state().in(other.state().cluster()))
+        .orElse(own.state());
+  }
+
+  /** Returns what the others are asked to vote on. */
+  PaxosRequest request() {
+    return mayVote() ? forming.request() : PaxosRequest.NONE;
+  }
+
+  /** Votes on a request, if this instance may. */
+  void vote(PaxosRequest request, boolean isLeaving, long now) {
+    if (mayVote() && !request.equals(PaxosRequest.NONE)) {
+      own.vote(request);
+      candidateUntil = isLeaving ? candidateUntil : now + timing.leaderless();
+    }
+  }
+
+  /** Counts a vote. Returns whether the next request should go out at once. */
+  boolean count(String url, PaxosRequest asked, @Nullable Report answer, long now) {
+    if (!mayVote()) {
+      return false;
+    }
+    final PaxosRequest before = forming.request();
+    forming.answered(url, asked, answer, now).ifPresent(chosen -> join(chosen, now));
+    return request().bootstrap().exists() && !request().equals(before);
+  }
+
+  boolean mayBecomeFounder(long now) {
+    return now - candidateUntil < 0;
+  }
+
+  private boolean mayVote() {
+    return own.phase() == Phase.EMPTY && survey.isComplete() && survey.boundNeighbour().isEmpty();
+  }
+
+  /** Returns this instance, and its neighbours that run now. */
+  private List<Report> present(Report current, long now) {
+    final List<Report> reports = new ArrayList<>(List.of(current));
+    for (Report other : survey.neighbours()) {
+      around.contacts().fresh(other.id(), now).ifPresent(reports::add);
+    }
+    return reports;
+  }
+
+  private void join(BootstrapConfig cluster, long now) {
+    own.join(cluster);
+    link.reset(cluster.founders(), now);
+    notices.postpone(now);
+    if (own.isFounder()) {
+      own.create(cluster);
+    }
+  }
+
+  /** The last voter of a dead cluster would elect itself, and grant the live cluster's locks. */
+  void resumeIfAlone(long now) {
+    if (own.phase() == Phase.RETURNING
+        && (survey.isComplete() || link.silence(now) > timing.leaderless())
+        && (survey.liveClusters().isEmpty() || survey.liveClusters().contains(own.clusterId()))) {
+      own.resume();
+    }
+  }
+
+  /**
+   * Whether the cluster has died before this instance had any of its data, or saw it whole. A
+   * silent address may hide the rest of the cluster, so all must answer.
+   */
+  private boolean isStillborn(Report current, long now) {
+    final boolean isUnusedFounder =
+        own.isFounder()
+            && !link.hasHadLeader()
+            && (own.phase().isVacant() || (own.phase() == Phase.MEMBER && current.log().isBlank()));
+    if (!(own.phase() == Phase.JOINING || isUnusedFounder)
+        || link.silence(now) <= timing.dead()
+        || !survey.allAnswer()) {
+      return false;
+    }
+    final List<Report> siblings = around.contacts().of(own.clusterId(), timing.leaderless(), now);
+    final long founders =
+        siblings.stream().filter(one -> own.state().cluster().hasFounder(one.id())).count();
+    return founders <= own.founders().size() / 2
+        && siblings.stream().allMatch(one -> !one.state().isMember() || one.log().isBlank());
+  }
+
+  /** Whether this is an old directory without data, beside the live cluster that has followed. */
+  private boolean isOutdated(long now) {
+    return own.phase() == Phase.STANDBY
+        && !link.hasHadLeader()
+        && link.silence(now) > timing.leaderless()
+        && survey.liveClusters().stream().anyMatch(survey::leadsOnlyTo)
+        && !survey.liveClusters().contains(own.clusterId())
+        && around.contacts().of(own.clusterId(), timing.dead(), now).stream()
+            .noneMatch(one -> one.state().isMember());
+  }
+
+  /** Drops the member if there is one. The cluster follows when that has long been deleted. */
+  void giveUp(long now) {
+    if (own.state().isMember()) {
+      own.renew(Phase.JOINING);
+    } else {
+      forming.abandon(own.clusterId());
+      own.forget();
+    }
+    link.reset(List.of(), now);
+  }
+
+  /** Tells the operator why an empty instance neither joins nor forms. */
+  void logNoCluster(Report current, boolean isStarting, long now) {
+    final Optional<Report> bound = survey.boundNeighbour();
+    if (bound.isPresent()) {
+      notices.notJoined(bound.get(), survey.liveClusters(), isStarting);
+    } else {
+      final int candidates = forming.candidates(present(current, now)).size();
+      notices.notFormed(current.profile(), candidates, survey.seeds(), survey.silent());
+    }
+  }
+}

@@ -1,0 +1,85 @@
+package io.cornerstone.server.autopilot;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What an instance knows of the leader of its cluster. */
+final class LeaderLink {
+  private record Answer(Report leader, LeaderReply reply) {}
+
+  private final Timing timing;
+  private @Nullable Answer last;
+  private List<MemberInfo> members = List.of();
+  private boolean isBroken; // The last call to that leader brought no reply.
+  private long since; // The last reply, or the start of the wait for the first one.
+
+  LeaderLink(Timing timing, long now) {
+    this.timing = timing;
+    this.since = now;
+  }
+
+  /** Forgets the leader, and begins to wait for one among these members. */
+  void reset(List<MemberInfo> first, long now) {
+    last = null;
+    members = first;
+    since = now;
+  }
+
+  void replied(Report leader, LeaderReply reply, long now) {
+    last = new Answer(leader, reply);
+    members = leader.members();
+    isBroken = false;
+    since = now;
+  }
+
+  /** A call to this URL has brought no reply. */
+  void missed(String url) {
+    isBroken |= last != null && last.leader().url().equals(url);
+  }
+
+  /** Takes the members from another source than the leader, unless that knows none. */
+  void membersAre(List<MemberInfo> known) {
+    members = known.isEmpty() ? members : known;
+  }
+
+  /** Returns the members as they were last known. */
+  List<MemberInfo> members() {
+    return members;
+  }
+
+  boolean hasHadLeader() {
+    return last != null;
+  }
+
+  /** Returns the time without a reply. */
+  long silence(long now) {
+    return now - since;
+  }
+
+  /** Whether a leader has replied within the time of an election. */
+  boolean hasLeader(long now) {
+    return last != null && silence(now) <= timing.leaderless();
+  }
+
+  /** Whether the leader replies right now, so that the others need not be asked. */
+  boolean isSteady(long now) {
+    return last != null && !isBroken && silence(now) <= timing.election() / 2;
+  }
+
+  /** Returns the URL of the leader; empty unless {@link #hasLeader}. */
+  String url(long now) {
+    return last != null && hasLeader(now) ? last.leader().url() : "";
+  }
+
+  List<String> clientUrls() {
+    return last == null ? List.of() : last.reply().clientUrls();
+  }
+
+  /** Whether another leader has dropped the one that still replies, and that did not leave. */
+  boolean isContradictedBy(Report other, Contacts contacts, long now) {
+    return last != null
+        && hasLeader(now)
+        && !contacts.isLeaving(last.leader().id())
+        && !MemberInfo.contains(other.members(), last.leader().id());
+  }
+}

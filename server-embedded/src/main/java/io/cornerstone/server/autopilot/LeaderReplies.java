@@ -1,0 +1,111 @@
+package io.cornerstone.server.autopilot;
+
+import io.cornerstone.server.autopilot.LeaderReply.Standing;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** What the leader of one term tells the instances: who is ready, may go, or was removed. */
+final class LeaderReplies {
+  private final Roster roster;
+  private final Timing timing;
+  private final Contacts contacts;
+
+  /** Since when instances with a member that the cluster does not list have been calling. */
+  private final Map<Long, Long> unlistedSince = new TreeMap<>();
+
+  LeaderReplies(Roster roster, Timing timing, Contacts contacts) {
+    this.roster = roster;
+    this.timing = timing;
+    this.contacts = contacts;
+  }
+
+  /** Returns the answer to an instance of this cluster or of none, which is among the contacts. */
+  LeaderReply to(Report asker, long now) {
+    unlistedSince.keySet().removeIf(id -> contacts.of(id) == null || isListed(id));
+    final Standing standing = standing(asker, now);
+    // The flag makes a leaver of 0.2.0 wait through a change of the leader.
+    final boolean isWorthWaiting = standing != Standing.DISMISSED;
+    return new LeaderReply(
+        asker.id(), standing, roster.view().founders(), clientUrls(), isWorthWaiting);
+  }
+
+  private Standing standing(Report asker, long now) {
+    if (roster.view().removed().contains(asker.id()) || isForgotten(asker, now)) {
+      return Standing.REMOVED;
+    }
+    if (asker.isLeaving()) {
+      final boolean isHeld = mustWait(asker.id(), now);
+      roster.told(asker.id(), isHeld, now);
+      return isHeld ? Standing.WAITING : Standing.DISMISSED;
+    }
+    if (!asker.isBound()) {
+      roster.applied(now);
+      return Standing.WAITING;
+    }
+    final Contacts.Contact contact = contacts.of(asker.id());
+    if (contact != null && isWholeSince(contact.since(), now)) {
+      return Standing.WHOLE;
+    }
+    return MemberInfo.contains(roster.staying(), asker.id()) && asker.isServing()
+        ? Standing.VOTING
+        : Standing.WAITING;
+  }
+
+  /** Whether the addition of this member was lost in a recovery, which so could not remove it. */
+  private boolean isForgotten(Report asker, long now) {
+    return asker.state().isMember()
+        && !isListed(asker.id())
+        && roster.viewAt() - unlistedSince.computeIfAbsent(asker.id(), id -> now) > timing.dead();
+  }
+
+  private boolean isListed(long id) {
+    return MemberInfo.contains(roster.view().members(), id);
+  }
+
+  /** A leaver that waits is replaced or removed; see {@link MembershipPlanner}. */
+  private boolean mustWait(long id, long now) {
+    if (!isListed(id)) {
+      return false;
+    }
+    if (MemberInfo.contains(roster.learners(), id)
+        || roster.hasSuccessor(now)
+        || !roster.isInformed()) {
+      return true;
+    }
+    if (!roster.staying().isEmpty()) {
+      return !roster.isMajorityStaying();
+    }
+    // All are leaving, and keep their votes for their return. The leader goes last.
+    return id == roster.self()
+        && roster.voters().stream().anyMatch(voter -> voter.id() != id && roster.isHeld(voter));
+  }
+
+  /** A voter that was killed just before that moment still looks healthy, but does not answer. */
+  private boolean isWholeSince(long moment, long now) {
+    final List<MemberInfo> staying = roster.staying();
+    for (MemberInfo voter : staying) {
+      if (!contacts.ranAfter(voter.id(), moment) || !roster.isHealthy(voter)) {
+        return false;
+      }
+    }
+    if (staying.size() >= roster.expected()) {
+      return roster.voters().size() == roster.expected();
+    }
+    // There are fewer instances than voters, and a deployment must still go on.
+    return roster.isInformed()
+        && !roster.hasSuccessor(now)
+        && roster.voters().stream().noneMatch(roster::isHeld);
+  }
+
+  private List<String> clientUrls() {
+    final List<String> preferred =
+        roster.staying().stream()
+            .filter(voter -> roster.silence(voter) <= timing.fresh())
+            .flatMap(voter -> voter.clientUrls().stream())
+            .toList();
+    return preferred.isEmpty()
+        ? roster.voters().stream().flatMap(voter -> voter.clientUrls().stream()).toList()
+        : preferred;
+  }
+}

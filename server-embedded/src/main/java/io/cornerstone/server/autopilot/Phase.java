@@ -1,0 +1,44 @@
+package io.cornerstone.server.autopilot;
+
+/**
+ * How an instance is tied to a cluster.
+ *
+ * <pre>
+ * empty      → joining     the founders are chosen, or a leader answers through its own addresses
+ * joining    → standby     the leader reports that the cluster is whole
+ * joining    → empty       the cluster has died before that, and no data of it is left
+ * joining,
+ * standby    → creating    it is a founder, or the leader lists its id
+ * creating   → member      the data of its member is on disk; to standby if that has failed
+ * returning  → member      its leader answers, or its addresses lead to no other live cluster
+ * returning,
+ * member     → standby     the leader reports that its id was removed; it takes a new one
+ * member     → joining     it is a founder, and the others are gone before the first election
+ * member     → recovering  it is the best survivor of a lost majority; back when that is done
+ * standby    → empty       no data is left, and it is asked to recover or finds a live cluster
+ * </pre>
+ */
+enum Phase {
+  EMPTY,
+  JOINING,
+  /** Without data, but it knows that the cluster exists, and so prevents a second one. */
+  STANDBY,
+  CREATING,
+  /** It has started with the data of a member, which does not run yet. */
+  RETURNING,
+  MEMBER,
+  RECOVERING;
+
+  /** Returns the phase of an instance that starts. */
+  static Phase of(InstanceState state) {
+    if (state.isMember()) {
+      return RETURNING;
+    }
+    return state.cluster().exists() ? STANDBY : EMPTY;
+  }
+
+  /** Whether the instance belongs to a cluster, but has no member. */
+  boolean isVacant() {
+    return this == JOINING || this == STANDBY;
+  }
+}

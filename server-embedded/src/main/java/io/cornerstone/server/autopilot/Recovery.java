@@ -1,0 +1,163 @@
+package io.cornerstone.server.autopilot;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The recovery from a lost majority, by the command or by a forced start.
+ *
+ * <pre>
+ * idle    → waiting  it is requested; several instances may be at the same time
+ * waiting → idle     a leader, a majority of the voters or a better survivor answers
+ * waiting → decided  none has; the member becomes the only voter
+ * decided → idle     the member leads
+ * </pre>
+ *
+ * <p>The wait also protects locks. A survivor may lack the last writes, and so not know the holder
+ * of a lock. That holder has given up when its lease could not be renewed for a whole TTL.
+ */
+final class Recovery {
+  private enum Stage {
+    IDLE,
+    WAITING,
+    DECIDED
+  }
+
+  private final Affiliation own;
+  private final Surroundings around;
+  private final Binding binding;
+  private final Effects effects;
+  private Stage stage = Stage.IDLE;
+  private long since; // Answers to calls from before the request do not count.
+
+  Recovery(Affiliation own, Surroundings around, Binding binding, Effects effects) {
+    this.own = own;
+    this.around = around;
+    this.binding = binding;
+    this.effects = effects;
+  }
+
+  void request(long now) {
+    if (stage == Stage.IDLE) {
+      stage = Stage.WAITING;
+      since = now;
+    }
+  }
+
+  boolean isRequested() {
+    return stage != Stage.IDLE;
+  }
+
+  boolean isDecided() {
+    return stage == Stage.DECIDED;
+  }
+
+  /** The instance leaves. */
+  void cancel() {
+    if (stage == Stage.WAITING) {
+      end(RecoveryResult.refusal("the instance is leaving"));
+    }
+  }
+
+  void leaderReplied(Report leader, long sentAt) {
+    if (stage == Stage.DECIDED && own.phase() == Phase.MEMBER) {
+      end(RecoveryResult.success("recovered the cluster from the data of " + leader.url()));
+    } else if (stage == Stage.WAITING && sentAt - since >= 0) {
+      end(RecoveryResult.success("nothing to recover: " + leader.url() + " leads the cluster"));
+    }
+  }
+
+  /** The end of {@link Effects#recover}. */
+  void done(boolean hasSucceeded) {
+    own.recovered();
+    if (!hasSucceeded) {
+      end(RecoveryResult.refusal("the data cannot be recovered: see the log of the instance"));
+    }
+  }
+
+  /**
+   * @param ttl the longest TTL of the leases that this instance knows
+   */
+  void tick(Report current, long ttl, long now) {
+    if (stage != Stage.WAITING) {
+      return;
+    }
+    final List<Report> survivors = survivors(now);
+    final Optional<RecoveryResult> objection =
+        majority(survivors).or(() -> better(survivors, current));
+    final Optional<Report> bound = around.survey().boundNeighbour();
+    final long wait = Math.max(around.timing().dead(), Math.min(ttl, Timing.RECOVERY_WAIT_MAX));
+    if (objection.isPresent()) {
+      end(objection.get());
+    } else if (own.phase() == Phase.EMPTY && bound.isPresent()) {
+      end(new RecoveryResult(false, current.url() + " belongs to no cluster", bound.get().url()));
+    } else if (now - since > wait && survivors.stream().allMatch(Recovery::hasStarted)) {
+      act(current, now);
+    }
+  }
+
+  private void act(Report current, long now) {
+    if (current.hasWorkingMember()) {
+      stage = Stage.DECIDED;
+      own.recover();
+    } else if (own.state().isMember()) {
+      end(RecoveryResult.refusal("the member cannot start: see the log of the instance"));
+    } else if (own.phase() != Phase.CREATING) {
+      if (own.phase().isVacant()) {
+        binding.giveUp(now);
+      }
+      final String next = around.survey().boundNeighbour().map(Report::url).orElse("");
+      end(new RecoveryResult(true, current.url() + " has no data and belongs to no cluster", next));
+    }
+  }
+
+  private void end(RecoveryResult result) {
+    stage = Stage.IDLE;
+    effects.recoveryEnded(result);
+  }
+
+  private Optional<RecoveryResult> majority(List<Report> survivors) {
+    final List<MemberInfo> voters = MemberInfo.voters(around.link().members());
+    final long running =
+        survivors.stream()
+            .filter(one -> MemberInfo.contains(voters, one.id()))
+            .filter(one -> MemberInfo.contains(one.members(), one.id())) // Else it was removed.
+            .count();
+    final String text = "nothing to recover: %d of %d voters answer";
+    return running > voters.size() / 2
+        ? Optional.of(RecoveryResult.success(text.formatted(running, voters.size())))
+        : Optional.empty();
+  }
+
+  private static Optional<RecoveryResult> better(List<Report> survivors, Report current) {
+    return survivors.stream()
+        .filter(other -> other.id() != current.id() && isBetter(other, current))
+        .max(Comparator.comparing((Report one) -> one.log().term()).thenComparing(Recovery::index))
+        .map(best -> new RecoveryResult(false, best.url() + " has a newer log", best.url()));
+  }
+
+  private static long index(Report report) {
+    return report.log().index();
+  }
+
+  private static boolean isBetter(Report other, Report own) {
+    if (!own.hasWorkingMember()) {
+      return true;
+    }
+    final boolean winsTie =
+        other.log().equals(own.log()) && other.isRecovering() && other.id() < own.id();
+    return own.log().isKnown() && (other.log().isNewerThan(own.log()) || winsTie);
+  }
+
+  private static boolean hasStarted(Report report) {
+    return report.isLegacy() ? !report.members().isEmpty() : report.log().isKnown();
+  }
+
+  /** Includes this instance. A starved one may answer rarely, so old answers count too. */
+  private List<Report> survivors(long now) {
+    return around.contacts().of(own.clusterId(), around.timing().dead(), now).stream()
+        .filter(one -> one.hasWorkingMember() && around.contacts().ranAfter(one.id(), since))
+        .toList();
+  }
+}

@@ -1,0 +1,18 @@
+package io.cornerstone.server.autopilot;
+
+/**
+ * The end of a request to recover from a lost majority.
+ *
+ * @param isSuccess false if the request was refused or has failed
+ * @param text one line for the operator
+ * @param nextUrl the instance that should get the request next; empty for none
+ */
+public record RecoveryResult(boolean isSuccess, String text, String nextUrl) {
+  static RecoveryResult success(String text) {
+    return new RecoveryResult(true, text, "");
+  }
+
+  static RecoveryResult refusal(String text) {
+    return new RecoveryResult(false, text, "");
+  }
+}

@@ -1,0 +1,168 @@
+package io.cornerstone.server.autopilot;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * The members and standbys as the leader of one term judges them.
+ *
+ * <p>A member is <em>outgoing</em> if it has announced that it leaves, or has been silent for long.
+ * The other voters are <em>staying</em>. A member is <em>healthy</em> if a quorum may depend on it.
+ */
+final class Roster {
+  private final long self;
+  private final int expected;
+  private final Timing timing;
+  private final Contacts contacts;
+  private final Map<Long, Long> activeAt = new TreeMap<>();
+  private final Map<Long, Long> heldAt = new TreeMap<>(); // When a leaver was last told to wait.
+  private final long firstViewAt;
+  private LeaderView view;
+  private long viewAt;
+  private long applicantAt; // The last call of an instance without a cluster.
+
+  Roster(long self, int expected, Timing timing, Contacts contacts, LeaderView view, long now) {
+    this.self = self;
+    this.expected = expected;
+    this.timing = timing;
+    this.contacts = contacts;
+    this.view = view;
+    this.firstViewAt = now;
+    this.applicantAt = now - timing.dead();
+  }
+
+  void observe(LeaderView next, long now) {
+    view = next;
+    viewAt = now;
+    activeAt.keySet().removeIf(id -> !MemberInfo.contains(next.members(), id));
+    heldAt.values().removeIf(at -> now - at > timing.election());
+    for (MemberInfo member : next.members()) {
+      if (isActive(member) || !activeAt.containsKey(member.id())) {
+        activeAt.put(member.id(), now);
+      }
+    }
+  }
+
+  /** Notes whether a leaver was told to wait, or that it may go. */
+  void told(long id, boolean isHeld, long now) {
+    if (isHeld) {
+      heldAt.put(id, now);
+    } else {
+      heldAt.remove(id);
+    }
+  }
+
+  /** An instance that may be about to join has called. */
+  void applied(long now) {
+    applicantAt = now;
+  }
+
+  long self() {
+    return self;
+  }
+
+  int expected() {
+    return expected;
+  }
+
+  LeaderView view() {
+    return view;
+  }
+
+  long viewAt() {
+    return viewAt;
+  }
+
+  /** Whether this leader has led long enough to have been called by all instances. */
+  boolean isInformed() {
+    return viewAt - firstViewAt >= timing.election();
+  }
+
+  List<MemberInfo> voters() {
+    return MemberInfo.voters(view.members());
+  }
+
+  List<MemberInfo> learners() {
+    return view.members().stream().filter(MemberInfo::isLearner).toList();
+  }
+
+  List<MemberInfo> staying() {
+    return voters().stream().filter(voter -> !isOutgoing(voter)).toList();
+  }
+
+  /** Returns the instances without a member that were heard within this time. */
+  List<Report> standbys(long age, long now) {
+    final Optional<Long> clusterId = contacts.fresh(self, now).map(Report::clusterId);
+    return contacts.within(age, now).stream()
+        .filter(report -> clusterId.equals(Optional.of(report.clusterId())))
+        .filter(report -> !report.isLeaving() && !report.state().isMember())
+        .filter(report -> !MemberInfo.contains(view.members(), report.id()))
+        .filter(report -> !view.removed().contains(report.id()))
+        .toList();
+  }
+
+  /** Whether an instance can take the vote of a leaver. A starved one may call rarely. */
+  boolean hasSuccessor(long now) {
+    return !standbys(timing.leaderless(), now).isEmpty()
+        || now - applicantAt <= timing.fresh()
+        || learners().stream().anyMatch(learner -> !isOutgoing(learner))
+        || staying().size() >= expected;
+  }
+
+  /** Whether the voters that stay are a majority without the others. */
+  boolean isMajorityStaying() {
+    return isMajority(voters(), this::isReliable);
+  }
+
+  boolean hasQuorum(List<MemberInfo> voters) {
+    return isMajority(voters, this::isHealthy);
+  }
+
+  boolean hasQuorumWithout(MemberInfo voter) {
+    return hasQuorum(voters().stream().filter(other -> !other.equals(voter)).toList());
+  }
+
+  private static boolean isMajority(List<MemberInfo> voters, Predicate<MemberInfo> counts) {
+    return voters.stream().filter(counts).count() > voters.size() / 2;
+  }
+
+  boolean isOutgoing(MemberInfo member) {
+    return contacts.isLeaving(member.id())
+        || silence(member) > (isStarting(member) ? timing.starting() : timing.dead());
+  }
+
+  private boolean isStarting(MemberInfo member) {
+    final Contacts.Contact contact = contacts.of(member.id());
+    return contact != null
+        && viewAt - contact.at() <= timing.dead()
+        && contact.report().condition() == Report.Condition.IDLE;
+  }
+
+  /** A leaver counts only while it waits for this leader: another one may have let it go. */
+  boolean isHealthy(MemberInfo member) {
+    return isActive(member)
+        && contacts.fresh(member.id(), viewAt).filter(Report::isServing).isPresent()
+        && (!contacts.isLeaving(member.id()) || isHeld(member));
+  }
+
+  boolean isReliable(MemberInfo member) {
+    return isHealthy(member) && !isOutgoing(member);
+  }
+
+  /** Whether it leaves, and was told to wait a moment ago. */
+  boolean isHeld(MemberInfo member) {
+    return heldAt.containsKey(member.id());
+  }
+
+  /** Returns the time since the member last answered in the consensus protocol. */
+  long silence(MemberInfo member) {
+    return viewAt - activeAt.getOrDefault(member.id(), viewAt);
+  }
+
+  private boolean isActive(MemberInfo member) {
+    return member.id() == self || view.matchIndexes().containsKey(member.id());
+  }
+}

@@ -1,0 +1,140 @@
+package io.cornerstone.server.autopilot;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the configured addresses of an instance lead to.
+ *
+ * <p>A call from another instance proves nothing, since this address may have belonged to another
+ * application before. So only the answers of the seeds can lead an instance into a cluster. Callers
+ * that have this instance among their own seeds are heeded where that is the careful choice: they
+ * prevent a second cluster.
+ */
+final class Survey {
+  private record Sighting(Report report, long at) {}
+
+  private final Profile self;
+  private final Timing timing;
+  private final Map<String, Boolean> hasAnswered = new TreeMap<>(); // The last call, by seed.
+  private final Map<String, Sighting> answers = new TreeMap<>(); // By seed.
+  private final Map<String, Sighting> callers = new TreeMap<>(); // By their URLs.
+  private final Set<Long> otherNames = new TreeSet<>(); // Ids of clusters with another name.
+  private @Nullable Seeds seeds;
+
+  Survey(Profile self, Timing timing) {
+    this.self = self;
+    this.timing = timing;
+  }
+
+  void resolved(Seeds found) {
+    seeds = found;
+    hasAnswered.keySet().retainAll(found.urls());
+    answers.keySet().retainAll(found.urls());
+  }
+
+  Seeds seeds() {
+    return seeds == null ? Seeds.NONE : seeds;
+  }
+
+  /**
+   * Notes the end of a call.
+   *
+   * @param answer null if it has failed, or the instance has another cluster name
+   */
+  void answered(String url, @Nullable Report answer, long now) {
+    if (seeds().urls().contains(url)) {
+      hasAnswered.put(url, answer != null);
+      if (answer != null) {
+        answers.put(url, new Sighting(answer, now));
+      }
+    }
+  }
+
+  void called(Report caller, long now) {
+    if (caller.mayBeToSeed()) {
+      callers.put(caller.url(), new Sighting(caller, now));
+    }
+  }
+
+  /** An instance has another cluster name, which also holds for its siblings without a name. */
+  void sawOtherName(Report other) {
+    if (other.isBound()) {
+      otherNames.add(other.clusterId());
+    }
+  }
+
+  void forgetOld(long now) {
+    answers.values().removeIf(sighting -> now - sighting.at() > timing.leaderless());
+    callers.values().removeIf(sighting -> now - sighting.at() > timing.leaderless());
+  }
+
+  /** Whether each seed has answered or failed. */
+  boolean isComplete() {
+    return seeds != null && hasAnswered.size() == Set.copyOf(seeds.urls()).size();
+  }
+
+  /** Whether there are seeds, and each has answered its last call. */
+  boolean allAnswer() {
+    return isComplete() && !hasAnswered.isEmpty() && !hasAnswered.containsValue(false);
+  }
+
+  List<String> silent() {
+    return seeds().urls().stream().filter(url -> !hasAnswered.getOrDefault(url, true)).toList();
+  }
+
+  /** Returns the other instances at the seeds, and those that have this one among theirs. */
+  List<Report> neighbours() {
+    return others(true);
+  }
+
+  /** Returns a neighbour that belongs to a cluster. */
+  Optional<Report> boundNeighbour() {
+    return neighbours().stream().filter(Report::isBound).findFirst();
+  }
+
+  /** Returns the ids of the clusters with a leader that the addresses lead to. */
+  Set<Long> liveClusters() {
+    final Set<Long> ids = new TreeSet<>();
+    reached().stream().filter(Report::hasLeader).forEach(other -> ids.add(other.clusterId()));
+    return ids;
+  }
+
+  /** Whether the addresses lead to this cluster. */
+  boolean reaches(long clusterId) {
+    return reached().stream().anyMatch(other -> other.clusterId() == clusterId);
+  }
+
+  /** Whether the addresses lead to this cluster, and to no other one that is live. */
+  boolean leadsOnlyTo(long clusterId) {
+    return isComplete() && reaches(clusterId) && Set.of(clusterId).containsAll(liveClusters());
+  }
+
+  /** A fixed address belongs to one application, so an instance that has one trusts callers. */
+  private List<Report> reached() {
+    final boolean isListed =
+        seeds().isFixed() && answers.values().stream().anyMatch(one -> isOwn(one.report()));
+    return others(isListed).stream().filter(Report::isBound).toList();
+  }
+
+  private List<Report> others(boolean withCallers) {
+    final List<Sighting> all = new ArrayList<>(answers.values());
+    if (withCallers) {
+      all.addAll(callers.values());
+    }
+    return all.stream()
+        .map(Sighting::report)
+        .filter(report -> !isOwn(report) && !otherNames.contains(report.clusterId()))
+        .toList();
+  }
+
+  private boolean isOwn(Report report) {
+    return report.profile().run() == self.run();
+  }
+}

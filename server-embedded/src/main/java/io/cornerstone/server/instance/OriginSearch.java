@@ -1,0 +1,88 @@
+package io.cornerstone.server.instance;
+
+import io.cornerstone.server.autopilot.Origin;
+import io.cornerstone.server.env.Clock;
+import io.cornerstone.server.env.ServerLog;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** Finds what a new cluster starts from. One thread calls it; files are read on another. */
+final class OriginSearch {
+  private static final ServerLog log = ServerLog.of(OriginSearch.class);
+
+  private final Optional<SnapshotFolder> snapshots;
+  private final Clock clock;
+  private final Executor reader;
+  private @Nullable CompletableFuture<Optional<String>> search;
+  private String lastFailure = ""; // Used by the reader.
+
+  OriginSearch(Optional<SnapshotFolder> snapshots, Clock clock, Executor reader) {
+    this.snapshots = snapshots;
+    this.clock = clock;
+    this.reader = reader;
+  }
+
+  /**
+   * Returns a revision above those of all earlier clusters. No cluster makes a million revisions a
+   * second, so none overtakes the clock in microseconds.
+   */
+  long revision() {
+    return clock.wallMillis() * 1000;
+  }
+
+  /** Returns empty until the folder has been read, if that is needed. */
+  Optional<Origin> poll() {
+    final Optional<SnapshotFolder> folder = snapshots.filter(SnapshotFolder::isRestored);
+    if (folder.isEmpty()) {
+      return Optional.of(new Origin(revision(), ""));
+    }
+    final CompletableFuture<Optional<String>> begun = search;
+    if (begun == null) {
+      search = CompletableFuture.supplyAsync(() -> newest(folder.get()), reader);
+    } else if (begun.isDone()) {
+      search = null;
+      return begun.join().map(name -> new Origin(revision(), name));
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the name of the file, "" to start empty, or nothing if the folder cannot be used. */
+  private Optional<String> newest(SnapshotFolder folder) {
+    try {
+      return Optional.of(folder.newestIntact().orElse(""));
+    } catch (IOException e) {
+      if (!e.toString().equals(lastFailure)) {
+        lastFailure = e.toString();
+        log.error("cannot form a cluster from {}: {}", folder.path(), e.getMessage());
+      }
+      return Optional.empty();
+    }
+  }
+
+  /** Tells the operator what a founder starts from, if there are snapshot files. */
+  void announce(Origin origin) {
+    if (!origin.snapshot().isEmpty()) {
+      log.info("the new cluster starts from a snapshot file: file={}", origin.snapshot());
+    } else if (!origin.equals(Origin.NONE)) {
+      snapshots.ifPresent(folder -> reader.execute(() -> warnOfPredecessors(folder)));
+    }
+  }
+
+  private static void warnOfPredecessors(SnapshotFolder folder) {
+    try {
+      final List<String> files = folder.predecessors();
+      if (!files.isEmpty()) {
+        log.warn(
+            "the new cluster starts empty, and keeps the snapshot files of an earlier one; set"
+                + " restore-snapshot to start from the newest file in future: newest={}",
+            folder.path().resolve(files.get(0)));
+      }
+    } catch (IOException e) {
+      log.warn("cannot read {}: {}", folder.path(), e.getMessage());
+    }
+  }
+}

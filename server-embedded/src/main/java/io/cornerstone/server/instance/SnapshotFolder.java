@@ -1,0 +1,107 @@
+package io.cornerstone.server.instance;
+
+import io.cornerstone.server.backup.SnapshotFile;
+import io.cornerstone.server.env.Disk;
+import io.cornerstone.server.env.ServerLog;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The folder of periodic snapshot files, which several clusters may use one after the other or at
+ * once. A file is {@code snapshot-TIME-CLUSTERID[-CLUSTERNAME].db}, or {@code snapshot-TIME.db} if
+ * 0.2.0 wrote it. The names sort by time.
+ *
+ * @param clusterName empty for none
+ * @param isRestored whether a new cluster starts from the newest file
+ */
+public record SnapshotFolder(Disk disk, Path path, String clusterName, boolean isRestored) {
+  static final String UNFINISHED = ".part";
+
+  private static final ServerLog log = ServerLog.of(SnapshotFolder.class);
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("'snapshot-'uuuuMMdd'T'HHmmss'Z'", Locale.ROOT)
+          .withZone(ZoneOffset.UTC);
+  private static final Pattern NAME =
+      Pattern.compile("snapshot-\\d{8}T\\d{6}Z(?:-([0-9a-f]{16})(?:-([\\w.-]+))?)?\\.db");
+
+  String name(long clusterId, long wallMillis) {
+    return "%s-%016x%s.db"
+        .formatted(
+            TIME.format(Instant.ofEpochMilli(wallMillis)),
+            clusterId,
+            clusterName.isEmpty() ? "" : "-" + clusterName);
+  }
+
+  /** Returns the files of one cluster, oldest first, whose names end with this suffix. */
+  List<String> filesOf(long clusterId, String suffix) throws IOException {
+    final String id = "%016x".formatted(clusterId);
+    return disk.list(path).stream()
+        .filter(name -> name.endsWith(suffix))
+        .filter(
+            name -> {
+              final Matcher parts =
+                  NAME.matcher(name.substring(0, name.length() - suffix.length()));
+              return parts.matches() && id.equals(parts.group(1));
+            })
+        .toList();
+  }
+
+  /**
+   * Returns the files of this application's earlier clusters, newest first: those with its name, or
+   * else those without one, from before the name was added.
+   */
+  List<String> predecessors() throws IOException {
+    final List<String> named = new ArrayList<>();
+    final List<String> unnamed = new ArrayList<>();
+    for (String name : disk.list(path)) {
+      final Matcher parts = NAME.matcher(name);
+      if (parts.matches() && parts.group(2) == null) {
+        unnamed.add(name);
+      } else if (parts.matches() && clusterName.equals(parts.group(2))) {
+        named.add(name);
+      }
+    }
+    final List<String> found = named.isEmpty() ? unnamed : named;
+    Collections.reverse(found);
+    return found;
+  }
+
+  /**
+   * Returns the newest of the predecessors that is intact; empty if there is none. Reads whole
+   * files.
+   *
+   * @throws IOException also if there are files and none can be read, since that may be mended
+   */
+  Optional<String> newestIntact() throws IOException {
+    final List<String> problems = new ArrayList<>();
+    for (String name : predecessors()) {
+      try (SnapshotFile unused = open(name)) {
+        problems.forEach(problem -> log.warn("skipping a snapshot file: {}", problem));
+        return Optional.of(name);
+      } catch (IOException e) {
+        problems.add(String.valueOf(e.getMessage()));
+      }
+    }
+    if (!problems.isEmpty()) {
+      throw new IOException("no file is intact; mend or move them: " + problems.get(0));
+    }
+    return Optional.empty();
+  }
+
+  SnapshotFile open(String name) throws IOException {
+    if (!NAME.matcher(name).matches()) {
+      throw new IOException(name + " is not the name of a periodic snapshot file");
+    }
+    return SnapshotFile.open(disk, path.resolve(name), true);
+  }
+}

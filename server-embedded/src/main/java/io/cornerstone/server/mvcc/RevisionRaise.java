@@ -1,0 +1,26 @@
+package io.cornerstone.server.mvcc;
+
+import com.google.protobuf.ByteString;
+import io.cornerstone.protocol.KeyValue;
+import java.nio.ByteBuffer;
+
+/** Raises the revision of a store that no member uses, as a restore with a raised revision does. */
+public final class RevisionRaise {
+  /** Room for lost writes if the clock is behind. A second of the clock makes up for it. */
+  private static final long STEP_MIN = 1_000_000;
+
+  private RevisionRaise() {}
+
+  /**
+   * Raises the revision to {@code wanted} or above, and compacts up to it, so that watchers cannot
+   * miss the gap. The caller commits, and opens the store anew.
+   */
+  public static void write(Engine engine, long current, long wanted) {
+    final long raised = Math.max(wanted, current + STEP_MIN);
+    engine.append(new Revision(raised, 0), false, KeyValue.getDefaultInstance());
+    engine.putState(
+        MvccStore.META_BUCKET,
+        MvccStore.COMPACT_REVISION_KEY,
+        ByteString.copyFrom(ByteBuffer.allocate(Long.BYTES).putLong(raised).flip()));
+  }
+}

@@ -1,0 +1,194 @@
+package io.cornerstone.server.autopilot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** To which cluster an instance belongs. The simulations have it all with real members. */
+class BindingTest extends Instances {
+  @Test
+  void formingWaitsForTheExpectedNumberAndSaysSoOnce() {
+    final Instance first = empty("a");
+    empty("b");
+    pass(30);
+    assertThat(clusters()).containsExactly(0L);
+    assertThat(first.warnings).singleElement().asString().contains("2 of 3", "[c]");
+
+    empty("c");
+    pass(1);
+    assertThat(clusters()).hasSize(1).doesNotContain(0L);
+    assertThat(first.state.cluster().origin()).isEqualTo(new Origin(1000, ""));
+  }
+
+  @Test
+  void aFounderOfTheLastReleaseRulesOutAnOrigin() {
+    final Instance first = empty("a");
+    empty("b");
+    new Instance("c", true, InstanceState.blank(new Random(3))).isLegacy = true;
+    pass(3);
+    assertThat(first.state.cluster().exists()).isTrue();
+    assertThat(first.state.cluster().origin()).isEqualTo(Origin.NONE);
+  }
+
+  @Test
+  void foundersWhoseMembersStartSlowlyDoNotAdviseARecovery() {
+    final Instance first = empty("a");
+    empty("b");
+    empty("c");
+    pass(30);
+    assertThat(first.warnings).singleElement().asString().contains("no first leader yet");
+  }
+
+  @Test
+  void everyAddressOfANameMustAgree() {
+    seeds = new Seeds(List.of("a", "b", "c", "d"), false);
+    final List<Instance> first = URLS.stream().map(this::empty).toList();
+    pass(30);
+    assertThat(clusters()).containsExactly(0L);
+
+    empty("d");
+    pass(10);
+    assertThat(first).anySatisfy(one -> assertThat(one.state.cluster().founders()).hasSize(3));
+  }
+
+  @Test
+  void instancesThatOnlyJoinNeverForm() {
+    URLS.forEach(url -> new Instance(url, false, InstanceState.blank(new Random(url.hashCode()))));
+    pass(30);
+    assertThat(clusters()).containsExactly(0L);
+  }
+
+  @Test
+  void anInstanceWithDataPreventsFormingButBindsNobody() {
+    seeds = new Seeds(List.of("a", "b", "c", "d"), true);
+    final List<Instance> three = URLS.stream().map(this::empty).toList();
+    member("d", 7, 1);
+    pass(30);
+    assertThat(three).map(Instance::clusterId).containsOnly(0L);
+
+    reachable.remove("d");
+    pass(10);
+    assertThat(clusters()).hasSize(1).doesNotContain(0L, 7L);
+  }
+
+  @Test
+  void anAcceptedBootstrapConfigIsKeptUntilItsFoundersProveToBeGone() {
+    final PaxosRequest accepted =
+        new PaxosRequest(new Ballot(1, 1), new BootstrapConfig(7, members()));
+    new Instance(
+        "a", true, new InstanceState(9, false, BootstrapConfig.NONE, accepted.ballot(), accepted));
+    empty("b");
+    empty("c");
+    pass(9);
+    assertThat(clusters()).containsOnly(0L, 7L);
+
+    pass(60);
+    assertThat(clusters()).hasSize(1).doesNotContain(0L, 7L);
+  }
+
+  @Test
+  void aFounderWhoseSiblingsVanishBeforeTheFirstElectionFormsAnew() {
+    final Instance first = URLS.stream().map(this::empty).toList().get(0);
+    pass(2);
+    final long stillborn = first.clusterId();
+    first.runs(first.state.cluster().founders(), new LogEnd(1, 1), 0);
+    empty("b");
+    empty("c");
+    pass(40);
+    assertThat(clusters()).hasSize(1).doesNotContain(0L, stillborn);
+  }
+
+  @Test
+  void aLeaderThatCallsAnAddressOfAnotherApplicationAdoptsNobody() {
+    leader("a", 7);
+    seeds = new Seeds(List.of("x", "y", "z"), true);
+    final Instance newcomer = empty("c");
+    pass(20);
+    assertThat(newcomer.clusterId()).isZero();
+
+    leader("x", 8);
+    pass(1);
+    assertThat(newcomer.clusterId()).isEqualTo(8);
+  }
+
+  @Test
+  void theOnlyListedInstanceJoinsTheClusterThatCallsIt() {
+    seeds = new Seeds(List.of("a"), true);
+    leader("b", 7);
+    final Instance listed = empty("a");
+    pass(3);
+    assertThat(listed.clusterId()).isEqualTo(7);
+  }
+
+  @Test
+  void addressesThatLeadToTwoLiveClustersBindToNeither() {
+    final Instance one = leader("a", 7);
+    leader("b", 8);
+    pass(3);
+    final Instance newcomer = empty("c");
+    pass(10);
+    assertThat(newcomer.clusterId()).isZero();
+    assertThat(newcomer.warnings).singleElement().asString().contains("live clusters [7, 8]");
+    assertThat(one.warnings).singleElement().asString().contains("belongs to 7, but b to 8");
+  }
+
+  @Test
+  void differentNamesNeverMixButAMissingNameDoes() {
+    clusterName = "shop";
+    leader("a", 7);
+    clusterName = "billing";
+    final Instance named = empty("b");
+    clusterName = "";
+    final Instance unnamed = empty("c");
+    pass(20);
+    assertThat(unnamed.clusterId()).isEqualTo(7);
+    assertThat(named.clusterId()).isZero();
+  }
+
+  @Test
+  void anOldDirectoryCapturesNoNewcomerAndStartsNoMember() {
+    leader("a", 7);
+    pass(1);
+    final Instance old = member("b", 8, 2);
+    final Instance newcomer = empty("c");
+    pass(20);
+    assertThat(newcomer.clusterId()).isEqualTo(7);
+    assertThat(old.actions).isEmpty();
+    assertThat(old.warnings).singleElement().asString().contains("the member does not start");
+  }
+
+  @Test
+  void anOldDirectoryWithoutDataJoinsTheLiveCluster() {
+    leader("a", 7);
+    final Instance old = standby("b", 8);
+    pass(10);
+    assertThat(old.clusterId()).isEqualTo(7);
+  }
+
+  @Test
+  void aStandbyWaitsForTheVotersHoweverLongTheyTake() {
+    standby("a", 7);
+    empty("b");
+    empty("c");
+    pass(200);
+    assertThat(clusters()).containsOnly(0L, 7L);
+  }
+
+  @Test
+  void aNewcomerForgetsAClusterThatDiesBeforeItIsReady() {
+    final List<MemberInfo> two = List.of(voter(1, "a"), voter(2, "b"));
+    member("a", 7, 1).leads(new LeaderView(1, 1, two, two, Set.of(), Map.of()));
+    final Instance newcomer = empty("c");
+    pass(2);
+    assertThat(newcomer.clusterId()).isEqualTo(7);
+
+    empty("a");
+    empty("b");
+    pass(20);
+    assertThat(clusters()).hasSize(1).doesNotContain(0L, 7L);
+  }
+}

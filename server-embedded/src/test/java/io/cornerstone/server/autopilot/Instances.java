@@ -1,0 +1,189 @@
+package io.cornerstone.server.autopilot;
+
+import io.cornerstone.server.autopilot.Report.Condition;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Autopilots without members, whose calls are answered at once. */
+abstract class Instances {
+  static final Timing TIMING = new Timing(1000);
+  static final List<String> URLS = List.of("a", "b", "c");
+
+  final Map<String, Instance> reachable = new TreeMap<>();
+  Seeds seeds = new Seeds(URLS, true); // Of the instances that are created next.
+  String clusterName = ""; // Likewise.
+  long now;
+
+  private final Deque<Runnable> calls = new ArrayDeque<>();
+  private final Random random = new Random(1);
+
+  final class Instance implements Effects {
+    final Autopilot autopilot;
+    final List<String> warnings = new ArrayList<>();
+    final List<String> actions = new ArrayList<>();
+    final List<RecoveryResult> recoveries = new ArrayList<>();
+    InstanceState state;
+    boolean isLegacy; // Its reports lack what 0.2.0 does not send.
+    private @Nullable LeaderView view;
+
+    Instance(String url, boolean mayForm, InstanceState state) {
+      this.state = state;
+      final Profile profile = new Profile(random.nextLong(), url, url, 3, mayForm, clusterName);
+      this.autopilot = new Autopilot(profile, state, TIMING, random, this, now);
+      autopilot.resolved(seeds, now);
+      reachable.put(url, this);
+    }
+
+    long clusterId() {
+      return state.cluster().clusterId();
+    }
+
+    /** Its member runs without a leader. */
+    Instance runs(List<MemberInfo> members, LogEnd log, long ttl) {
+      view = null;
+      autopilot.memberIs(new MemberStatus(Condition.SERVING, false, members, log, ttl), now);
+      return this;
+    }
+
+    /** Its member leads from now on. */
+    Instance leads(LeaderView next) {
+      view = next;
+      autopilot.memberIs(
+          new MemberStatus(Condition.SERVING, true, next.members(), LogEnd.UNKNOWN, 0), now);
+      return this;
+    }
+
+    Optional<Change> change() {
+      return view == null ? Optional.empty() : autopilot.leads(view, now);
+    }
+
+    private Report sent(Report r) {
+      return isLegacy
+          ? new Report(
+              r.profile(),
+              r.state(),
+              r.condition(),
+              r.isLeaving(),
+              r.members(),
+              r.request(),
+              r.reply(),
+              null)
+          : r;
+    }
+
+    @Override
+    public void save(InstanceState next) {
+      state = next;
+    }
+
+    @Override
+    public void ask(String url, Report report) {
+      final Instance called = reachable.get(url);
+      calls.add(
+          () ->
+              autopilot.answered(
+                  url,
+                  report,
+                  called == null ? null : called.sent(called.autopilot.called(sent(report), now)),
+                  now));
+    }
+
+    @Override
+    public Optional<Origin> origin() {
+      return Optional.of(new Origin(1000, ""));
+    }
+
+    @Override
+    public void create(long memberId, BootstrapConfig bootstrap) {
+      actions.add("create");
+      calls.add(() -> autopilot.created(memberId, true));
+    }
+
+    @Override
+    public void run() {
+      actions.add("run");
+    }
+
+    @Override
+    public void discard() {
+      actions.add("discard");
+    }
+
+    @Override
+    public void recover(long memberId) {
+      actions.add("recover");
+    }
+
+    @Override
+    public void recoveryEnded(RecoveryResult result) {
+      recoveries.add(result);
+    }
+
+    @Override
+    public void inform(String line) {}
+
+    @Override
+    public void warn(String line) {
+      warnings.add(line);
+    }
+  }
+
+  Instance empty(String url) {
+    return new Instance(url, true, InstanceState.blank(random));
+  }
+
+  Instance member(String url, long clusterId, long id) {
+    return new Instance(url, true, InstanceState.ofMember(clusterId, id));
+  }
+
+  Instance standby(String url, long clusterId) {
+    return new Instance(url, true, InstanceState.ofMember(clusterId, 1).renewed(random));
+  }
+
+  /** Returns the only voter of a cluster. */
+  Instance leader(String url, long clusterId) {
+    final List<MemberInfo> alone = List.of(voter(clusterId, url));
+    return member(url, clusterId, clusterId)
+        .leads(new LeaderView(1, 1, alone, alone, Set.of(), Map.of()));
+  }
+
+  void pass(int elections) {
+    for (int i = 0; i < 10 * elections; i++) {
+      now += TIMING.tick();
+      for (Instance instance : reachable.values()) {
+        var unused = instance.change();
+        instance.autopilot.tick(now);
+      }
+      deliver();
+    }
+  }
+
+  void deliver() {
+    while (!calls.isEmpty()) {
+      calls.remove().run();
+    }
+  }
+
+  Set<Long> clusters() {
+    return reachable.values().stream().map(Instance::clusterId).collect(Collectors.toSet());
+  }
+
+  static MemberInfo voter(long id, String url) {
+    return new MemberInfo(id, url, List.of(url), List.of(), false);
+  }
+
+  /** Returns the voters 1 to 3 at the three URLs. */
+  static List<MemberInfo> members() {
+    return IntStream.range(0, 3).mapToObj(i -> voter(i + 1, URLS.get(i))).toList();
+  }
+}

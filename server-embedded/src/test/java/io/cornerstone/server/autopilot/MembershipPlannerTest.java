@@ -1,0 +1,97 @@
+package io.cornerstone.server.autopilot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.server.autopilot.Report.Condition;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** What the leader of three voters decides, and whom it lets go. */
+class MembershipPlannerTest extends Instances {
+  private final List<Instance> all =
+      members().stream()
+          .map(one -> member(one.name(), 7, one.id()).runs(members(), LogEnd.UNKNOWN, 0))
+          .toList();
+  private final Instance leader = all.get(0).leads(view(1, Map.of(2L, 1L, 3L, 1L)));
+
+  private static LeaderView view(long term, Map<Long, Long> matchIndexes) {
+    return new LeaderView(term, 1, members(), members(), Set.of(), matchIndexes);
+  }
+
+  private static Change removal(long id) {
+    return new Change(Change.Kind.REMOVE, id, List.of());
+  }
+
+  @Test
+  void aSilentVoterWithoutASuccessorKeepsItsVoteUnlessItsMemberIsBroken() {
+    leader.leads(view(1, Map.of(2L, 1L)));
+    for (int i = 0; i < 30; i++) {
+      pass(1);
+      assertThat(leader.change()).isEmpty();
+    }
+
+    all.get(2)
+        .autopilot
+        .memberIs(new MemberStatus(Condition.BROKEN, false, List.of(), LogEnd.UNKNOWN, 0), now);
+    pass(1);
+    assertThat(leader.change()).contains(removal(3));
+  }
+
+  @Test
+  void oneLeaverKeepsItsVoteAndTheSecondShrinksTheVotersFromTheFirst() {
+    pass(2);
+    all.get(2).autopilot.leave(now);
+    pass(1);
+    assertThat(all.get(2).autopilot.hasLeft()).isTrue();
+    assertThat(leader.change()).isEmpty();
+
+    all.get(1).autopilot.leave(now);
+    pass(2);
+    assertThat(all.get(1).autopilot.hasLeft()).isFalse();
+    assertThat(leader.change()).contains(removal(3));
+  }
+
+  @Test
+  void theVotersDoNotShrinkWhenAllAreLeaving() {
+    pass(2);
+    for (int i = 2; i >= 0; i--) {
+      all.get(i).autopilot.leave(now);
+      deliver();
+    }
+    pass(1);
+    assertThat(all).allMatch(one -> one.autopilot.hasLeft());
+    assertThat(leader.change()).isEmpty();
+  }
+
+  @Test
+  void aLeaverThatIsRemovedKeepsItsData() {
+    all.get(2).autopilot.leave(now);
+    leader.leads(
+        new LeaderView(1, 1, members().subList(0, 2), members(), Set.of(3L), Map.of(2L, 1L)));
+    pass(1);
+    assertThat(all.get(2).autopilot.hasLeft()).isTrue();
+    assertThat(all.get(2).actions).doesNotContain("discard");
+  }
+
+  @Test
+  void aLeaverWaitsForASuccessorThatHasNotCalledForAFewSeconds() {
+    standby("d", 7);
+    pass(2);
+    reachable.remove("d");
+    pass(3);
+    all.get(2).autopilot.leave(now);
+    pass(1);
+    assertThat(all.get(2).autopilot.hasLeft()).isFalse();
+  }
+
+  @Test
+  void aLeaverWaitsThroughASlowElection() {
+    pass(2);
+    leader.runs(members(), LogEnd.UNKNOWN, 0);
+    all.get(2).autopilot.leave(now);
+    pass(10);
+    assertThat(all.get(2).autopilot.hasLeft()).isFalse();
+  }
+}

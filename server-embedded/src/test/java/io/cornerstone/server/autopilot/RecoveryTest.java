@@ -1,0 +1,146 @@
+package io.cornerstone.server.autopilot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** When a request to recover takes effect, and what the log advises. */
+class RecoveryTest extends Instances {
+  private static final LogEnd LOG = new LogEnd(2, 9);
+  private static final List<MemberInfo> FIVE =
+      List.of(voter(1, "a"), voter(2, "b"), voter(3, "c"), voter(4, "d"), voter(5, "e"));
+
+  private Instance survivor(String url, long id, List<MemberInfo> members, LogEnd log) {
+    return member(url, 7, id).runs(members, log, 0);
+  }
+
+  private void recover(int elections, Instance... asked) {
+    List.of(asked).forEach(one -> one.autopilot.recover(now));
+    pass(elections);
+  }
+
+  @Test
+  void theOnlySurvivorWaitsForTheLongestLease() {
+    final Instance left = member("a", 7, 1).runs(members(), LOG, 30 * TIMING.election());
+    recover(30, left);
+    assertThat(left.actions).doesNotContain("recover");
+
+    pass(1);
+    assertThat(left.actions).containsOnlyOnce("recover");
+  }
+
+  @Test
+  void aLeaderThatAnswersEndsTheRequest() {
+    survivor("b", 2, members(), LOG)
+        .leads(new LeaderView(1, 1, members(), members(), Set.of(), Map.of()));
+    final Instance asked = member("a", 7, 1);
+    recover(30, asked);
+    assertThat(asked.actions).doesNotContain("recover");
+    assertThat(asked.recoveries).singleElement().asString().contains("b leads the cluster");
+  }
+
+  @Test
+  void aMajorityThatAnswersEndsTheRequest() {
+    final Instance asked = survivor("a", 1, members(), LOG);
+    survivor("b", 2, members(), LOG);
+    recover(30, asked);
+    assertThat(asked.actions).doesNotContain("recover");
+    assertThat(asked.recoveries).singleElement().asString().contains("2 of 3 voters answer");
+  }
+
+  @Test
+  void aSurvivorWithANewerLogGetsTheRequest() {
+    final Instance asked = survivor("a", 1, FIVE, new LogEnd(1, 20));
+    survivor("b", 2, FIVE, LOG);
+    recover(30, asked);
+    assertThat(asked.actions).doesNotContain("recover");
+    assertThat(asked.recoveries).map(RecoveryResult::nextUrl).containsExactly("b");
+  }
+
+  @Test
+  void aMemberThatIsStillStartingIsWaitedFor() {
+    final Instance asked = survivor("a", 1, FIVE, LOG);
+    final Instance slow = member("b", 7, 2);
+    recover(30, asked);
+    assertThat(asked.actions).doesNotContain("recover");
+
+    slow.runs(FIVE, LOG, 0);
+    pass(1);
+    assertThat(asked.actions).contains("recover");
+  }
+
+  @Test
+  void ofTwoEqualSurvivorsThatAreBothAskedOneRecovers() {
+    final Instance first = survivor("a", 1, FIVE, LOG);
+    final Instance second = survivor("b", 2, FIVE, LOG);
+    recover(30, first, second);
+    assertThat(first.actions).contains("recover");
+    assertThat(second.actions).doesNotContain("recover");
+  }
+
+  @Test
+  void aSurvivorThatIsAskedLaterYieldsToOneThatHasBegun() {
+    final Instance late = survivor("a", 1, FIVE, LOG);
+    final Instance early = survivor("b", 2, FIVE, LOG);
+    recover(11, early);
+    recover(30, late);
+    assertThat(early.actions).contains("recover");
+    assertThat(late.actions).doesNotContain("recover");
+  }
+
+  @Test
+  void withoutAnyDataTheClusterIsForgotten() {
+    final Instance asked = standby("a", 7);
+    empty("b");
+    empty("c");
+    recover(30, asked);
+    assertThat(clusters()).hasSize(1).doesNotContain(0L, 7L);
+  }
+
+  @Test
+  void twoVotersThatHaveBothRecoveredKeepTheirData() {
+    final List<Instance> both = List.of(member("a", 7, 1), member("b", 7, 2));
+    for (int i = 0; i < 2; i++) {
+      final List<MemberInfo> alone = List.of(members().get(i));
+      both.get(i).leads(new LeaderView(2, 1, alone, members(), Set.of(2L - i, 3L), Map.of()));
+    }
+    pass(20);
+    assertThat(both).map(instance -> instance.state.id()).containsExactly(1L, 2L);
+    assertThat(both.get(0).warnings).singleElement().asString().contains("b leads another one");
+  }
+
+  @Test
+  void aMemberThatTheRecoveredClusterNeverKnewIsRenewed() {
+    leader("a", 7);
+    final Instance unknown = survivor("b", 2, members(), LOG);
+    pass(12);
+    assertThat(unknown.actions).contains("discard");
+  }
+
+  @Test
+  void aSlowStartGetsNoAdviceToRecover() {
+    final Instance first = survivor("a", 1, members(), LOG);
+    pass(100);
+    assertThat(first.warnings).singleElement().asString().startsWith("waiting for the voters");
+  }
+
+  @Test
+  void aLostMajorityIsOneLineWithTheMissingVotersAndTheRemedy() {
+    final Instance left = survivor("a", 1, members(), LOG);
+    survivor("b", 2, members(), LOG)
+        .leads(new LeaderView(1, 1, members(), members(), Set.of(), Map.of(1L, 1L)));
+    pass(2);
+    reachable.remove("b");
+    pass(60);
+    assertThat(left.warnings)
+        .singleElement()
+        .asString()
+        .hasLineCount(1)
+        .contains("[b (2), c (3)] are missing", "cornerstone recover --join a");
+    assertThat(left.autopilot.obstacle(true, now)).isEqualTo("the cluster has no leader");
+    assertThat(left.autopilot.obstacle(false, now)).as("if it stays ready").isEmpty();
+  }
+}

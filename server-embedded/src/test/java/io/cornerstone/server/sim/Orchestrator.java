@@ -1,0 +1,320 @@
+package io.cornerstone.server.sim;
+
+import io.cornerstone.server.autopilot.InstanceState;
+import io.cornerstone.server.autopilot.RecoveryResult;
+import io.cornerstone.server.instance.SnapshotFolder;
+import io.cornerstone.testkit.simulation.internal.env.SimEvents;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.random.RandomGenerator;
+
+/**
+ * Does to one application what Kubernetes does, and waits for nothing but readiness and the end of
+ * processes. After each event the cluster must serve again, with its keys.
+ */
+final class Orchestrator {
+  private static final long SECOND = SimEvents.SECOND;
+  private static final int REPLICAS_MAX = 6;
+
+  /** The events. Only {@link #LOST_MAJORITY} has an operator. */
+  enum Event {
+    ROLL_WITH_SURGE,
+    ROLL,
+    DRAIN_TWO,
+    SCALE,
+    RECREATE,
+    OLD_DIRECTORY,
+    FORCED_START,
+    SLOW_START,
+    LOST_MAJORITY
+  }
+
+  private final Site site;
+  private final RandomGenerator random;
+  private final Replicas pods;
+  private final Fleet fleet;
+  private final LockTraffic locks;
+  private final boolean keepsDisks;
+  private final Deque<SimInstance> parked = new ArrayDeque<>(); // Kept disks after scaling down.
+  private final List<String> lastCopies = new ArrayList<>(); // Snapshot files of dead clusters.
+
+  Orchestrator(Replicas pods, boolean keepsDisks) {
+    this.pods = pods;
+    this.fleet = pods.fleet();
+    this.site = fleet.site();
+    this.random = site.random();
+    this.locks = new LockTraffic(fleet);
+    this.keepsDisks = keepsDisks;
+  }
+
+  void deploy() {
+    startEmpty(fleet.voters() + random.nextInt(2));
+    checkServes();
+  }
+
+  void play(Event event) {
+    site.trace("== %s of %s, disks kept: %s".formatted(event, application(), keepsDisks));
+    switch (event) {
+      case ROLL_WITH_SURGE -> rollWithSurge();
+      case ROLL -> roll();
+      case DRAIN_TWO -> drainTwo();
+      case SCALE -> scale(1 + random.nextInt(REPLICAS_MAX));
+      case RECREATE -> recreate();
+      case OLD_DIRECTORY -> returnOldDirectory();
+      case FORCED_START -> forceBesideMajority();
+      case SLOW_START -> startSlowly();
+      case LOST_MAJORITY -> loseMajority();
+    }
+    checkServes();
+  }
+
+  private void rollWithSurge() {
+    for (SimInstance old : site.shuffled(pods.staying())) {
+      awaitReady(List.of(pods.startEmpty()));
+      final long id = id(old);
+      final boolean hasSuccessor = pods.staying().size() > fleet.voters();
+      pods.stop(old);
+      if (random.nextBoolean()) { // Kubernetes does not wait for a pod that terminates.
+        awaitGone(List.of(old));
+        site.check(
+            !hasSuccessor || fleet.leader().stream().noneMatch(leader -> leader.lists(id)),
+            "a voter has left although a successor was ready");
+      }
+      pause(SECOND);
+    }
+  }
+
+  private void roll() {
+    if (!keepsDisks && pods.staying().size() == 1) {
+      scale(2);
+    }
+    site.shuffled(pods.staying()).forEach(old -> replace(List.of(old)));
+  }
+
+  private void drainTwo() {
+    if (pods.staying().size() < 3) {
+      scale(3);
+    }
+    replace(site.shuffled(pods.staying()).subList(0, 2));
+  }
+
+  private void replace(List<SimInstance> old) {
+    stop(old);
+    if (keepsDisks || random.nextBoolean()) {
+      awaitGone(old);
+    }
+    final List<SimInstance> fresh = new ArrayList<>();
+    for (SimInstance pod : site.shuffled(old)) {
+      pause(4 * SECOND);
+      if (keepsDisks) {
+        pods.start(pod);
+      }
+      fresh.add(keepsDisks ? pod : pods.startEmpty());
+    }
+    awaitReady(fresh);
+  }
+
+  private void scale(int count) {
+    final List<SimInstance> all = site.shuffled(pods.staying());
+    site.trace("scaling from %d to %d".formatted(all.size(), count));
+    final List<SimInstance> surplus = all.subList(Math.min(count, all.size()), all.size());
+    stop(surplus);
+    awaitGone(surplus);
+    if (keepsDisks) {
+      parked.addAll(surplus);
+    }
+    for (int i = all.size(); i < count; i++) {
+      if (parked.isEmpty()) {
+        pods.startEmpty();
+      } else {
+        pods.start(parked.remove());
+      }
+      pause(SECOND);
+    }
+    awaitReady(pods.staying());
+  }
+
+  private void recreate() {
+    if (keepsDisks) {
+      final List<SimInstance> all = pods.staying();
+      stop(site.shuffled(all));
+      awaitGone(all);
+      for (SimInstance pod : site.shuffled(all)) {
+        pods.start(pod);
+        pause(random.nextInt(4) == 0 ? 25 * SECOND : SECOND);
+      }
+    } else {
+      recreateEmpty();
+    }
+  }
+
+  private void recreateEmpty() {
+    final Map<Long, String> saved = fleet.acknowledged();
+    final Optional<SnapshotFolder> folder = fleet.settings().snapshots();
+    if (folder.isPresent()) {
+      site.run(3 * SimInstance.SNAPSHOT_INTERVAL.toNanos());
+    }
+    final List<SimInstance> all = site.shuffled(pods.staying());
+    stop(all);
+    awaitGone(all);
+    parked.clear();
+    fleet.mayBeginAnew();
+    fleet.forgetWrites();
+    folder.ifPresent(used -> lastCopies.addAll(files(used)));
+    startEmpty(Math.max(all.size(), fleet.voters()));
+    awaitReady(pods.staying());
+    if (folder.filter(SnapshotFolder::isRestored).isPresent()) {
+      fleet.checkWrites(saved);
+    }
+  }
+
+  /** The volume of a dead cluster, perhaps of its last voter, is mounted beside newcomers. */
+  private void returnOldDirectory() {
+    if (random.nextBoolean()) {
+      scale(1);
+    }
+    final SimInstance old = site.shuffled(pods.staying()).get(0);
+    recreateEmpty();
+    pods.start(old);
+    pause(8 * SECOND);
+    final List<SimInstance> fresh = List.of(pods.startEmpty(), pods.startEmpty());
+    awaitReady(fresh);
+    pods.crash(old);
+    stop(fresh);
+  }
+
+  /** The setting stays on: for one start beside the others, and one while they are cut off. */
+  private void forceBesideMajority() {
+    scale(Math.max(3, fleet.voters()));
+    awaitAllVoters();
+    final SimInstance pod = voters().get(0);
+    pod.setForced(true);
+    for (boolean isCutOff : List.of(false, fleet.voters() > 2)) {
+      pod.kill(false);
+      site.partition(isCutOff ? List.of(pod) : List.of());
+      pod.start();
+      site.run(15 * SECOND);
+    }
+    site.partition(List.of());
+    pod.setForced(false);
+  }
+
+  /** A newcomer needs longer for its member than a silent one is waited for. */
+  private void startSlowly() {
+    if (fleet.voters() > 1) {
+      scale(fleet.voters() - 1);
+      final SimInstance pod = pods.startEmpty();
+      pod.stall("keeper-", 25 * SECOND);
+      site.run(SECOND);
+      final long id = id(pod);
+      site.await("the slow member", () -> pod.isVoter() || id(pod) != id);
+      site.check(id(pod) == id, "a learner was removed while it was starting");
+    }
+  }
+
+  /** Most voters crash and lose their disks, and the others may lack the last writes. */
+  private void loseMajority() {
+    if (fleet.voters() == 1) {
+      return;
+    }
+    scale(fleet.voters() + random.nextInt(2));
+    awaitAllVoters();
+    final List<SimInstance> lost = voters().subList(0, (fleet.voters() + 1) / 2);
+    final Map<Long, String> saved = fleet.acknowledged();
+    site.run(2 * SECOND);
+    site.partition(voters().stream().filter(voter -> !lost.contains(voter)).toList());
+    pause(4 * SECOND);
+    lost.forEach(pods::crash);
+    site.partition(List.of());
+    fleet.forgetWrites();
+    startEmpty(lost.size());
+    pause(3 * SECOND);
+    recoverAt(site.shuffled(pods.staying()).get(0));
+    awaitReady(pods.staying());
+    fleet.checkWrites(saved);
+  }
+
+  /** Follows the answers, as the command does. */
+  private void recoverAt(SimInstance pod) {
+    final CompletableFuture<RecoveryResult> result = pod.recover();
+    site.await("the recovery", result::isDone);
+    final String next = result.join().nextUrl();
+    site.check(result.join().isSuccess() || !next.isEmpty(), result.join().text());
+    pods.staying().stream().filter(one -> one.url().equals(next)).forEach(this::recoverAt);
+  }
+
+  private void checkServes() {
+    awaitReady(pods.staying());
+    final int holds = locks.holds();
+    site.await("a lock of " + application(), () -> locks.holds() > holds);
+    site.await("the leavers", () -> pods.staying().size() == fleet.machines().size());
+    final long wanted = Math.min(fleet.voters(), fleet.machines().size());
+    site.await("the voters of " + application(), () -> voters().size() == wanted);
+    fleet.checkWrites();
+    fleet
+        .settings()
+        .snapshots()
+        .ifPresent(
+            folder -> site.check(files(folder).containsAll(lastCopies), "a last copy is deleted"));
+  }
+
+  private void awaitAllVoters() {
+    site.await("all voters", fleet::isWhole);
+  }
+
+  private List<SimInstance> voters() {
+    return site.shuffled(pods.staying()).stream().filter(SimInstance::isVoter).toList();
+  }
+
+  private void startEmpty(int count) {
+    for (int i = 0; i < count; i++) {
+      pods.startEmpty();
+      pause(SECOND);
+    }
+  }
+
+  /** The signals arrive at once, or over a few seconds. */
+  private void stop(List<SimInstance> some) {
+    final long spread = List.of(1L, SECOND / 5, 2 * SECOND).get(random.nextInt(3));
+    for (SimInstance pod : some) {
+      pods.stop(pod);
+      pause(spread);
+    }
+  }
+
+  private void awaitGone(List<SimInstance> some) {
+    site.await("the end of pods", () -> some.stream().noneMatch(SimInstance::isUp));
+  }
+
+  private void awaitReady(List<SimInstance> some) {
+    site.await(
+        "the readiness of " + application(), () -> some.stream().allMatch(SimInstance::isReady));
+  }
+
+  private void pause(long nanosMax) {
+    site.run(random.nextLong(nanosMax));
+  }
+
+  private String application() {
+    return fleet.settings().application();
+  }
+
+  private static long id(SimInstance pod) {
+    return pod.state().map(InstanceState::id).orElse(0L);
+  }
+
+  private static List<String> files(SnapshotFolder folder) {
+    try {
+      return folder.disk().list(folder.path()).stream().filter(n -> n.endsWith(".db")).toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,118 @@
+package io.cornerstone.server.sim;
+
+import io.cornerstone.server.autopilot.Seeds;
+import io.cornerstone.server.instance.SnapshotFolder;
+import io.cornerstone.testkit.simulation.internal.env.SimEvents;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The pods of one application and its DNS name. Each start takes the address that was freed last,
+ * by whichever application.
+ */
+final class Replicas {
+  private record Cached(List<String> urls, long until) {}
+
+  private final Site site;
+  private final Deque<String> freeUrls;
+  private final boolean isNamed;
+  private final boolean listsLeavers;
+  private final Fleet fleet;
+  private final Map<SimInstance, Cached> caches = new HashMap<>();
+
+  /**
+   * @param isNamed without a cluster name, DNS never leads to another application
+   */
+  Replicas(
+      Site site,
+      Deque<String> freeUrls,
+      String application,
+      boolean isNamed,
+      int voters,
+      Optional<SnapshotFolder> snapshots) {
+    this.site = site;
+    this.freeUrls = freeUrls;
+    this.isNamed = isNamed;
+    this.listsLeavers = site.random().nextBoolean();
+    this.fleet =
+        new Fleet(
+            site,
+            new SimInstance.Settings(
+                application, isNamed ? application : "", voters, this::resolve, snapshots));
+  }
+
+  Fleet fleet() {
+    return fleet;
+  }
+
+  /** Returns the pods that run and stay, in the order of their first starts. */
+  List<SimInstance> staying() {
+    return fleet.machines().stream().filter(pod -> pod.isUp() && !pod.isLeaving()).toList();
+  }
+
+  SimInstance startEmpty() {
+    final SimInstance pod = fleet.add("");
+    start(pod);
+    return pod;
+  }
+
+  /** Starts a pod with the disk that it has. */
+  void start(SimInstance pod) {
+    if (!fleet.machines().contains(pod)) {
+      fleet.machines().add(pod);
+    }
+    pod.moveTo(freeUrls.removeFirst());
+    pod.start();
+  }
+
+  /** Begins an orderly stop. */
+  void stop(SimInstance pod) {
+    pod.leave(() -> gone(pod));
+  }
+
+  void crash(SimInstance pod) {
+    pod.kill(true);
+    gone(pod);
+  }
+
+  private void gone(SimInstance pod) {
+    fleet.machines().remove(pod);
+    caches.remove(pod);
+    freeUrls.addFirst(pod.url());
+  }
+
+  /** An answer is cached for up to 30 s, but always shows one instance with data if one runs. */
+  private Seeds resolve(SimInstance asker) {
+    final long now = site.events().now();
+    Cached cached = caches.get(asker);
+    if (cached == null || cached.until() < now) {
+      final List<SimInstance> listed = listsLeavers ? fleet.machines() : staying();
+      cached =
+          new Cached(
+              listed.stream().map(SimInstance::url).toList(),
+              now + site.random().nextLong(30 * SimEvents.SECOND));
+      caches.put(asker, cached);
+    }
+    final Set<String> urls = new TreeSet<>(cached.urls());
+    if (!isNamed) {
+      final List<SimInstance> others = new ArrayList<>(site.machines());
+      others.removeAll(fleet.machines());
+      others.forEach(other -> urls.remove(other.url()));
+    }
+    final List<String> withData =
+        fleet.machines().stream()
+            .filter(pod -> pod.member().isPresent() && !pod.equals(asker))
+            .map(SimInstance::url)
+            .toList();
+    if (!withData.isEmpty() && withData.stream().noneMatch(urls::contains)) {
+      urls.add(withData.get(0));
+    }
+    return new Seeds(List.copyOf(urls), false);
+  }
+}
