@@ -11,6 +11,7 @@ import java.util.function.BooleanSupplier;
 /** Waiting for conditions, with a deadline. */
 public final class Waits {
   private static final int POLL_MILLIS = 10;
+  private static final int POLL_MILLIS_MAX = 200;
   private static final Duration DEADLINE = Duration.ofSeconds(20);
 
   private Waits() {}
@@ -36,18 +37,21 @@ public final class Waits {
   }
 
   public static void until(String what, Duration deadline, BooleanSupplier condition) {
-    for (long waited = 0; waited <= deadline.toMillis(); waited += POLL_MILLIS) {
+    for (long waited = 0; waited <= deadline.toMillis(); ) {
       if (condition.getAsBoolean()) {
         return;
       }
-      pause();
+      // Some conditions cost a request, so a long wait asks less often.
+      final long millis = Math.min(POLL_MILLIS + waited / 5, POLL_MILLIS_MAX);
+      pause(millis);
+      waited += millis;
     }
     throw new AssertionError("not within " + deadline + ": " + what);
   }
 
-  private static void pause() {
+  private static void pause(long millis) {
     try {
-      final boolean never = new CountDownLatch(1).await(POLL_MILLIS, TimeUnit.MILLISECONDS);
+      final boolean never = new CountDownLatch(1).await(millis, TimeUnit.MILLISECONDS);
       assert !never;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
