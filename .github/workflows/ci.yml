@@ -32,12 +32,22 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 20
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: |
+            25
+            17
+      - uses: gradle/actions/setup-gradle@v4
+        with:
+          gradle-version: current
       - name: Run the checks
         shell: bash
         env:
           STEPS: ${{ github.event_name == 'schedule' && 'long' || inputs.steps }}
         run: |
           git config --global --add safe.directory "$PWD"
+          export JAVA_25_HOME=$JAVA_HOME_25_X64
           read -ra steps <<<"$STEPS"
           .ci/run "${steps[@]}"
       - if: failure()

@@ -13,6 +13,8 @@ class LoadsIT {
   void everyKindOfLoadCompletesStepsWithoutFailures() throws InterruptedException {
     ServerBinary binary = ServerBinary.ofCheckout(Path.of(System.getProperty("cornerstone.root")));
     try (Subject subject = Subject.start(binary, 1)) {
+      // The first request to a new JVM may take longer than the timeout of a load.
+      subject.client(0).kv().withTimeout(Duration.ofMinutes(1)).put("first", "").join();
       Load.fill(subject, 100);
       for (Load load :
           Plan.parse("--loads", ", [0-9]{1,3} outstanding|one key").select(Load.all())) {

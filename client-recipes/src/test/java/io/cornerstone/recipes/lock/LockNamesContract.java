@@ -263,7 +263,6 @@ abstract class LockNamesContract {
     String etcdctl = RealEtcd.find().orElseThrow().etcdctl().toString();
     ProcessBuilder command =
         new ProcessBuilder(etcdctl, "--endpoints=" + String.join(",", endpoints()), "lock", name);
-    command.environment().put("ETCDCTL_API", "3");
     return command.redirectErrorStream(true).start();
   }
 }

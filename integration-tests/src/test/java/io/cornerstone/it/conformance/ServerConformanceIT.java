@@ -41,7 +41,9 @@ class ServerConformanceIT {
   @TestFactory
   Stream<DynamicNode> etcd() {
     Assumptions.assumeTrue(Judge.find().isPresent(), Judge.MISSING);
-    return scripts(Target.ETCD, name -> true);
+    // A normal build has only a share of them confirmed by the older version.
+    boolean isAll = !isOlder(Target.ETCD) || Boolean.getBoolean("cornerstone.long");
+    return scripts(Target.ETCD, name -> isAll || SHORT_SHARE.contains(name));
   }
 
   @TestFactory

@@ -2,6 +2,7 @@ package io.cornerstone.it.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.it.process.InstalledEtcd;
 import io.cornerstone.protocol.AuthGrpc;
 import io.cornerstone.protocol.ClusterGrpc;
 import io.cornerstone.protocol.KVGrpc;
@@ -10,7 +11,6 @@ import io.cornerstone.protocol.MaintenanceGrpc;
 import io.cornerstone.protocol.WatchGrpc;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.ServerConfig;
-import io.cornerstone.testkit.cluster.RealEtcd;
 import io.cornerstone.testkit.cluster.ServerBinary;
 import io.cornerstone.testkit.cluster.ServerProcess;
 import io.grpc.MethodDescriptor;
@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -37,9 +36,7 @@ class GatewayComparisonIT {
 
   @BeforeAll
   static void start() {
-    Assumptions.assumeTrue(
-        RealEtcd.isAvailable(), "etcd is not installed: skipped on this machine");
-    etcd = ServerProcess.start(ServerBinary.of(RealEtcd.find().orElseThrow()));
+    etcd = ServerProcess.start(ServerBinary.of(InstalledEtcd.version34OrSkip()));
     ours = EmbeddedServer.start(ServerConfig.DEFAULT);
     ours.ready().join();
   }

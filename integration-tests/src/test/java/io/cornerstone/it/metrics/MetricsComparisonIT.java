@@ -2,16 +2,15 @@ package io.cornerstone.it.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.it.process.InstalledEtcd;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.ServerConfig;
-import io.cornerstone.testkit.cluster.RealEtcd;
 import io.cornerstone.testkit.cluster.ServerBinary;
 import io.cornerstone.testkit.cluster.ServerProcess;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -35,9 +34,8 @@ class MetricsComparisonIT {
 
   @Test
   void hasNamesTypesLabelsAndBucketsOfEtcd() throws Exception {
-    Assumptions.assumeTrue(
-        RealEtcd.isAvailable(), "etcd is not installed: skipped on this machine");
-    try (ServerProcess etcd = ServerProcess.start(ServerBinary.of(RealEtcd.find().orElseThrow()));
+    try (ServerProcess etcd =
+            ServerProcess.start(ServerBinary.of(InstalledEtcd.version34OrSkip()));
         EmbeddedServer ours = EmbeddedServer.start(ServerConfig.DEFAULT)) {
       ours.ready().join();
       Served there = Served.by(etcd.clientUrl());

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -28,6 +29,7 @@ class DiscoveryIT {
 
   @ParameterizedTest
   @EnumSource(Target.class)
+  @Tag("long")
   void threeMembersFormAClusterAndTheFourthIsRejected(Target target) throws IOException {
     try (ServerProcess registry = target.startQuickly()) {
       try (Wire wire = new Wire(registry.clientUrl())) {

@@ -12,7 +12,6 @@ import java.util.stream.Collectors;
 /** Runs {@code etcdctl} against one server or all members of a cluster. */
 final class Etcdctl {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
-  private static final Map<String, String> VARIABLES = Map.of("ETCDCTL_API", "3");
 
   private final Path binary;
   private final String endpoint;
@@ -34,7 +33,7 @@ final class Etcdctl {
 
   /** Runs a command to its end; it may fail. */
   CommandResult run(String... arguments) {
-    return RunningCommand.run(command(arguments), VARIABLES, "", TIMEOUT);
+    return RunningCommand.run(command(arguments), Map.of(), "", TIMEOUT);
   }
 
   /** Runs a command that must succeed and returns its output. */
@@ -44,23 +43,23 @@ final class Etcdctl {
 
   /** As {@link #out}, with standard input. */
   String outOf(String input, String... arguments) {
-    return succeeded(RunningCommand.run(command(arguments), VARIABLES, input, TIMEOUT), arguments)
+    return succeeded(RunningCommand.run(command(arguments), Map.of(), input, TIMEOUT), arguments)
         .out();
   }
 
   /** As {@link #run}, with standard input. */
   CommandResult runWith(String input, String... arguments) {
-    return RunningCommand.run(command(arguments), VARIABLES, input, TIMEOUT);
+    return RunningCommand.run(command(arguments), Map.of(), input, TIMEOUT);
   }
 
   /** Starts a command that runs until it is closed. */
   RunningCommand start(String... arguments) {
-    return RunningCommand.start(command(arguments), VARIABLES, "");
+    return RunningCommand.start(command(arguments), Map.of(), "");
   }
 
   /** As {@link #start}, with an input that stays open. */
   RunningCommand startOpen(String... arguments) {
-    return RunningCommand.startOpen(command(arguments), VARIABLES);
+    return RunningCommand.startOpen(command(arguments), Map.of());
   }
 
   private static CommandResult succeeded(CommandResult result, String... arguments) {

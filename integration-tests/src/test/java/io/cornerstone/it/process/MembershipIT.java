@@ -110,6 +110,8 @@ class MembershipIT {
       Agreement.assertEveryMemberHas(cluster, acknowledged);
       awaitMembers(last, 2);
       remove(cluster, learner, last);
+      learner.launch();
+      assertThat(learner.awaitExit()).as("exit code of a removed member that starts").isZero();
     }
   }
 

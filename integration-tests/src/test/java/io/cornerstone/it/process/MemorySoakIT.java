@@ -38,6 +38,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -45,16 +46,16 @@ import org.junit.jupiter.api.Test;
  * clients and kills. No process dies by itself, each refusal has a limit as its reason, no
  * acknowledged write is lost, and each directory opens again.
  *
- * <p>A build runs one round. {@code -Dcornerstone.soak.rounds=50 -Dcornerstone.seed=7} runs for
- * longer, with other requests, and also fills the index. {@code -Dcornerstone.soak.jvm} adds flags
- * for the JVMs.
+ * <p>The long run has one round; {@link UnreadResponsesIT} and {@link LargeRevisionIT} are its
+ * short forms. {@code -Dcornerstone.soak.rounds=50 -Dcornerstone.seed=7} runs for longer, with
+ * other requests, and also fills the index. {@code -Dcornerstone.soak.jvm} adds flags for the JVMs.
  */
 class MemorySoakIT {
   private static final int ROUNDS = Integer.getInteger("cornerstone.soak.rounds", 1);
   private static final long SEED = Long.getLong("cornerstone.seed", 1);
   private static final String MORE_JVM_FLAGS = System.getProperty("cornerstone.soak.jvm", "");
   private static final int WORKERS = ROUNDS == 1 ? 2 : 4;
-  private static final int STEPS_PER_ROUND = ROUNDS == 1 ? 4 : 9;
+  private static final int STEPS_PER_ROUND = 9;
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final String LIMIT = "memory-budget-bytes=";
 
@@ -76,6 +77,7 @@ class MemorySoakIT {
   }
 
   @Test
+  @Tag("long")
   void noPermittedRequestBringsAMemberDown() {
     URI proxyUrl = URI.create("http://127.0.0.1:" + TestPorts.some(1).get(0));
     try (ProcessCluster cluster = ProcessCluster.start(smallHeap(), 3);

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -19,8 +20,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * Restarts members while etcdctl uses them, without any effect on its commands.
  *
- * <p>A build restarts each member once; {@code -Dcornerstone.rounds=20} runs for longer, and {@code
- * -Dcornerstone.etcdctl=/path/of/etcdctl} adds a second version.
+ * <p>The long run restarts each member once; {@code -Dcornerstone.rounds=20} runs for longer, and
+ * {@code -Dcornerstone.etcdctl=/path/of/etcdctl} adds a second version.
  */
 class RestartIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -28,6 +29,7 @@ class RestartIT {
   private static final Pattern EVENT = Pattern.compile("PUT\\n(.+)\\nvalue\\n");
 
   @Test
+  @Tag("long")
   void streamsSurviveARollingRestart() {
     List<Path> versions = new ArrayList<>(List.of(Target.etcdOrSkip().etcdctl()));
     String another = System.getProperty("cornerstone.etcdctl");

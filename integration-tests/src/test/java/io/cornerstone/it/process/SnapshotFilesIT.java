@@ -56,10 +56,18 @@ class SnapshotFilesIT {
     }
   }
 
-  @ParameterizedTest
-  @CsvSource({"CORNERSTONE, ETCD", "ETCD, CORNERSTONE"})
+  @Test
+  void accessControlStaysOnInOurServer() {
+    accessControlStaysOn(Target.ETCD, Target.CORNERSTONE);
+  }
+
+  @Test
   @Tag("long")
-  void accessControlStaysOn(Target from, Target to) {
+  void accessControlStaysOnInEtcd() {
+    accessControlStaysOn(Target.CORNERSTONE, Target.ETCD);
+  }
+
+  private void accessControlStaysOn(Target from, Target to) {
     Path file = temp.resolve("users.db");
     List<String> before;
     try (ServerProcess source = from.startQuickly()) {
@@ -223,6 +231,6 @@ class SnapshotFilesIT {
   }
 
   private static CommandResult run(List<String> command) {
-    return RunningCommand.run(command, Map.of("ETCDCTL_API", "3"), "", PATIENCE);
+    return RunningCommand.run(command, Map.of(), "", PATIENCE);
   }
 }

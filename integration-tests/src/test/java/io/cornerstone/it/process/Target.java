@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Assumptions;
 
 /** The servers that a test runs against. */
 enum Target {
@@ -125,10 +124,8 @@ enum Target {
     return Path.of(root);
   }
 
-  /** Returns the installed etcd with its etcdctl, or skips the test. */
+  /** Returns the installed etcd 3.4 with its etcdctl, or skips the test. */
   static RealEtcd etcdOrSkip() {
-    Assumptions.assumeTrue(
-        RealEtcd.isAvailable(), "etcd and etcdctl are not installed: skipped on this machine");
-    return RealEtcd.find().orElseThrow();
+    return InstalledEtcd.version34OrSkip();
   }
 }

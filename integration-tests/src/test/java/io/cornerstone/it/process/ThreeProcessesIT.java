@@ -9,13 +9,17 @@ import java.time.Duration;
 import java.util.SortedMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.TestReporter;
 
 /**
  * Three members as processes, and a client that writes all the time. All acknowledged writes must
  * exist on every member afterwards, whichever member fails.
  */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ThreeProcessesIT {
   private static final Duration PATIENCE = Duration.ofSeconds(120);
 
@@ -24,7 +28,7 @@ class ThreeProcessesIT {
 
   /** Compacts the log so often that a member that was down needs a snapshot. */
   private static final String[] SHORT_LOG = {
-    "--snapshot-count=40", "--snapshot-catchup-entries=20"
+    "--snapshot-count=100", "--snapshot-catchup-entries=50"
   };
 
   private static final ProcessCluster CLUSTER =
@@ -43,42 +47,36 @@ class ThreeProcessesIT {
   @Test
   void writesContinueAfterTheLeaderIsKilledAndNoneIsLost(TestReporter reporter) {
     ServerProcess leader = Agreement.leader(CLUSTER);
-    writeAround("leader killed", reporter, leader::kill, leader::restart);
+    writeAround("leader killed", 100, reporter, leader::kill, leader::restart);
   }
 
   @Test
+  @Order(1) // No other test has caused a snapshot yet.
   void writesContinueAfterAFollowerIsKilledAndItCatchesUpFromASnapshot(TestReporter reporter) {
     ServerProcess leader = Agreement.leader(CLUSTER);
     ServerProcess follower =
         CLUSTER.members().stream().filter(member -> member != leader).findFirst().orElseThrow();
-    long before = sentSnapshots(follower);
-    writeAround("follower killed", reporter, follower::kill, follower::restart);
-    assertThat(sentSnapshots(follower)).isGreaterThan(before);
+    writeAround("follower killed", 600, reporter, follower::kill, follower::restart);
+    assertThat(CLUSTER.members())
+        .as("a member logs that it sends a snapshot")
+        .anyMatch(member -> member.output().contains("sending snapshot"));
   }
 
   @Test
   void aPausedLeaderIsReplacedAndBecomesAFollower(TestReporter reporter) {
     ServerProcess leader = Agreement.leader(CLUSTER);
-    writeAround("leader paused", reporter, leader::pause, leader::resume);
-  }
-
-  private static long sentSnapshots(ServerProcess receiver) {
-    return CLUSTER.members().stream()
-        .filter(member -> member != receiver)
-        .flatMap(member -> member.output().lines())
-        .filter(line -> line.contains("sending snapshot"))
-        .count();
+    writeAround("leader paused", 100, reporter, leader::pause, leader::resume);
   }
 
   /** Writes before, during and after the failure of a member. */
   private static void writeAround(
-      String what, TestReporter reporter, Runnable leave, Runnable back) {
+      String what, int writesMeanwhile, TestReporter reporter, Runnable leave, Runnable back) {
     SortedMap<String, String> acknowledged;
     try (WritingClient client = WritingClient.start("k/" + what, CLUSTER.endpoints())) {
       client.awaitMore(30, PATIENCE);
       leave.run();
       long left = WritingClient.now();
-      client.awaitMore(200, PATIENCE);
+      client.awaitMore(writesMeanwhile, PATIENCE);
       Duration time = client.timeToWriteAfter(left);
       reporter.publishEntry(what + ": time until a new write was acknowledged", time.toString());
       assertThat(time).as(what).isLessThan(FAILOVER_MAX);

@@ -43,7 +43,6 @@ class TlsToolsIT {
 
   private static String run(String... command) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-    builder.environment().put("ETCDCTL_API", "3");
     Process process = builder.start();
     return new String(process.getInputStream().readAllBytes(), UTF_8);
   }

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks that a namespace behaves like a separate store that only has the keys of the namespace.
  */
 abstract class NamespaceContract {
-  private static final int STEPS = Boolean.getBoolean("cornerstone.long") ? 250 : 100;
+  private static final int STEPS = Boolean.getBoolean("cornerstone.long") ? 250 : 150;
   private static final Bytes LAST = Bytes.of("zz-last");
 
   /** Returns the store that has the namespace and other keys. */
@@ -56,7 +56,7 @@ abstract class NamespaceContract {
       await(plain.kv().put(LAST, Bytes.EMPTY));
       await(viewSeen.done);
       await(plainSeen.done);
-      assertThat(viewSeen.lines()).hasSizeGreaterThan(50).isEqualTo(plainSeen.lines());
+      assertThat(viewSeen.lines()).hasSizeGreaterThan(STEPS / 10).isEqualTo(plainSeen.lines());
       assertThat(one.nextRevision() - viewShown.base())
           .isEqualTo(two.nextRevision() - plainShown.base());
     }

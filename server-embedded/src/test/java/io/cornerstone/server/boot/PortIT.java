@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class PortTest {
+class PortIT {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   @Test
