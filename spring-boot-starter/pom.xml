@@ -30,7 +30,14 @@
   </properties>
 
   <dependencies>
-    <!-- Named here, and grpc-core first, for the reasons in the POM of client-core. -->
+    <!-- First, and without the Spring jars that it brings: Maven moves a jar that is named here to this place of an
+         application's class path, and Boot's launcher searches all earlier jars for each of its classes. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-autoconfigure</artifactId>
+      <version>${spring-boot.version}</version>
+    </dependency>
+    <!-- Named here, and grpc-core before the others, for the reasons in the POM of client-core. -->
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-core</artifactId>
@@ -54,16 +61,6 @@
     <dependency>
       <groupId>io.cornerstone</groupId>
       <artifactId>cornerstone-client-recipes</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-autoconfigure</artifactId>
-      <version>${spring-boot.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework</groupId>
-      <artifactId>spring-context</artifactId>
-      <version>${spring.version}</version>
     </dependency>
 
     <!-- Each of these switches a part on. The application adds those that it wants. -->
