@@ -23,12 +23,14 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
@@ -129,8 +131,13 @@ public final class CornerstoneAutoConfiguration {
     return Coordinator.of(client, options(properties, environment));
   }
 
-  /** It is not registered with gRPC, whose registry belongs to the whole JVM. */
+  /**
+   * It is not registered with gRPC, whose registry belongs to the whole JVM. The starter of
+   * net.devh would register each such bean.
+   */
   @Bean
+  @Fallback
+  @ConditionalOnMissingClass("net.devh.boot.grpc.client.autoconfigure.GrpcClientAutoConfiguration")
   @Lazy
   @ConditionalOnMissingBean
   ServiceNameResolverProvider cornerstoneNameResolverProvider(Coordinator coordinator) {

@@ -1,6 +1,5 @@
 package io.cornerstone.spring;
 
-import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.HoldLostException;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -29,7 +28,8 @@ import java.util.concurrent.CancellationException;
  * CancellationException}, and the thread stays interrupted.
  *
  * <p>A method that returns a {@code CompletableFuture}, a {@code CompletionStage} or a {@code Mono}
- * runs on another thread, and holds the lock until its result completes.
+ * runs on another thread, and holds the lock until its result completes. Its work may commit on any
+ * thread, so a loss fails the result with {@link IllegalStateException}.
  *
  * <p>As with Spring's own annotations, only calls through the bean's proxy count, not those on
  * {@code this}.

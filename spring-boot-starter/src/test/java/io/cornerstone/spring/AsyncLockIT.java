@@ -13,6 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.transaction.reactive.TransactionContextManager;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
@@ -23,7 +25,14 @@ class AsyncLockIT {
 
   private final Work work = APP.bean(Work.class);
 
+  @EnableAsync
   static class Work {
+    @Async
+    @UnderLock("async")
+    public CompletableFuture<String> withAsync(Supplier<CompletableFuture<String>> body) {
+      return body.get();
+    }
+
     @UnderLock("#{#name}")
     public CompletableFuture<String> future(String name, Supplier<CompletableFuture<String>> body) {
       return body.get();
@@ -103,8 +112,24 @@ class AsyncLockIT {
 
     APP.other().client().kv().delete(KeyRange.prefix("d/")).join();
 
-    assertThatThrownBy(() -> valueOf(call)).hasCauseInstanceOf(HoldLostException.class);
+    assertThatThrownBy(() -> valueOf(call))
+        .cause()
+        .hasMessageContaining("partly done")
+        .hasCauseInstanceOf(HoldLostException.class);
     assertThat(running).isCancelled();
+  }
+
+  @Test
+  void reportsALossAlthoughTheFutureIsComplete() {
+    Supplier<CompletableFuture<String>> losing =
+        () -> {
+          APP.lose(CurrentHold.get());
+          return CompletableFuture.completedFuture("ok");
+        };
+
+    assertThatThrownBy(() -> valueOf(work.future("h", losing))).hasMessageContaining("partly done");
+    assertThatThrownBy(() -> valueOf(work.withAsync(losing)))
+        .hasCauseInstanceOf(HoldLostException.class);
   }
 
   @Test
@@ -125,19 +150,19 @@ class AsyncLockIT {
   }
 
   @Test
-  void releasesWhenTheSubscriberCancels() {
+  void keepsTheLockForWorkThatACancelledSubscriptionHasBegun() {
     CompletableFuture<Boolean> subscribed = new CompletableFuture<>();
-    CompletableFuture<Boolean> cancelled = new CompletableFuture<>();
-    Mono<String> endless =
-        Mono.<String>never()
-            .doOnSubscribe(subscription -> subscribed.complete(true))
-            .doOnCancel(() -> cancelled.complete(true));
-    Disposable subscription = work.mono("f", () -> endless).subscribe();
+    CompletableFuture<String> running = new CompletableFuture<>();
+    Mono<String> slow =
+        Mono.fromFuture(running, true).doOnSubscribe(subscription -> subscribed.complete(true));
+    Disposable subscription = work.mono("f", () -> slow).subscribe();
     assertThat(valueOf(subscribed)).isTrue();
 
     subscription.dispose();
 
-    assertThat(valueOf(cancelled)).isTrue();
+    assertThatThrownBy(() -> valueOf(work.impatient("f").toCompletableFuture()))
+        .hasCauseInstanceOf(LockTimeoutException.class);
+    running.complete("done");
     Contexts.until(() -> !APP.isTaken("f"));
   }
 

@@ -50,6 +50,11 @@ class ListenerControlIT {
       throw new IOException("no " + number);
     }
 
+    @QueueListener(value = "fragile", errorHandler = "pausing")
+    public void crash(String item) throws IOException {
+      throw new IOException(item);
+    }
+
     public void note(String event) {
       seen.add(event);
     }
@@ -60,6 +65,14 @@ class ListenerControlIT {
   }
 
   static class Handlers {
+    @Bean
+    QueueErrorHandler pausing(Mailer mailer, QueueListeners listeners) {
+      return (item, failure) -> {
+        listeners.pause("fragile");
+        mailer.note("paused at " + failure.getMessage());
+      };
+    }
+
     /** Forgives a payload that cannot be read, and no failure of the method. */
     @Bean
     QueueErrorHandler forgiving(Mailer mailer) {
@@ -99,6 +112,19 @@ class ListenerControlIT {
     assertThat(mailer.next()).isEqualTo("no 7");
     Contexts.until(() -> !queue.deadLetters(9).isEmpty());
     assertThat(queue.deadLetters(9)).extracting(DeadLetter::itemId).containsExactly(refused);
+  }
+
+  @Test
+  void aListenerCanPauseItself() throws Exception {
+    CoordinatedQueue<String> queue = APP.other().queue("fragile", Codec.UTF8);
+    listeners.pause("fragile");
+    queue.put("\"first\"");
+    String second = queue.put("\"second\"");
+
+    listeners.resume("fragile");
+
+    assertThat(mailer.next()).isEqualTo("paused at first");
+    assertThat(queue.cancel(second)).isTrue();
   }
 
   static class LoaderProbe {

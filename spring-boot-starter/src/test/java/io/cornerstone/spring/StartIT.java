@@ -13,6 +13,7 @@ import io.cornerstone.spring.shedlock.CornerstoneShedLockAutoConfiguration;
 import io.cornerstone.testkit.junit.WithCluster;
 import io.cornerstone.testkit.namespace.TestNamespace;
 import jakarta.annotation.PostConstruct;
+import java.lang.reflect.Type;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -37,6 +38,8 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -182,6 +185,68 @@ class StartIT {
               assertThat(starting.getBean(Consuming.class).received()).isEqualTo("a");
             })
         .run("--cornerstone.ready-timeout=10ms")
+        .close();
+  }
+
+  static class PausingEarly {
+    @Bean
+    String pauser(QueueListeners listeners) {
+      listeners.pause("items");
+      return "paused";
+    }
+
+    @Bean
+    @DependsOn("pauser")
+    Object hidden() {
+      return new Hidden();
+    }
+  }
+
+  static class Hidden {
+    @QueueListener("hidden")
+    public void receive(String item) {}
+  }
+
+  @Test
+  void anEarlyPauseLastsAndHidesNoLaterListener(TestNamespace keys) {
+    try (var context = Contexts.application(keys, PausingEarly.class, Consuming.class).run()) {
+      assertThat(context.getBean(QueueListeners.class).isPaused("items")).isTrue();
+      assertThat(context.getBean(QueueListeners.class).isPaused("hidden")).isFalse();
+    }
+  }
+
+  @Test
+  void aListenerWithoutACodecEndsTheStartBeforeTheRunners(TestNamespace keys) {
+    JsonCodecs broken =
+        new JsonCodecs() {
+          @Override
+          public <T> Codec<T> ofType(Type type) {
+            throw new IllegalArgumentException("no codec");
+          }
+        };
+    SpringApplicationBuilder application =
+        withRunner(
+                Contexts.application(keys, Consuming.class),
+                starting -> {
+                  throw new AssertionError("the runner ran");
+                })
+            .initializers(context -> context.getBeanFactory().registerSingleton("codecs", broken));
+
+    assertThatThrownBy(application::run).hasRootCauseMessage("no codec");
+  }
+
+  @Test
+  void registersBesideARunnerThatDoesNotReturnIfToldSo(TestNamespace keys, Client client) {
+    withRunner(
+            Contexts.application(keys).sources(CornerstoneDiscoveryAutoConfiguration.class),
+            starting ->
+                Contexts.until(
+                    () -> !client.kv().get(KeyRange.prefix("services/")).join().kvs().isEmpty()))
+        .run(
+            "--cornerstone.discovery.await-ready=false",
+            "--cornerstone.discovery.host=127.0.0.1",
+            "--cornerstone.discovery.port=1",
+            "--cornerstone.discovery.drain-delay=0")
         .close();
   }
 

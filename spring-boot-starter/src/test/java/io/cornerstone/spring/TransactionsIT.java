@@ -299,6 +299,25 @@ class TransactionsIT {
   }
 
   @Test
+  void commitsAfterAnEndThatTheHolderHasChosen() throws Exception {
+    work.locked(
+        "account",
+        () -> {
+          CurrentHold.get().close();
+          inCallersTransaction(this::book);
+        });
+    work.onNextDelivery(
+        item -> {
+          book();
+          ((Delivery<?>) item).ack().join();
+        });
+
+    APP.other().queue("bookings", Codec.UTF8).put("\"a\"");
+
+    Contexts.until(() -> cents() == 2);
+  }
+
+  @Test
   void rollsAListenerBackWhoseItemIsLost() throws Exception {
     work.onNextDelivery(
         item -> {

@@ -68,16 +68,19 @@ final class AutoRegistration
       ClusterServiceRegistry registry,
       Registration registration,
       Audience audience,
-      Duration drainDelay) {
+      DiscoveryProperties properties) {
     this.registry = registry;
     this.registration = registration;
     this.audience = audience;
-    this.drainDelay = drainDelay;
+    this.drainDelay = properties.drainDelay();
     this.ready =
         ReadyStart.withWarning(
             context,
-            "discovery does not list this instance yet, because its runners have not returned",
+            "discovery does not list this instance yet, because its runners have not returned; if they never do, set cornerstone.discovery.await-ready=false",
             this::begin);
+    if (!properties.awaitReady()) {
+      ready.skipWaiting();
+    }
   }
 
   @Override
@@ -107,6 +110,11 @@ final class AutoRegistration
       isRefusing = readiness == ReadinessState.REFUSING_TRAFFIC;
       followReadiness();
     }
+  }
+
+  @Override
+  public boolean supportsAsyncExecution() {
+    return false;
   }
 
   private synchronized void followReadiness() {

@@ -114,7 +114,7 @@ public final class CornerstoneDiscoveryAutoConfiguration {
           registry,
           registration,
           new AutoRegistration.Audience(hooks.orderedStream().toList(), context),
-          properties.drainDelay());
+          properties);
     }
 
     /** Spring Cloud has decided about its endpoint before this registry was known. */
@@ -139,7 +139,7 @@ public final class CornerstoneDiscoveryAutoConfiguration {
    */
   @Bean(autowireCandidate = false)
   @ConditionalOnMissingBean(ClusterServiceRegistry.class)
-  @ConditionalOnBooleanProperty("cornerstone.discovery.enabled")
+  @Conditional(OtherDiscovery.AllowsSecondRegistration.class)
   @ConditionalOnBooleanProperty(
       name = {REGISTER, AUTO_REGISTRATION},
       matchIfMissing = true)
@@ -152,6 +152,6 @@ public final class CornerstoneDiscoveryAutoConfiguration {
         new ClusterServiceRegistry(Connections.lazily(coordinator), properties.prefix()),
         new LocalRegistration(properties, context.getEnvironment()),
         AutoRegistration.Audience.NONE,
-        properties.drainDelay());
+        properties);
   }
 }

@@ -12,6 +12,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param enabled Whether to provide a DiscoveryClient and a ServiceRegistry.
  * @param prefix Prefix of the keys of all services.
  * @param register Whether this application registers itself.
+ * @param awaitReady Whether it registers only after its runners have returned.
  * @param serviceName Name to register under. By default the application's name.
  * @param instanceId Id of this instance. By default its host and port.
  * @param host Host to register. By default server.address, or else an address of this machine.
@@ -27,6 +28,7 @@ record DiscoveryProperties(
     @DefaultValue("true") boolean enabled,
     @DefaultValue("services/") String prefix,
     @DefaultValue("true") boolean register,
+    @DefaultValue("true") boolean awaitReady,
     @Nullable String serviceName,
     @Nullable String instanceId,
     @Nullable String host,

@@ -38,22 +38,35 @@ final class OtherDiscovery {
   static final class AllowsRegistry extends AdapterConditions.OnBeans {
     @Override
     protected boolean matches(ConfigurableListableBeanFactory beans, Environment environment) {
-      return sources(beans, ServiceRegistry.class).findAny().isEmpty()
-          && (AdapterConditions.isAskedFor(environment, "discovery") || !hasLibrary(beans));
+      return AdapterConditions.allows(environment, "discovery", hasLibrary(beans))
+          && sources(beans, ServiceRegistry.class).findAny().isEmpty();
     }
   }
 
+  static final class AllowsSecondRegistration extends AdapterConditions.OnBeans {
+    @Override
+    protected boolean matches(ConfigurableListableBeanFactory beans, Environment environment) {
+      return AdapterConditions.isAskedFor(environment, "discovery")
+          && sources(beans, ServiceRegistry.class).allMatch(OtherDiscovery::isLibrary);
+    }
+  }
+
+  /** No property overrides a bean of the application. */
   private static boolean allowsClient(
       Class<?> type, ConfigurableListableBeanFactory beans, Environment environment) {
-    return AdapterConditions.isAskedFor(environment, "discovery")
-        || (sources(beans, type).findAny().isEmpty() && !hasLibrary(beans));
+    return sources(beans, type).allMatch(OtherDiscovery::isLibrary)
+        && (AdapterConditions.isAskedFor(environment, "discovery") || !hasLibrary(beans));
+  }
+
+  private static boolean isLibrary(String source) {
+    return source.startsWith(SPRING_CLOUD);
   }
 
   /** A library may have only one kind of client, and Kubernetes has no registry. */
   private static boolean hasLibrary(ConfigurableListableBeanFactory beans) {
     return Stream.of(DiscoveryClient.class, ReactiveDiscoveryClient.class)
         .flatMap(type -> sources(beans, type))
-        .anyMatch(source -> source.startsWith(SPRING_CLOUD));
+        .anyMatch(OtherDiscovery::isLibrary);
   }
 
   /** For each foreign bean of a type, the class that declares it; empty text if none does. */

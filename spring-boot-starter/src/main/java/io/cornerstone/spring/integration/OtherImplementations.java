@@ -25,15 +25,14 @@ final class OtherImplementations {
   static final class AllowLocks extends AdapterConditions.OnBeans {
     @Override
     protected boolean matches(ConfigurableListableBeanFactory beans, Environment environment) {
-      return AdapterConditions.isAskedFor(environment, "integration.locks") || !hasKinesis(beans);
+      return AdapterConditions.allows(environment, "integration.locks", hasKinesis(beans));
     }
   }
 
   static final class AllowMetadata extends AdapterConditions.OnBeans {
     @Override
     protected boolean matches(ConfigurableListableBeanFactory beans, Environment environment) {
-      return AdapterConditions.isAskedFor(environment, "integration.metadata")
-          || !hasKinesis(beans);
+      return AdapterConditions.allows(environment, "integration.metadata", hasKinesis(beans));
     }
   }
 
@@ -41,10 +40,12 @@ final class OtherImplementations {
   static final class AllowLeader extends AdapterConditions.OnBeans {
     @Override
     protected boolean matches(ConfigurableListableBeanFactory beans, Environment environment) {
-      return AdapterConditions.isAskedFor(environment, "integration.leader")
-          || Stream.of(beans.getBeanNamesForType(Lifecycle.class, true, false))
+      return AdapterConditions.allows(
+          environment,
+          "integration.leader",
+          Stream.of(beans.getBeanNamesForType(Lifecycle.class, true, false))
               .map(name -> beans.getType(name, false))
-              .noneMatch(type -> type != null && type.getName().endsWith("LeaderInitiator"));
+              .anyMatch(type -> type != null && type.getName().endsWith("LeaderInitiator")));
     }
   }
 

@@ -2,6 +2,8 @@ package io.cornerstone.spring.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.ConfigurationCondition;
@@ -13,6 +15,8 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
  * the beans of all other libraries, and no other library backs off for theirs.
  */
 public final class AdapterConditions {
+  private static final Logger LOG = LoggerFactory.getLogger(AdapterConditions.class);
+
   private AdapterConditions() {}
 
   /** A condition on beans. It is checked when those of all earlier configurations are known. */
@@ -29,6 +33,18 @@ public final class AdapterConditions {
 
     protected abstract boolean matches(
         ConfigurableListableBeanFactory beans, Environment environment);
+  }
+
+  /** Whether an adapter steps in. Says so if it backs off, since that decides where data is. */
+  public static boolean allows(Environment environment, String adapter, boolean hasOther) {
+    String property = "cornerstone." + adapter + ".enabled";
+    if (hasOther && !environment.containsProperty(property)) {
+      LOG.info(
+          "another library implements {}, so the starter does not; set {} to true or false to decide",
+          adapter,
+          property);
+    }
+    return !hasOther || isAskedFor(environment, adapter);
   }
 
   /** Whether the switch of an adapter is set to true, and not only true by default. */

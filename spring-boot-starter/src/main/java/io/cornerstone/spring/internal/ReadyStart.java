@@ -13,6 +13,7 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
@@ -46,6 +47,19 @@ public final class ReadyStart {
     READY
   }
 
+  private final class Events implements ApplicationListener<ApplicationEvent> {
+    @Override
+    public void onApplicationEvent(ApplicationEvent event) {
+      onEvent(event);
+    }
+
+    /** The order of the events counts. */
+    @Override
+    public boolean supportsAsyncExecution() {
+      return false;
+    }
+  }
+
   private ReadyStart(
       ConfigurableApplicationContext context, Runnable begin, Consumer<ReadyStart> onOverdue) {
     this.context = context;
@@ -71,13 +85,18 @@ public final class ReadyStart {
     return new ReadyStart(context, begin, start -> LOG.warn("{}", warning));
   }
 
+  /** Makes {@link #start} begin the work at once. */
+  public synchronized void skipWaiting() {
+    phase = Phase.READY;
+  }
+
   /** Begins the work now, or when the application is ready. */
   public synchronized void start() {
     isPending = true;
     if (phase == Phase.NEW && context.containsLocalBean(BOOT_MARK)) {
       phase = Phase.RUNNERS;
       // Added this late, the listener follows all beans that record the readiness.
-      context.addApplicationListener(this::onEvent);
+      context.addApplicationListener(new Events());
     } else if (phase == Phase.NEW || phase == Phase.READY) {
       becomeReady();
     }
@@ -118,8 +137,16 @@ public final class ReadyStart {
   }
 
   private synchronized void expire() {
-    if (isPending) {
+    if (!isPending) {
+      return;
+    }
+    Phase before = phase;
+    try {
       onOverdue.run();
+    } catch (RuntimeException e) {
+      phase = before;
+      isPending = true;
+      LOG.error("the work could not begin; it is tried again when the application is ready", e);
     }
   }
 

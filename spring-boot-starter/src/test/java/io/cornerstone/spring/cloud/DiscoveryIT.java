@@ -211,6 +211,7 @@ class DiscoveryIT {
                   .doesNotHaveBean(ServiceRegistry.class));
     }
     serving
+        .withPropertyValues("cornerstone.discovery.enabled=true")
         .withBean(
             "own",
             DiscoveryClient.class,

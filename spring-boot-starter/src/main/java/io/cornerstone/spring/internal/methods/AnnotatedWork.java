@@ -13,37 +13,47 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.util.function.SingletonSupplier;
 
 /** Runs the campaigns and the workers of annotated methods, once the application is ready. */
 final class AnnotatedWork implements SmartInitializingSingleton, SmartLifecycle {
+  private static final Logger LOG = LoggerFactory.getLogger(AnnotatedWork.class);
+
   private final ConfigurableApplicationContext context;
-  private final Supplier<AnnotatedBeans> annotated;
   private final GuardAdvisor advisor;
   private final Elections elections;
   private final Workers workers;
   private final ReadyStart ready;
   private final Duration grace;
 
+  /** Null until all singletons exist, since their classes may be unknown before that. */
+  private volatile @Nullable AnnotatedBeans found;
+
+  private volatile List<Workers.Listener> listeners = List.of();
+
   /** Null while the context is stopped. */
   private volatile @Nullable CompletableFuture<Void> stopped;
 
   AnnotatedWork(ConfigurableApplicationContext context, GuardAdvisor advisor, Duration grace) {
     this.context = context;
-    this.annotated =
-        SingletonSupplier.of(
-            () -> AnnotatedBeans.find(context.getBeanFactory(), context.getEnvironment(), advisor));
     this.advisor = advisor;
     this.elections = advisor.elections();
-    this.workers = new Workers(queue -> annotated.get().listensTo(queue));
+    this.workers = new Workers(queue -> annotated().listensTo(queue));
     this.ready = ReadyStart.withTimeout(context, "listeners and campaigns", this::begin);
     this.grace = grace;
+  }
+
+  private AnnotatedBeans annotated() {
+    AnnotatedBeans known = found;
+    return known != null
+        ? known
+        : AnnotatedBeans.find(context.getBeanFactory(), context.getEnvironment(), advisor);
   }
 
   QueueListeners listeners() {
@@ -51,20 +61,29 @@ final class AnnotatedWork implements SmartInitializingSingleton, SmartLifecycle 
   }
 
   boolean isLeader(String election) {
-    var unused = annotated.get(); // A bean can ask before the start has found the elections.
+    var unused = annotated(); // A bean can ask before the start has found the elections.
     return elections.isLeader(election);
   }
 
   @Override
   public void afterSingletonsInstantiated() {
-    Connections.closeAfter(context.getBeanFactory(), annotated.get().names());
+    found = annotated();
+    Connections.closeAfter(context.getBeanFactory(), annotated().names());
   }
 
   @Override
   public void start() {
+    ConfigurableListableBeanFactory beans = context.getBeanFactory();
+    listeners =
+        annotated().listeners().stream()
+            .map(
+                each ->
+                    new Workers.Listener(
+                        each.method().queueName(), each.method().bind(beans, each.beanName())))
+            .toList();
     stopped = new CompletableFuture<>();
     elections.start();
-    if (!annotated.get().names().isEmpty()) {
+    if (!annotated().names().isEmpty()) {
       ready.start();
     }
   }
@@ -72,14 +91,6 @@ final class AnnotatedWork implements SmartInitializingSingleton, SmartLifecycle 
   private void begin() {
     connect(); // So that the first request does not wait for that.
     elections.campaign();
-    ConfigurableListableBeanFactory beans = context.getBeanFactory();
-    List<Workers.Listener> listeners =
-        annotated.get().listeners().stream()
-            .map(
-                each ->
-                    new Workers.Listener(
-                        each.method().queueName(), each.method().bind(beans, each.beanName())))
-            .toList();
     workers.begin(listeners);
     if (!listeners.isEmpty()) {
       // The threads of the workers are daemons, and an application may have no others.
@@ -90,7 +101,7 @@ final class AnnotatedWork implements SmartInitializingSingleton, SmartLifecycle 
   }
 
   private void connect() {
-    if (!annotated.get().names().isEmpty()) {
+    if (!annotated().names().isEmpty()) {
       advisor.connect();
     }
   }
@@ -119,7 +130,11 @@ final class AnnotatedWork implements SmartInitializingSingleton, SmartLifecycle 
                     .map(each -> CompletableFuture.runAsync(each::close, threads))
                     .toArray(CompletableFuture<?>[]::new))
             .whenComplete((done, failure) -> end.complete(null));
-    connect(); // Destroy methods may need locks, and Spring creates no beans for them.
+    try {
+      connect(); // Destroy methods may need locks, and Spring creates no beans for them.
+    } catch (RuntimeException e) {
+      LOG.debug("there is no coordinator for destroy methods", e);
+    }
     return closed;
   }
 

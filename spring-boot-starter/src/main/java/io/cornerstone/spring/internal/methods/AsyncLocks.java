@@ -67,7 +67,7 @@ final class AsyncLocks {
     Runnable task =
         () -> {
           try {
-            result.complete(await(locking, () -> result.isDone() ? null : method.run()));
+            result.complete(await(locking, false, () -> result.isDone() ? null : method.run()));
           } catch (Throwable e) {
             result.completeExceptionally(e);
           }
@@ -80,8 +80,13 @@ final class AsyncLocks {
     return result;
   }
 
-  /** Calls the method on this thread, and returns the value of its future. */
-  static @Nullable Object await(Locking locking, HeldCall.Body method) throws Throwable {
+  /**
+   * Calls the method on this thread, and returns the value of its future.
+   *
+   * @param isOwnThread whether a complete future means that the method has done all its work here
+   */
+  static @Nullable Object await(Locking locking, boolean isOwnThread, HeldCall.Body method)
+      throws Throwable {
     HeldCall call = new HeldCall();
     return locking.run(
         call,
@@ -89,9 +94,11 @@ final class AsyncLocks {
           if (!(method.run() instanceof CompletionStage<?> stage)) {
             return null;
           }
-          Object value = valueOf(stage.toCompletableFuture(), HeldCall.currentHold());
-          call.markCommitted(); // Its transaction may have committed on another thread.
-          return value;
+          CompletableFuture<?> work = stage.toCompletableFuture();
+          if (!isOwnThread || !work.isDone()) {
+            call.markWorkElsewhere();
+          }
+          return valueOf(work, HeldCall.currentHold());
         });
   }
 

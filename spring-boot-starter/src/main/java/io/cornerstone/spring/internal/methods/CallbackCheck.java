@@ -4,14 +4,15 @@ import io.cornerstone.spring.internal.SetupException;
 import java.lang.reflect.Method;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.support.MergedBeanDefinitionPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.PriorityOrdered;
+import org.springframework.util.ClassUtils;
 
 /**
  * Refuses guards on init and destroy methods, before they run. Spring calls those on the bean
@@ -45,18 +46,27 @@ final class CallbackCheck implements MergedBeanDefinitionPostProcessor, Priority
 
   private static Set<String> callbackNames(RootBeanDefinition definition, Class<?> type) {
     Set<String> names = new HashSet<>();
-    Stream.of(definition.getInitMethodNames(), definition.getDestroyMethodNames())
-        .filter(Objects::nonNull)
-        .forEach(declared -> names.addAll(List.of(declared)));
+    names.addAll(listOf(definition.getInitMethodNames()));
     if (InitializingBean.class.isAssignableFrom(type)) {
       names.add("afterPropertiesSet");
     }
+    if (definition.isPrototype()) {
+      return names; // Spring does not destroy it.
+    }
+    List<String> declared = listOf(definition.getDestroyMethodNames());
+    names.addAll(declared);
     if (DisposableBean.class.isAssignableFrom(type)) {
       names.add("destroy");
-    } else if (AutoCloseable.class.isAssignableFrom(type) && !names.contains("")) {
+    } else if (declared.contains(RootBeanDefinition.INFER_METHOD)) {
+      names.add(ClassUtils.hasMethod(type, "close") ? "close" : "shutdown");
+    } else if (declared.isEmpty() && AutoCloseable.class.isAssignableFrom(type)) {
       names.add("close");
     }
     return names;
+  }
+
+  private static List<String> listOf(String @Nullable [] names) {
+    return names == null ? List.of() : List.of(names);
   }
 
   private static boolean hasCallbackAnnotation(Method method) {

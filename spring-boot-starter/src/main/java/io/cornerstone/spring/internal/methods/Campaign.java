@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 final class Campaign {
   private static final Logger LOG = LoggerFactory.getLogger(Campaign.class);
 
-  private final LeaderGate gate = new LeaderGate(System::nanoTime);
+  private final LeaderGate gate;
 
   /** True once this or another instance leads; false if that was not known in time. */
   private final CompletableFuture<Boolean> firstResult = new CompletableFuture<>();
@@ -25,6 +25,7 @@ final class Campaign {
 
   /** Begins to campaign. Does not block. */
   Campaign(Coordinator coordinator, String election) {
+    gate = new LeaderGate(coordinator.client(), System::nanoTime);
     task = coordinator.lead(election, hold -> gate.serve(hold, () -> firstResult.complete(true)));
     Registration observation =
         new Election(coordinator.client(), election)

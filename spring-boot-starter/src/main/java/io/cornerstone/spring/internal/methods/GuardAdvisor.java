@@ -193,13 +193,12 @@ final class GuardAdvisor extends StaticMethodMatcherPointcutAdvisor {
       Guards found, LockedMethod locked, MethodInvocation invocation) throws Throwable {
     String name = locked.name(invocation);
     AsyncLocks.Locking locking =
-        (call, body) ->
-            locked.invoke(coordinator.get().lock(name), call, found.transaction(), body);
+        (call, body) -> locked.invoke(coordinator.get(), name, call, found.transaction(), body);
     return switch (found.completion()) {
       case RETURN -> locking.run(new HeldCall(), invocation::proceed);
       case FUTURE -> asyncLocks.start(locking, () -> AsyncLocks.proceed(invocation));
       case FUTURE_OF_ASYNC ->
-          CompletableFuture.completedFuture(AsyncLocks.await(locking, invocation::proceed));
+          CompletableFuture.completedFuture(AsyncLocks.await(locking, true, invocation::proceed));
       case MONO ->
           LockedMonos.of(
               asyncLocks, locking, invocation, found.transaction() != CallerTransaction.NONE);

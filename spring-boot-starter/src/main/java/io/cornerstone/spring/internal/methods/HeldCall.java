@@ -2,18 +2,23 @@ package io.cornerstone.spring.internal.methods;
 
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.client.Client;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.aop.support.AopUtils;
 
 /**
  * One call of an annotated method under a hold, and its outcome. The calls of a thread form a
- * stack. Only the thread that runs the call uses it.
+ * stack. Only the thread that runs the call uses it, except through {@link #watch}.
  *
  * <p>A caller repeats a call after {@link HoldLostException}. So once a transaction has committed
  * within the call, the method's own outcome counts, whatever happens to the hold afterwards.
@@ -22,12 +27,17 @@ public final class HeldCall {
   private static final Logger LOG = LoggerFactory.getLogger(HeldCall.class);
   private static final ThreadLocal<HeldCall> INNERMOST = new ThreadLocal<>();
 
+  /** The methods by which a holder ends a hold or a delivery. */
+  private static final Set<String> ENDINGS = Set.of("release", "close", "ack", "nack");
+
   private @Nullable HeldCall outer;
   private @Nullable Hold hold;
   private @Nullable Object result;
   private @Nullable Throwable failure;
   private boolean hasCommitted;
   private boolean isReportedLost;
+  private boolean hasWorkElsewhere;
+  private volatile boolean isGivenUp;
 
   /** A method, with the guards that are still to come. */
   interface Body {
@@ -54,6 +64,29 @@ public final class HeldCall {
     return calls;
   }
 
+  /**
+   * Returns a view of a hold for the method. It notes when the method ends the hold by itself,
+   * which the hold does not tell from an uncertain session.
+   */
+  <T extends Hold> T watch(Class<T> type, T target) {
+    InvocationHandler handler =
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("equals")) {
+            return proxy == arguments[0];
+          }
+          if (ENDINGS.contains(method.getName()) && target.isHeld()) {
+            isGivenUp = true;
+          }
+          return AopUtils.invokeJoinpointUsingReflection(target, method, arguments);
+        };
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+  }
+
+  /** As {@link #run(Hold, Body)}, for a lock or a leadership. */
+  void run(Client client, Hold hold, Body body) {
+    run(CoordinatedHold.of(client, watch(Hold.class, hold)), body);
+  }
+
   /** Runs the method with the hold in reach, and records what it returns or throws. */
   void run(Hold hold, Body body) {
     this.hold = hold;
@@ -75,7 +108,7 @@ public final class HeldCall {
   /** Throws unless a transaction of this call may commit. */
   void requireHeld() {
     Hold own = requireNonNull(hold);
-    if (isReportedLost || !own.isHeld()) {
+    if (isReportedLost || (!own.isHeld() && !isGivenUp)) {
       throw new HoldLostException(
           "the transaction is rolled back, because its hold has ended: " + own.key());
     }
@@ -86,21 +119,27 @@ public final class HeldCall {
     hasCommitted = true;
   }
 
+  /** Notes that the call has work on other threads, whose commits are not seen here. */
+  void markWorkElsewhere() {
+    hasWorkElsewhere = true;
+  }
+
   /** Returns or throws what the method did. */
   @Nullable Object outcome() throws Throwable {
     if (failure == null) {
       return result;
     }
-    if (hasCommitted && failure instanceof HoldLostException) {
-      throw new IllegalStateException(
-          "a hold was lost after a transaction of this call had committed, so the call is partly done",
-          failure);
+    if ((hasCommitted || hasWorkElsewhere) && failure instanceof HoldLostException) {
+      throw partlyDone(failure);
     }
     throw failure;
   }
 
   /** As {@link #outcome()}, when the lock or the leadership has thrown around the method. */
   @Nullable Object outcome(Exception ofHold) throws Throwable {
+    if (hasWorkElsewhere && ofHold instanceof HoldLostException) {
+      throw partlyDone(failure == null ? ofHold : ofHold.initCause(failure));
+    }
     if (hasCommitted) {
       LOG.warn("a call has committed, and then its hold ended badly: {}", ofHold.toString());
       return outcome();
@@ -114,5 +153,11 @@ public final class HeldCall {
       throw failure;
     }
     throw ofHold;
+  }
+
+  private static IllegalStateException partlyDone(Throwable loss) {
+    return new IllegalStateException(
+        "a hold was lost, and the call may be partly done; check its effects before repeating it",
+        loss);
   }
 }

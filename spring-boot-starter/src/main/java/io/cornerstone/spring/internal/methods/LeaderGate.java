@@ -1,6 +1,7 @@
 package io.cornerstone.spring.internal.methods;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.cornerstone.client.Client;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.HoldLostException;
 import java.lang.reflect.Method;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaderGate {
   private final Object lock = new Object();
+  private final Client client;
   private final LongSupplier nanos;
 
   @GuardedBy("lock")
@@ -39,7 +41,8 @@ final class LeaderGate {
     }
   }
 
-  LeaderGate(LongSupplier nanos) {
+  LeaderGate(Client client, LongSupplier nanos) {
+    this.client = client;
     this.nanos = nanos;
   }
 
@@ -60,6 +63,7 @@ final class LeaderGate {
       admitted.hold.call(
           () -> {
             call.run(
+                client,
                 admitted.hold,
                 () -> {
                   transaction.join(call, () -> retain(admitted));

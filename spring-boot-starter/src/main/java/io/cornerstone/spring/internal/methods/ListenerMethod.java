@@ -1,10 +1,11 @@
 package io.cornerstone.spring.internal.methods;
 
 import io.cornerstone.client.Registration;
-import io.cornerstone.recipes.CoordinatedQueue;
+import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.QueueOptions;
+import io.cornerstone.recipes.queue.Worker;
 import io.cornerstone.spring.JsonCodecs;
 import io.cornerstone.spring.LeaderOnly;
 import io.cornerstone.spring.QueueErrorHandler;
@@ -16,6 +17,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
@@ -118,19 +120,26 @@ final class ListenerMethod {
         errorHandler.isEmpty()
             ? (item, failure) -> ReflectionUtils.rethrowException(failure)
             : beans.getBean(errorHandler, QueueErrorHandler.class);
-    CoordinatedQueue<Object> queue =
+    Codec<Object> codec = beans.getBean(JsonCodecs.class).ofType(payloadType);
+    // After a pause, the next worker can start while a call of the last one still runs.
+    Semaphore calls = new Semaphore(concurrency);
+    Worker.Handler<Object> handler =
+        item -> {
+          calls.acquire();
+          try (Registration loader = Threads.useLoader(beans.getBeanClassLoader())) {
+            HeldCall call = new HeldCall();
+            call.run(item, () -> invoke(invocable, bean, call.watch(Delivery.class, item)));
+            finish(call, item, onError);
+          } finally {
+            calls.release();
+          }
+          return List.of();
+        };
+    return () ->
         beans
             .getBean(Coordinator.class)
-            .queue(queueName, beans.getBean(JsonCodecs.class).ofType(payloadType), options);
-    return () ->
-        queue.startWorker(
-            concurrency,
-            item -> {
-              try (Registration loader = Threads.useLoader(beans.getBeanClassLoader())) {
-                handle(item, () -> invoke(invocable, bean, item), onError);
-              }
-              return List.of();
-            });
+            .queue(queueName, codec, options)
+            .startWorker(concurrency, handler);
   }
 
   private @Nullable Object invoke(Method invocable, Object bean, Delivery<?> item)
@@ -143,10 +152,8 @@ final class ListenerMethod {
   }
 
   /** A lost item and a shutdown are no failures of the item, so they bypass the error handler. */
-  private static void handle(Delivery<?> item, HeldCall.Body body, QueueErrorHandler onError)
+  private static void finish(HeldCall call, Delivery<?> item, QueueErrorHandler onError)
       throws Exception {
-    HeldCall call = new HeldCall();
-    call.run(item, body);
     try {
       var unused = call.outcome();
     } catch (Throwable e) {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.CoordinatedLock;
+import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.spring.LockTimeoutException;
 import io.cornerstone.spring.UnderLock;
@@ -82,11 +83,17 @@ final class LockedMethod {
 
   /** Runs the body on this thread, under the lock. */
   @Nullable Object invoke(
-      CoordinatedLock lock, HeldCall call, CallerTransaction transaction, HeldCall.Body body)
+      Coordinator coordinator,
+      String name,
+      HeldCall call,
+      CallerTransaction transaction,
+      HeldCall.Body body)
       throws Throwable {
+    CoordinatedLock lock = coordinator.lock(name);
     CoordinatedHold.Work<RuntimeException> work =
         hold ->
             call.run(
+                coordinator.client(),
                 hold,
                 () -> {
                   transaction.join(call, () -> retain(lock.asLock()));

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -33,12 +34,13 @@ final class LockedMonos {
                         + " would end before the caller's reactive transaction; put @UnderLock on the method that begins the transaction"));
             return;
           }
-          CompletableFuture<Void> cancelled = new CompletableFuture<>();
           CompletableFuture<@Nullable Object> result =
-              locks.start(locking, () -> subscribe(invocation, context, cancelled));
+              locks.start(locking, () -> subscribe(invocation, context));
+          // The work is not cancelled: a blocking step of it would go on after the release.
+          AtomicBoolean isCancelled = new AtomicBoolean();
           sink.onCancel(
               () -> {
-                cancelled.complete(null);
+                isCancelled.set(true);
                 result.cancel(false);
               });
           var unused =
@@ -46,19 +48,16 @@ final class LockedMonos {
                   (value, failure) -> {
                     if (failure == null) {
                       sink.success(value);
-                    } else if (!cancelled.isDone()) {
+                    } else if (!isCancelled.get()) {
                       sink.error(failure);
                     }
                   });
         });
   }
 
-  private static CompletionStage<?> subscribe(
-      MethodInvocation invocation, ContextView context, CompletableFuture<Void> cancelled)
+  private static CompletionStage<?> subscribe(MethodInvocation invocation, ContextView context)
       throws Throwable {
     Mono<?> work = (Mono<?>) requireNonNull(AsyncLocks.proceed(invocation), "the method's Mono");
-    CompletableFuture<?> running = work.contextWrite(context).toFuture();
-    var unused = cancelled.thenRun(() -> running.cancel(true));
-    return running;
+    return work.contextWrite(context).toFuture();
   }
 }
