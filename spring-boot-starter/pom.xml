@@ -62,6 +62,13 @@
       <groupId>io.cornerstone</groupId>
       <artifactId>cornerstone-client-recipes</artifactId>
     </dependency>
+    <!-- Fixes the version for this build. Applications get the jar through Boot, at its usual place. -->
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-context</artifactId>
+      <version>${spring.version}</version>
+      <optional>true</optional>
+    </dependency>
 
     <!-- Each of these switches a part on. The application adds those that it wants. -->
     <dependency>
