@@ -29,6 +29,17 @@
     <javadoc.hidden>io.cornerstone.spring.internal.testing</javadoc.hidden>
   </properties>
 
+  <!-- ShedLock would bring an older one into this build. -->
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>org.springframework</groupId>
+        <artifactId>spring-context</artifactId>
+        <version>${spring.version}</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <!-- First, and without the Spring jars that it brings: Maven moves a jar that is named here to this place of an
          application's class path, and Boot's launcher searches all earlier jars for each of its classes. -->
@@ -61,13 +72,6 @@
     <dependency>
       <groupId>io.cornerstone</groupId>
       <artifactId>cornerstone-client-recipes</artifactId>
-    </dependency>
-    <!-- Fixes the version for this build. Applications get the jar through Boot, at its usual place. -->
-    <dependency>
-      <groupId>org.springframework</groupId>
-      <artifactId>spring-context</artifactId>
-      <version>${spring.version}</version>
-      <optional>true</optional>
     </dependency>
 
     <!-- Each of these switches a part on. The application adds those that it wants. -->
