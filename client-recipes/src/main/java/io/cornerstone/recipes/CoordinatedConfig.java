@@ -14,9 +14,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A {@link LiveConfig} of a {@link Coordinator}, with a default value. After an idle time without a
- * listener it stops following the key; the next call then reads it again, and waits for that for at
- * most a second.
+ * A {@link LiveConfig} of a {@link Coordinator}, with a default value.
+ *
+ * <p>A coordinator always follows about 200 services and configurations. It stops following a
+ * further one while that is idle and has no listener; the next call then reads it again, and waits
+ * for at most a second.
  *
  * @param <T> the type of the configuration
  */
@@ -40,6 +42,7 @@ public final class CoordinatedConfig<T> implements Supplier<T> {
     Follower<LiveConfig<T>> follower =
         Follower.open(
             context,
+            key,
             identity,
             () -> {
               LiveConfig<T> live =

@@ -18,8 +18,10 @@ import java.util.function.Consumer;
 
 /**
  * A {@link Service} of a {@link Coordinator}. It keeps the instances in memory, also in an outage.
- * After an idle time without a listener it stops following them; the next call then reads them
- * again, and waits for that for at most a second.
+ *
+ * <p>A coordinator always follows about 200 services and configurations. It stops following a
+ * further one while that is idle and has no listener; the next call then reads it again, and waits
+ * for at most a second.
  *
  * @param <T> the type of the description of an instance
  */
@@ -44,6 +46,7 @@ public final class CoordinatedService<T> {
     Follower<ServiceView<T>> follower =
         Follower.open(
             context,
+            name,
             List.of(Service.class, name, codec),
             () -> {
               ServiceView<T> view = service.discover();

@@ -46,12 +46,12 @@ import java.util.concurrent.CompletableFuture;
  * be interrupted, and throw the exceptions of the cluster unwrapped. Do not block in listeners.
  * After {@link #close}, calls that would start something throw {@link IllegalStateException}.
  *
- * <p>Anything can be looked up for each use, and names that are no longer used take no memory. A
- * lookup of a service or configuration reads the cluster, so keep those in fields.
+ * <p>Anything can be looked up for each use, and names that are no longer used take bounded memory.
+ * A lookup of a service or configuration reads the cluster, so keep those in fields.
  *
- * <p>Locks, semaphores, elections, jobs, groups and services keep their keys directly under their
- * names, so each kind needs its own name. While a name is in use for one kind, a use for another
- * throws {@link IllegalStateException}. A queue can share its name with all of them.
+ * <p>Locks, elections, jobs, groups and services keep their keys directly under their names, so
+ * each kind needs its own name. While a name is in use for one kind, a use for another throws
+ * {@link IllegalStateException}. A queue can share its name with all of them.
  */
 public final class Coordinator implements AutoCloseable {
   private final Context context;

@@ -15,6 +15,7 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.recipes.internal.Listeners;
 import io.cornerstone.recipes.internal.Names;
 import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.internal.Slot;
@@ -220,11 +221,10 @@ public final class LiveConfig<T> implements AutoCloseable {
   }
 
   private static <T> void notifyListener(Consumer<? super T> listener, T value) {
-    try {
-      listener.accept(value);
-    } catch (Throwable e) {
-      LOG.error("a listener for a configuration threw; the others are still called", e);
-    }
+    Listeners.callLogged(
+        LOG,
+        "a listener for a configuration threw; the others are still called",
+        () -> listener.accept(value));
   }
 
   private final class Keys implements RangeFollower.Listener {

@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.discovery;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
@@ -9,22 +10,24 @@ import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.Kv;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.recipes.internal.Backoff;
 import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.KeyParts;
 import io.cornerstone.recipes.internal.Note;
 import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,11 +36,13 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Most of those show in their names and values. A candidate or the holder of a lock with the
  * same name looks like an instance, and only its {@linkplain Note note} tells. So the notes of new
- * keys are read before the keys are passed on. A key without a readable note is an instance.
+ * keys are read before the keys are passed on. A key without a note is an instance, and so is one
+ * whose note cannot be read at the moment.
  */
 final class InstanceKeys {
   private static final Logger LOG = LoggerFactory.getLogger(Service.class);
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration READ_PAUSE = Duration.ofSeconds(5);
   private static final String SUFFIX = "-?[0-9a-f]{1,16}-[0-9]+";
 
   private record Shape(Pattern name, Pattern value) {
@@ -64,13 +69,14 @@ final class InstanceKeys {
   private final Client client;
   private final Bytes prefix;
   private final Consumer<List<KeyValue>> listener;
+  private final BooleanSupplier isClosed;
   private final SerialExecutor steps;
 
-  /** The verdicts on the keys that were passed on or left out last. */
-  private Map<Version, Boolean> isInstance = Map.of();
-
-  private @Nullable List<KeyValue> next; // Has arrived during a read.
+  private final Map<Version, Boolean> isInstance = new HashMap<>();
+  private final Set<Version> unread = new HashSet<>(); // Instances until a later read succeeds.
+  private List<KeyValue> keys = List.of();
   private boolean isReading;
+  private boolean hasReported;
   private boolean mayReadNotes = true;
   private boolean hasWarned;
 
@@ -83,7 +89,9 @@ final class InstanceKeys {
   /**
    * @param listener gets the instances, one call at a time; it may block only this object
    */
-  InstanceKeys(Client client, Bytes prefix, Consumer<List<KeyValue>> listener) {
+  InstanceKeys(
+      Client client, Bytes prefix, Consumer<List<KeyValue>> listener, BooleanSupplier isClosed) {
+    this.isClosed = isClosed;
     this.client = client;
     this.prefix = prefix;
     this.listener = listener;
@@ -91,40 +99,42 @@ final class InstanceKeys {
   }
 
   /** Takes all keys under the prefix. */
-  void update(Collection<KeyValue> keys) {
-    List<KeyValue> copy = List.copyOf(keys);
-    steps.execute(
-        () -> {
-          next = copy;
-          resolveNext();
-        });
+  void update(Collection<KeyValue> all) {
+    List<KeyValue> copy = List.copyOf(all);
+    steps.execute(() -> changed(copy));
   }
 
-  private void resolveNext() {
-    List<KeyValue> keys = next;
-    if (isReading || keys == null) {
-      return;
+  private void changed(List<KeyValue> next) {
+    keys = next;
+    Set<Version> present = next.stream().map(Version::new).collect(Collectors.toSet());
+    boolean hasLostKeys = isInstance.keySet().retainAll(present);
+    hasLostKeys |= unread.retainAll(present);
+    Map<Bytes, Note> notes = notesAmong(next); // Of recipes with longer names.
+    for (KeyValue kv : next) {
+      if (!isInstance.containsKey(new Version(kv))
+          && !(mayReadNotes && OWN_NAME.matcher(nameOf(kv)).matches())) {
+        isInstance.put(new Version(kv), judge(kv, notes));
+      }
     }
-    next = null;
+    // A deletion never waits for a read.
+    if (!readUnknown() || (hasReported && hasLostKeys)) {
+      report();
+    }
+  }
+
+  /** Returns whether a read is under way. */
+  @CanIgnoreReturnValue
+  private boolean readUnknown() {
     List<KeyValue> unknown =
-        keys.stream()
-            .filter(
-                kv ->
-                    !isInstance.containsKey(new Version(kv))
-                        && OWN_NAME.matcher(nameOf(kv)).matches())
-            .toList();
-    if (unknown.isEmpty() || !mayReadNotes) {
-      report(keys, List.of());
-      return;
+        keys.stream().filter(kv -> !isInstance.containsKey(new Version(kv))).toList();
+    if (!isReading && !unknown.isEmpty() && !isClosed.getAsBoolean()) {
+      isReading = true;
+      steps.whenDone(
+          readNotes(unknown),
+          notes -> answered(unknown, notes.kvs()),
+          failure -> failed(unknown, failure));
     }
-    isReading = true;
-    steps.whenDone(
-        readNotes(unknown),
-        notes -> readEnded(keys, notes.kvs()),
-        failure -> {
-          mayReadNotes = !Failures.isDenied(failure);
-          readEnded(keys, List.of());
-        });
+    return isReading;
   }
 
   /** Reads at the revision of the keys if it can, since a note is deleted with its key. */
@@ -143,29 +153,39 @@ final class InstanceKeys {
                     : CompletableFuture.failedFuture(failure));
   }
 
-  private void readEnded(List<KeyValue> keys, List<KeyValue> notes) {
+  private void answered(List<KeyValue> asked, List<KeyValue> found) {
+    Map<Bytes, Note> notes = notesAmong(found);
+    asked.forEach(kv -> isInstance.put(new Version(kv), judge(kv, notes)));
     isReading = false;
-    report(keys, notes);
-    resolveNext();
+    readUnknown();
+    report();
   }
 
-  /** The notes of recipes with longer names are among the keys. */
-  private void report(List<KeyValue> keys, List<KeyValue> readNotes) {
-    Map<Bytes, Note> notes = new HashMap<>();
-    Stream.concat(keys.stream(), readNotes.stream())
-        .forEach(kv -> Note.of(kv).ifPresent(note -> notes.put(kv.key(), note)));
-    Map<Version, Boolean> verdicts = new HashMap<>();
-    List<KeyValue> instances = new ArrayList<>();
-    for (KeyValue kv : keys) {
-      Boolean known = isInstance.get(new Version(kv));
-      boolean verdict = known != null ? known : judge(kv, notes);
-      verdicts.put(new Version(kv), verdict);
-      if (verdict) {
-        instances.add(kv);
-      }
+  private void failed(List<KeyValue> asked, Throwable failure) {
+    if (Failures.isDenied(failure) || Failures.isClientClosed(failure)) {
+      mayReadNotes = false;
+      answered(asked, List.of());
+      return;
     }
-    isInstance = verdicts;
-    listener.accept(instances);
+    keys.forEach(kv -> unread.add(new Version(kv)));
+    isReading = false;
+    steps.schedule(Backoff.about(READ_PAUSE, client), this::readUnknown);
+    report();
+  }
+
+  private static Map<Bytes, Note> notesAmong(List<KeyValue> keys) {
+    Map<Bytes, Note> notes = new HashMap<>();
+    keys.forEach(kv -> Note.of(kv).ifPresent(note -> notes.put(kv.key(), note)));
+    return notes;
+  }
+
+  private void report() {
+    hasReported = true;
+    listener.accept(
+        keys.stream()
+            .filter(
+                kv -> isInstance.getOrDefault(new Version(kv), unread.contains(new Version(kv))))
+            .toList());
   }
 
   /** A view can follow the members of a group. */

@@ -9,6 +9,7 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.recipes.internal.Listeners;
 import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.internal.Slot;
 import java.util.LinkedHashMap;
@@ -106,7 +107,7 @@ public final class ServiceView<T> implements AutoCloseable {
     private final InstanceKeys filter;
 
     Keys(Client client, Bytes prefix) {
-      this.filter = new InstanceKeys(client, prefix, this::onInstances);
+      this.filter = new InstanceKeys(client, prefix, this::onInstances, ended::isDone);
     }
 
     @Override
@@ -145,11 +146,10 @@ public final class ServiceView<T> implements AutoCloseable {
     }
 
     private void notifyListener(Consumer<? super List<T>> listener) {
-      try {
-        listener.accept(instances);
-      } catch (Throwable e) {
-        LOG.error("a listener for the instances of a service threw; the others are called", e);
-      }
+      Listeners.callLogged(
+          LOG,
+          "a listener for the instances of a service threw; the others are called",
+          () -> listener.accept(instances));
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.internal.Backoff;
 import io.cornerstone.recipes.internal.Blocking;
+import io.cornerstone.recipes.internal.Listeners;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.Slot;
 import io.cornerstone.recipes.session.Session;
@@ -248,19 +249,17 @@ public final class Candidate implements AutoCloseable {
   }
 
   private void reportEnd(LeaderKey key) {
-    try {
-      listener.onEnded(key);
-    } catch (Throwable e) {
-      LOG.error("a listener threw at the end of a leadership; it campaigns again", e);
-    }
+    Listeners.callLogged(
+        LOG,
+        "a listener threw at the end of a leadership; it campaigns again",
+        () -> listener.onEnded(key));
   }
 
   private void reportLoss(LeaderKey key, LossCause cause) {
-    try {
-      listener.onLost(key, cause);
-    } catch (Throwable e) {
-      LOG.error("a listener threw when it lost the leadership; it campaigns again", e);
-    }
+    Listeners.callLogged(
+        LOG,
+        "a listener threw when it lost the leadership; it campaigns again",
+        () -> listener.onLost(key, cause));
   }
 
   /**

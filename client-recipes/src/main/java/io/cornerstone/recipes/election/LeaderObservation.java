@@ -5,6 +5,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.recipes.internal.Listeners;
 import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.internal.Slot;
 import io.cornerstone.recipes.internal.contention.ContenderNames;
@@ -64,11 +65,10 @@ public final class LeaderObservation implements Registration {
               .map(Leader::of);
       if (!leader.equals(reported)) {
         reported = leader;
-        try {
-          listener.accept(leader);
-        } catch (Throwable e) {
-          LOG.error("an observer of an election threw; it is still called for later changes", e);
-        }
+        Listeners.callLogged(
+            LOG,
+            "an observer of an election threw; it is still called for later changes",
+            () -> listener.accept(leader));
       }
     }
 

@@ -3,6 +3,7 @@ package io.cornerstone.recipes.group;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.recipes.internal.Listeners;
 import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.internal.contention.ContenderNames;
 import java.util.Comparator;
@@ -58,11 +59,8 @@ final class GroupFollower implements RangeFollower.Listener {
   }
 
   private static void call(Runnable listenerCall) {
-    try {
-      listenerCall.run();
-    } catch (Throwable e) {
-      LOG.error("a listener of a group threw; it still receives all other calls", e);
-    }
+    Listeners.callLogged(
+        LOG, "a listener of a group threw; it still receives all other calls", listenerCall);
   }
 
   /** Whether both are the same membership. A key can be deleted and created again. */

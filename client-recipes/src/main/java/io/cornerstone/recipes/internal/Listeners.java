@@ -39,6 +39,15 @@ public final class Listeners<T> implements Registration {
     this.executor = executor;
   }
 
+  /** Calls code of the user, and logs whatever it throws. */
+  public static void callLogged(Logger log, String message, Runnable listener) {
+    try {
+      listener.run();
+    } catch (Throwable e) {
+      log.error(message, e);
+    }
+  }
+
   /** Adds a listener. Closing the registration removes it. */
   public Registration add(Consumer<? super T> consumer) {
     Listener added = new Listener(consumer);
@@ -98,11 +107,8 @@ public final class Listeners<T> implements Registration {
       if (!remove(this)) {
         return;
       }
-      try {
-        consumer.accept(value);
-      } catch (Throwable e) {
-        LOG.error("a listener threw; the others are still called", e);
-      }
+      callLogged(
+          LOG, "a listener threw; the others are still called", () -> consumer.accept(value));
     }
 
     @Override

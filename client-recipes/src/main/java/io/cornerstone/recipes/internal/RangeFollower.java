@@ -246,11 +246,8 @@ public final class RangeFollower implements Registration {
     if (isClosed()) {
       return;
     }
-    try {
-      listenerCall.run();
-    } catch (Throwable e) {
-      LOG.error("a listener threw; it is still called for later changes", e);
-    }
+    Listeners.callLogged(
+        LOG, "a listener threw; it is still called for later changes", listenerCall);
   }
 
   @Override

@@ -28,11 +28,15 @@ public final class SharedStates {
   /** An object that is used again after its state was closed is kept in a field. */
   private static final Duration IDLE_IF_KEPT = Duration.ofMinutes(10);
 
+  /** The total weight of the {@linkplain Handle#adopt adopted} states that are never idle. */
+  private static final int PERMANENT_WEIGHT_MAX = 1 << 16;
+
   private final Environment environment;
   private final Object lock =
       new Object(); // Guards these collections, the entries and the handles.
   private final Map<Object, Entry<?>> byKey = new HashMap<>();
   private final Set<Entry<?>> open = new LinkedHashSet<>(); // Also those that were replaced.
+  private int permanentWeight;
   private boolean hasTimers = true;
   private volatile boolean isClosed;
 
@@ -150,18 +154,22 @@ public final class SharedStates {
     }
 
     /**
-     * Takes over a state that the caller has opened.
+     * Takes over a state that the caller has opened. It stays open even when idle, if the total
+     * weight of such states allows that.
      *
      * @param replaces whether the other handles move to it, unless their state is in use
      */
-    public void adopt(V state, boolean replaces) {
+    public void adopt(V state, boolean replaces, int weight) {
       Entry<V> entry = new Entry<>(key, state, closer, IDLE);
       Entry<?> unwanted;
       synchronized (lock) {
         last = entry;
         open.add(entry);
-        entry.startTimer();
         Entry<?> replaced = replaces ? byKey.put(key, entry) : null;
+        if (replaced != null) {
+          replaced.weigh(0); // If it is in use, it stays until it is idle.
+        }
+        entry.weigh(permanentWeight + weight <= PERMANENT_WEIGHT_MAX ? weight : 0);
         unwanted = isClosed ? entry : replaced != null && replaced.users == 0 ? replaced : null;
         if (unwanted != null) {
           unwanted.remove();
@@ -203,6 +211,8 @@ public final class SharedStates {
     volatile boolean isOpen = true;
     volatile long usedNanos = environment.nanos();
     int users;
+    int weight; // Positive for a state that is never idle.
+
     @Nullable Registration timer;
 
     Entry(Object key, V state, Function<V, CompletableFuture<?>> closer, Duration idle) {
@@ -210,6 +220,12 @@ public final class SharedStates {
       this.state = state;
       this.closer = closer;
       this.idle = idle;
+    }
+
+    void weigh(int next) {
+      permanentWeight += next - weight;
+      weight = next;
+      startTimer();
     }
 
     void release() {
@@ -222,7 +238,7 @@ public final class SharedStates {
 
     /** A use leaves a running timer alone, which then finds that time is left. */
     void startTimer() {
-      if (timer == null && users == 0 && isOpen && hasTimers) {
+      if (timer == null && users == 0 && weight == 0 && isOpen && hasTimers) {
         timer =
             environment.after(idle.minusNanos(environment.nanos() - usedNanos), this::closeIfIdle);
       }
@@ -248,6 +264,7 @@ public final class SharedStates {
 
     void remove() {
       isOpen = false;
+      weigh(0);
       open.remove(this);
       byKey.remove(key, this);
       stopTimer();

@@ -15,6 +15,7 @@ import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.internal.Failures;
+import io.cornerstone.recipes.internal.Listeners;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.Slot;
 import java.util.concurrent.CompletableFuture;
@@ -147,11 +148,8 @@ final class Subscription<T> implements Registration {
   }
 
   private static void call(Runnable subscriberCall) {
-    try {
-      subscriberCall.run();
-    } catch (Throwable e) {
-      LOG.error("a subscriber threw; it still receives later messages", e);
-    }
+    Listeners.callLogged(
+        LOG, "a subscriber threw; it still receives later messages", subscriberCall);
   }
 
   private final class Events implements WatchListener {

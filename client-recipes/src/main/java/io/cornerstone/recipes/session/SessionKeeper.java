@@ -180,11 +180,10 @@ public final class SessionKeeper extends Controlled<KeeperControl> implements Au
   private void inform(Consumer<? super Session> listener, Session session) {
     steps.deliver(
         () -> {
-          try {
-            listener.accept(session);
-          } catch (Throwable e) {
-            LOG.error("a listener for new sessions threw; the others are still called", e);
-          }
+          Listeners.callLogged(
+              LOG,
+              "a listener for new sessions threw; the others are still called",
+              () -> listener.accept(session));
         });
   }
 

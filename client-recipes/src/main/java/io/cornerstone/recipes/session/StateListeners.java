@@ -3,6 +3,7 @@ package io.cornerstone.recipes.session;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.lease.KeepAlive;
 import io.cornerstone.client.lease.LeaseState;
+import io.cornerstone.recipes.internal.Listeners;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Consumer;
@@ -33,11 +34,10 @@ final class StateListeners implements KeepAlive.Listener {
   @Override
   public void onState(LeaseState state) {
     for (Listener listener : listeners) {
-      try {
-        listener.consumer.accept(state);
-      } catch (Throwable e) {
-        LOG.error("a listener for the state of a session threw; the others are still called", e);
-      }
+      Listeners.callLogged(
+          LOG,
+          "a listener for the state of a session threw; the others are still called",
+          () -> listener.consumer.accept(state));
     }
   }
 }

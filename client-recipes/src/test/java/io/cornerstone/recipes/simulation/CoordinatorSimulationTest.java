@@ -5,16 +5,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.maintenance.Alarm;
+import io.cornerstone.client.txn.Op;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.CoordinatedAccess;
 import io.cornerstone.recipes.CoordinatedConfig;
+import io.cornerstone.recipes.CoordinatedEntry;
 import io.cornerstone.recipes.CoordinatedQueue;
+import io.cornerstone.recipes.CoordinatedService;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CoordinatorOptions;
+import io.cornerstone.recipes.LeaderTask;
 import io.cornerstone.recipes.TappedClient;
 import io.cornerstone.recipes.election.Election;
 import io.cornerstone.recipes.internal.Deadline;
@@ -180,10 +187,101 @@ class CoordinatorSimulationTest {
   }
 
   @Test
-  void anIdleConfigurationIsReadAgainOrKeepsItsLastValue() {
+  void aConfigurationInAFieldIsCurrentInACallbackAfterAnyTime() {
+    run(
+        scene -> {
+          CoordinatedConfig<Long> threads = scene.anna().config("threads", Codec.DECIMAL, 4L);
+          for (int i = 0; i < 300; i++) {
+            scene.anna().config("threads", Codec.DECIMAL, 4L).get();
+          }
+          scene.world().advance(Duration.ofMinutes(11));
+          scene.world().await(scene.admin().kv().put("threads", "8"));
+          scene.world().advance(Duration.ofSeconds(1));
+
+          assertThat(
+                  scene
+                      .world()
+                      .await(
+                          CompletableFuture.supplyAsync(
+                              threads, scene.anna().client().callbackExecutor())))
+              .isEqualTo(8);
+        });
+  }
+
+  @Test
+  void aViewRepeatsTheReadOfNotesAndRemovesInstancesMeanwhile() {
+    run(
+        scene -> {
+          Coordinator bert = Coordinator.of(scene.admin());
+          CoordinatedEntry<String> leaving = bert.service("shop", Codec.UTF8).register("a:1");
+          CoordinatedService<String> shop = scene.anna().service("shop", Codec.UTF8);
+          CompletableFuture<Void> notes = scene.tap().holdNext("get");
+          Coordinator.of(scene.admin())
+              .lead("shop", hold -> Deadline.never(scene.admin()).await(new CompletableFuture<>()));
+          scene.world().advance(Duration.ofMillis(500));
+
+          leaving.close();
+          scene.world().advance(Duration.ofMillis(200));
+          assertThat(shop.instances()).isEmpty();
+          notes.completeExceptionally(new EtcdException(StatusCode.UNAVAILABLE, null, "no leader"));
+          scene.world().advance(IDLE);
+          assertThat(shop.instances()).isEmpty();
+        });
+  }
+
+  @Test
+  void aSemaphoreStillWorksBesideALeaderOfTheSameName() {
+    run(
+        scene -> {
+          LeaderTask task =
+              scene
+                  .anna()
+                  .lead(
+                      "orders",
+                      hold -> Deadline.never(scene.admin()).await(new CompletableFuture<>()));
+          scene.world().await("a leader", task::isLeader);
+
+          assertThat(scene.anna().semaphore("orders", 10).runIfFree(permit -> {})).isTrue();
+        });
+  }
+
+  @Test
+  void aLockAboveDataWithLeasesTakesFewRequests() {
     run(
         scene -> {
           World world = scene.world();
+          PutOptions attached =
+              PutOptions.DEFAULT.withLease(
+                  world.await(scene.admin().leases().grant(Duration.ofHours(1))).id());
+          for (int batch = 0; batch < 40; batch++) {
+            world.await(
+                scene
+                    .admin()
+                    .txn()
+                    .then(
+                        world
+                            .random()
+                            .longs(100)
+                            .mapToObj(id -> Op.put("users/%016x.json".formatted(id), "", attached))
+                            .toList())
+                    .commit());
+          }
+          scene.tap().calls.clear();
+
+          scene.anna().lock("users").run(WAIT, hold -> {});
+
+          assertThat(scene.tap().calls).filteredOn("commit"::equals).hasSizeLessThan(12);
+        });
+  }
+
+  @Test
+  void oneOfManyConfigurationsIsReadAgainWhenIdleOrKeepsItsLastValue() {
+    run(
+        scene -> {
+          World world = scene.world();
+          for (int i = 0; i < 300; i++) {
+            scene.anna().config("k" + i, Codec.DECIMAL, 4L).get();
+          }
           world.await(scene.admin().kv().put("threads", "8"));
           CoordinatedConfig<Long> threads = scene.anna().config("threads", Codec.DECIMAL, 4L);
           world.advance(IDLE);

@@ -22,12 +22,11 @@ import org.junit.jupiter.api.Test;
 
 /** Instances close in order and start at random moments while all recipes work. */
 class DeploymentSimulationTest {
-  private static final int TICKS = 300;
-  private static final int ITEMS = TICKS / 10;
 
   @Test
   void aDeploymentLosesNothing() {
-    Simulation.run(3, world -> new Deployment(world).run());
+    Simulation.run(
+        Boolean.getBoolean("cornerstone.long") ? 30 : 2, world -> new Deployment(world).run(300));
   }
 
   @Test
@@ -38,7 +37,7 @@ class DeploymentSimulationTest {
           1,
           world -> {
             Deployment deployment = new Deployment(world);
-            deployment.run();
+            deployment.run(50);
             run.add(List.of(deployment.ledger.orders, deployment.ledger.calls, world.elapsed()));
           });
     }
@@ -54,26 +53,30 @@ class DeploymentSimulationTest {
     final List<Shop> running = new ArrayList<>();
     final List<CompletableFuture<LeaseId>> closes = new ArrayList<>();
 
+    Duration lastLed = Duration.ZERO; // Or when there was no candidate.
+
     Deployment(World world) {
       this.world = world;
       this.cluster = world.cluster(1);
       this.consumer = Coordinator.of(cluster.newClient());
     }
 
-    void run() throws InterruptedException {
+    void run(int ticks) throws InterruptedException {
       CoordinatedService<String> shops = consumer.service("shop", Codec.UTF8);
       start();
-      for (int tick = 0; tick < TICKS; tick++) {
+      for (int tick = 0; tick < ticks; tick++) {
         if (tick % 10 == 0) {
           queue("orders").put(tick / 10L);
           queue("photos").put(tick / 10L);
         }
         deploy();
+        checkSuccessor();
         shops.choose().map(all::get).ifPresent(Shop::call);
         world.advance(Duration.ofMillis(world.random().nextInt(200)));
       }
       start();
-      check();
+      check(ticks / 10);
+      running.stream().map(Shop::terminate).toList().forEach(world::await);
     }
 
     private CoordinatedQueue<Long> queue(String name) {
@@ -89,13 +92,22 @@ class DeploymentSimulationTest {
       }
     }
 
+    private void checkSuccessor() {
+      if (running.isEmpty() || !ledger.leaders.isEmpty()) {
+        lastLed = world.elapsed();
+      }
+      assertThat(world.elapsed().minus(lastLed))
+          .as("time without a leader")
+          .isLessThan(Duration.ofSeconds(2));
+    }
+
     private void start() {
       Shop shop = new Shop(world, cluster, "shop-" + all.size(), ledger);
       all.put(shop.name(), shop);
       running.add(shop);
     }
 
-    private void check() throws InterruptedException {
+    private void check(int itemCount) throws InterruptedException {
       for (CompletableFuture<LeaseId> close : closes) {
         LeaseId lease = world.await(close);
         assertThat(world.await(consumer.client().leases().timeToLive(lease)).remaining())
@@ -113,7 +125,7 @@ class DeploymentSimulationTest {
         assertThat(counts).as(name).isEqualTo(new QueueCounts(0, 0, 0, 0));
       }
 
-      List<Long> items = LongStream.range(0, ITEMS).boxed().toList();
+      List<Long> items = LongStream.range(0, itemCount).boxed().toList();
       assertThat(ledger.faults).isEmpty();
       assertThat(ledger.orders).isSorted().containsAll(items);
       assertThat(ledger.photos).containsAll(items);

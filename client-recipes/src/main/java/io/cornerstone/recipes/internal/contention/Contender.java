@@ -287,7 +287,7 @@ final class Contender<T> {
   }
 
   private HoldLostException keyDeleted() {
-    return new HoldLostException("deleted before it was held: " + keys.get(0).key());
+    return new HoldLostException("deleted before it was held: " + keys.get(0).key(), false);
   }
 
   /**

@@ -32,6 +32,9 @@ final class ContenderSearch {
   /** A server allows 128 operations along a chain of nested transactions by default. */
   private static final int PARTS_PER_REQUEST = 100;
 
+  /** So many parts to search show that the data has leases too. */
+  private static final int PARTS_MAX = 512;
+
   private static final String CHARACTERS = "-0123456789abcdef";
   private static final Pattern NAME_START = Pattern.compile("-?([0-9a-f]{1,16}(-[0-9]{0,19})?)?");
 
@@ -67,6 +70,11 @@ final class ContenderSearch {
 
   boolean isDone() {
     return open.isEmpty();
+  }
+
+  /** Whether reading all keys is cheaper than going on. */
+  boolean isFutile() {
+    return open.size() > PARTS_MAX;
   }
 
   /** Those that still existed when they were read, newest first. */

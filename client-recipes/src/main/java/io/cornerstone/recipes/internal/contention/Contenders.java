@@ -4,6 +4,7 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.GetOptions;
+import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.txn.Compare;
@@ -79,10 +80,16 @@ public final class Contenders {
                 response.succeeded()
                     ? CompletableFuture.completedFuture(response.get(0).kvs())
                     : search(
-                        client, new ContenderSearch(List.of(prefix), response.revision(), null)));
+                        client,
+                        range,
+                        new ContenderSearch(List.of(prefix), response.revision(), null)));
   }
 
-  private static CompletableFuture<List<KeyValue>> search(Client client, ContenderSearch search) {
+  private static CompletableFuture<List<KeyValue>> search(
+      Client client, KeyRange range, ContenderSearch search) {
+    if (search.isFutile()) {
+      return client.kv().get(range).thenApply(GetResult::kvs);
+    }
     if (search.isDone()) {
       return CompletableFuture.completedFuture(search.found());
     }
@@ -93,7 +100,7 @@ public final class Contenders {
         .thenCompose(
             response -> {
               search.add(response, 0);
-              return search(client, search);
+              return search(client, range, search);
             });
   }
 

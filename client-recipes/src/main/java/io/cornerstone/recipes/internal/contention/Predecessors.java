@@ -71,6 +71,8 @@ final class Predecessors {
 
   private long nextRevision; // The newest create revision of the next page.
   private boolean hasSeenData;
+  private long scannedData; // Positive once a search has begun.
+
   private @Nullable ContenderSearch search;
 
   /**
@@ -99,7 +101,8 @@ final class Predecessors {
    */
   Txn next(Txn txn) {
     if (candidates.isEmpty()) {
-      if (search == null && hasSeenData && otherKeys > (long) PAGE_FIRST * needed()) {
+      if (scannedData == 0 && hasSeenData && otherKeys > (long) PAGE_FIRST * needed()) {
+        scannedData = otherKeys;
         search = new ContenderSearch(rule.rivalPrefixes(), nextRevision, ownKey);
       }
       return search == null ? txn.then(requireNonNull(nextPage)) : txn.then(search.next());
@@ -159,7 +162,9 @@ final class Predecessors {
 
   private void addSearched(ContenderSearch running, TxnResult seen) {
     running.add(seen, 1);
-    if (running.isDone()) {
+    if (running.isFutile()) {
+      search = null;
+    } else if (running.isDone()) {
       nextPage = null;
       running.found().stream().filter(rule::isRival).forEach(candidates::add);
       takeCertainRivals();
@@ -168,7 +173,7 @@ final class Predecessors {
 
   /** How many keys the server scans for each request, if most of them are data; otherwise 0. */
   long scannedData() {
-    return search == null ? 0 : otherKeys;
+    return scannedData;
   }
 
   /**

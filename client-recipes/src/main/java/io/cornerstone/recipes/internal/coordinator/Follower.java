@@ -11,8 +11,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A copy of keys in memory, such as a configuration, for an object that is never closed. The copy
- * is closed when it is idle, and read again at the next use.
+ * A copy of keys in memory, such as a configuration, for an object that is never closed. A
+ * coordinator always follows its first copies, about 200, which an application keeps in fields. A
+ * further copy is closed when it is idle and read again at the next use, so any number of names
+ * takes bounded memory.
  *
  * @param <V> the recipe that has the copy
  */
@@ -20,9 +22,13 @@ public final class Follower<V> {
   /** How long the callers of a copy that is read again wait for it, before they use the old one. */
   private static final Duration PATIENCE = Duration.ofSeconds(1);
 
+  /** What a copy weighs besides its name. */
+  private static final int WEIGHT = 256;
+
   private final Context context;
   private final SharedStates.Handle<Copy<V>> handle;
   private volatile Copy<V> known;
+  private volatile Copy<V> awaited; // Becomes the known one when it is read.
 
   /**
    * One opening of the recipe.
@@ -49,19 +55,21 @@ public final class Follower<V> {
     this.context = context;
     this.handle = handle;
     this.known = first;
+    this.awaited = first;
   }
 
   /**
    * Reads the keys, so that the caller sees all earlier writes. The new copy replaces that of
    * earlier lookups with the same key, so their watchers do not pile up.
    */
-  public static <V> Follower<V> open(Context context, Object key, Supplier<Copy<V>> opener)
+  public static <V> Follower<V> open(
+      Context context, String name, Object key, Supplier<Copy<V>> opener)
       throws InterruptedException {
     context.lifecycle().requireOpen();
     Copy<V> first = opener.get();
     context.waits().settleRead(first.ready(), first.closer());
     SharedStates.Handle<Copy<V>> handle = context.states().handle(key, opener, Copy::close);
-    handle.adopt(first, first.isRead());
+    handle.adopt(first, first.isRead(), WEIGHT + name.length());
     return new Follower<>(context, handle, first);
   }
 
@@ -77,6 +85,10 @@ public final class Follower<V> {
   }
 
   private void awaitRead(Copy<V> copy) {
+    if (copy != awaited) {
+      awaited = copy;
+      var unused = copy.ready().thenRun(() -> known = copy);
+    }
     if (!copy.ready().isDone() && Environment.of(context.client()).mayBlock()) {
       copy.patience().awaitUninterruptibly(copy.ready());
     }

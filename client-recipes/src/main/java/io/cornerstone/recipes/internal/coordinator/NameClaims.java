@@ -132,11 +132,7 @@ public final class NameClaims {
   }
 
   private static String describe(String name, NameUse use, NameUse other, String user) {
-    String problem =
-        use.relationTo(other) == Relation.CONFLICT
-            ? "they cannot share a name; give one of them another"
-            : "they do not exclude each other; use one kind of lock for it";
     return "the name %s is used for %s, and by %s for %s: %s"
-        .formatted(name, use.title(), user, other.title(), problem);
+        .formatted(name, use.title(), user, other.title(), use.relationTo(other).problem);
   }
 }

@@ -29,11 +29,17 @@ public enum NameUse {
 
   /** How two uses of one name get along. */
   enum Relation {
-    INDEPENDENT,
-    /** Both work, but one can be held beside the other, which nobody expects. */
-    NOT_EXCLUSIVE,
+    INDEPENDENT(""),
+    NOT_EXCLUSIVE("they do not exclude each other; use one kind of lock for it"),
+    TAKES_PERMITS("the other kind takes permits, and may wait for them; give one another name"),
     /** Each takes the keys of the other for its own. */
-    CONFLICT
+    CONFLICT("they cannot share a name; give one of them another");
+
+    final String problem;
+
+    Relation(String problem) {
+      this.problem = problem;
+    }
   }
 
   private final String title;
@@ -56,10 +62,10 @@ public enum NameUse {
       return Relation.INDEPENDENT;
     }
     Set<NameUse> pair = Set.of(this, other);
-    if (pair.contains(LOCK) && (pair.contains(READ_WRITE_LOCK) || pair.contains(SEMAPHORE))) {
-      return Relation.NOT_EXCLUSIVE;
+    if (pair.contains(READ_WRITE_LOCK)) {
+      return pair.contains(LOCK) ? Relation.NOT_EXCLUSIVE : Relation.INDEPENDENT;
     }
-    return pair.contains(READ_WRITE_LOCK) ? Relation.INDEPENDENT : Relation.CONFLICT;
+    return pair.contains(SEMAPHORE) ? Relation.TAKES_PERMITS : Relation.CONFLICT;
   }
 
   String title() {

@@ -175,8 +175,7 @@ public final class ThreadLock<A> implements Lock, BlockingLock<A> {
   public void lockInterruptibly() throws InterruptedException {
     if (hasCallerLost()) {
       throw new HoldLostException(
-          source.title() + " was lost while this thread held it; unlock it before locking it again",
-          false);
+          source.title() + " is lost or no longer guaranteed; unlock it before locking it again");
     }
     try {
       acquire(Deadline.never(source.client()));
