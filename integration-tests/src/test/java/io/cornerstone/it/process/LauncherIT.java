@@ -22,6 +22,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +47,36 @@ class LauncherIT {
     assertThat(result.exitCode()).isZero();
     assertThat(result.out()).startsWith("etcd Version: 3.6.").contains("\nCornerstone Version: ");
     assertThat(result.err()).isEmpty();
+  }
+
+  @Test
+  void findsItsJarWhateverTheShellsSearchPathForDirectories() {
+    String command = "cd \"$0\" && CDPATH=.:/ CORNERSTONE_CACHE=off exec bin/cornerstone --version";
+    CommandResult result =
+        RunningCommand.run(
+            List.of("/bin/sh", "-c", command, System.getProperty("cornerstone.root")),
+            Map.of(),
+            "",
+            TIMEOUT);
+    assertThat(result.out()).as(result.err()).startsWith("etcd Version: ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a:b, colon", "\\303\\251, LC_ALL=C.UTF-8"})
+  @EnabledOnOs(OS.LINUX)
+  void namesWhatTheJvmCannotReadInThePathOfTheJar(String escapedName, String cause) {
+    String script =
+        """
+        export LC_ALL=C CORNERSTONE_JAR="$0/$(printf '%s').jar"
+        trap 'rm "$CORNERSTONE_JAR"' EXIT
+        touch "$CORNERSTONE_JAR" && "$@"
+        """
+            .formatted(escapedName);
+    List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", script, dir.toString()));
+    command.addAll(launcher.command());
+    CommandResult result = RunningCommand.run(command, Map.of(), "", TIMEOUT);
+    assertThat(result.err()).contains(cause);
+    assertThat(result.exitCode()).isEqualTo(1);
   }
 
   @ParameterizedTest
