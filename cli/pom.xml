@@ -11,7 +11,7 @@
 
   <artifactId>cornerstone-cli</artifactId>
   <name>Cornerstone program</name>
-  <description>The executable jar: the server as a process with etcd's flags, and the tools ctl and utl.</description>
+  <description>The classes of the program: the server with etcd's flags, gateway, proxy and tools. The archive of a release has the executable jar.</description>
 
   <dependencies>
     <dependency>
