@@ -1,6 +1,5 @@
 package io.cornerstone.spring;
 
-import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.queue.Delivery;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
