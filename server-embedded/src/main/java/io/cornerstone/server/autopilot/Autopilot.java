@@ -115,7 +115,7 @@ public final class Autopilot {
 
   /** Answers the call of another instance. */
   public Report called(Report caller, long now) {
-    if (!accepts(caller)) {
+    if (!accepts(caller, now)) {
       return report(null, now);
     }
     survey.called(caller, now);
@@ -131,7 +131,7 @@ public final class Autopilot {
    */
   public void answered(String url, Report question, @Nullable Report received, long now) {
     final long sentAt = poller.ended(url);
-    final Report answer = received != null && accepts(received) ? received : null;
+    final Report answer = received != null && accepts(received, now) ? received : null;
     survey.answered(url, answer, now);
     if (answer != null) {
       contacts.answered(answer.id(), sentAt);
@@ -176,8 +176,13 @@ public final class Autopilot {
   public void recover(long now) {
     recovery.request(now);
     if (departure.hasBegun()) {
-      recovery.cancel();
+      recovery.cancel("the instance is leaving");
     }
+  }
+
+  /** Withdraws the request to recover, unless it has taken effect. */
+  public void withdrawRecovery() {
+    recovery.cancel("its caller has gone");
   }
 
   /** The end of {@link Effects#recover}. */
@@ -189,7 +194,7 @@ public final class Autopilot {
   public void leave(long now) {
     if (!departure.hasBegun()) {
       departure.begin(now);
-      recovery.cancel();
+      recovery.cancel("the instance is leaving");
       if (own.phase() == Phase.EMPTY && !mayBeNeeded(now)) {
         departure.end();
       }
@@ -243,9 +248,9 @@ public final class Autopilot {
     return urls;
   }
 
-  private boolean accepts(Report other) {
+  private boolean accepts(Report other, long now) {
     if (!self.mixesWith(other.profile())) {
-      survey.sawOtherName(other);
+      survey.sawOtherName(other, now);
       notices.otherName(other);
       return false;
     }
@@ -354,7 +359,7 @@ public final class Autopilot {
     if (own.phase() == Phase.EMPTY) {
       binding.logNoCluster(current, isStarting, now);
     } else if (own.phase() == Phase.RETURNING) {
-      notices.heldBack(own.clusterId(), survey.liveClusters());
+      notices.heldBack(own.clusterId());
     } else if (isStarting && own.isFounder() && readiness == Readiness.AWAITS_WHOLE_CLUSTER) {
       notices.noFirstLeader(own.founders());
     } else {

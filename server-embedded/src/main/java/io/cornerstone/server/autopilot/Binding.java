@@ -20,6 +20,7 @@ final class Binding {
   private final LeaderLink link;
   private final Forming forming;
   private final Notices notices;
+  private long rivalVoters; // The most voters of another cluster that were seen since the start.
   private long candidateUntil; // It has voted, and may still learn that it is a founder.
 
   Binding(Affiliation own, Surroundings around, Forming forming, Notices notices, long now) {
@@ -131,13 +132,37 @@ final class Binding {
     }
   }
 
-  /** The last voter of a dead cluster would elect itself, and grant the live cluster's locks. */
+  /**
+   * Starts the member of a returning instance whose leader has not answered. The last voter of a
+   * dead cluster would elect itself, and grant the locks of the cluster that has followed. So once
+   * another cluster was seen, the instances with data of this one must outnumber it.
+   */
   void resumeIfAlone(long now) {
-    if (own.phase() == Phase.RETURNING
-        && (survey.isComplete() || link.silence(now) > timing.leaderless())
-        && (survey.liveClusters().isEmpty() || survey.liveClusters().contains(own.clusterId()))) {
+    if (own.phase() != Phase.RETURNING) {
+      return;
+    }
+    final List<Report> rivals = survey.rivalsOf(own.clusterId());
+    rivalVoters = Math.max(rivalVoters, rivals.stream().map(Report::id).distinct().count());
+    for (Report rival : rivals) {
+      rivalVoters = Math.max(rivalVoters, MemberInfo.voters(rival.members()).size());
+    }
+    final long siblings =
+        around.contacts().of(own.clusterId(), timing.fresh(), now).stream()
+            .filter(one -> one.id() != own.id() && one.state().isMember())
+            .count();
+    if (siblings > 0 && rivals.isEmpty() && survey.allAnswer()) {
+      rivalVoters = 0; // It was a stale address.
+    }
+    final boolean hasLooked =
+        (survey.isComplete() && !survey.seeds().equals(Seeds.NONE))
+            || link.silence(now) > timing.leaderless();
+    if (hasLooked && siblings + 1 > rivalVoters) {
       own.resume();
     }
+  }
+
+  boolean isHeldBack() {
+    return own.phase() == Phase.RETURNING && rivalVoters > 0;
   }
 
   /**

@@ -134,11 +134,12 @@ final class Notices {
     }
   }
 
-  void heldBack(long own, Set<Long> liveClusters) {
+  void heldBack(long own) {
     report(
-        ("the data directory belongs to cluster %x, but the addresses lead to the live cluster %s,"
-                + " so the member does not start: delete the directory if it is an old one, or %s")
-            .formatted(own, hex(liveClusters), NAMES));
+        ("the data directory belongs to cluster %x, but the addresses have led to another one, so"
+                + " the member does not start: remove the directories of the older cluster and"
+                + " restart this instance, or %s")
+            .formatted(own, NAMES));
   }
 
   void otherName(Report other) {

@@ -10,7 +10,7 @@ package io.cornerstone.server.autopilot;
  * joining,
  * standby    → creating    it is a founder, or the leader lists its id
  * creating   → member      the data of its member is on disk; to standby if that has failed
- * returning  → member      its leader answers, or its addresses lead to no other live cluster
+ * returning  → member      its leader answers, or its addresses have led to no larger cluster
  * returning,
  * member     → standby     the leader reports that its id was removed; it takes a new one
  * member     → joining     it is a founder, and the others are gone before the first election

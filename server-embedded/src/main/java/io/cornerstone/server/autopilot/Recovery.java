@@ -30,6 +30,7 @@ final class Recovery {
   private final Effects effects;
   private Stage stage = Stage.IDLE;
   private long since; // Answers to calls from before the request do not count.
+  private long waitFrom;
 
   Recovery(Affiliation own, Surroundings around, Binding binding, Effects effects) {
     this.own = own;
@@ -42,6 +43,7 @@ final class Recovery {
     if (stage == Stage.IDLE) {
       stage = Stage.WAITING;
       since = now;
+      waitFrom = now;
     }
   }
 
@@ -53,10 +55,9 @@ final class Recovery {
     return stage == Stage.DECIDED;
   }
 
-  /** The instance leaves. */
-  void cancel() {
+  void cancel(String reason) {
     if (stage == Stage.WAITING) {
-      end(RecoveryResult.refusal("the instance is leaving"));
+      end(RecoveryResult.refusal(reason));
     }
   }
 
@@ -83,18 +84,61 @@ final class Recovery {
     if (stage != Stage.WAITING) {
       return;
     }
-    final List<Report> survivors = survivors(now);
+    final List<Report> holders = holders(now);
+    final List<Report> survivors = holders.stream().filter(Report::hasWorkingMember).toList();
+    final boolean haveStarted = survivors.stream().allMatch(Recovery::hasStarted);
     final Optional<RecoveryResult> objection =
-        majority(survivors).or(() -> better(survivors, current));
+        better(survivors, current).or(() -> haveStarted ? majority(survivors) : Optional.empty());
     final Optional<Report> bound = around.survey().boundNeighbour();
-    final long wait = Math.max(around.timing().dead(), Math.min(ttl, Timing.RECOVERY_WAIT_MAX));
+    if (mayMissSurvivors()) {
+      waitFrom = now;
+    }
     if (objection.isPresent()) {
       end(objection.get());
     } else if (own.phase() == Phase.EMPTY && bound.isPresent()) {
       end(new RecoveryResult(false, current.url() + " belongs to no cluster", bound.get().url()));
-    } else if (now - since > wait && survivors.stream().allMatch(Recovery::hasStarted)) {
-      act(current, now);
+    } else if (now - waitFrom > pause(ttl) && binding.isHeldBack()) {
+      end(RecoveryResult.refusal("the addresses of " + current.url() + " lead to another cluster"));
+    } else if (now - waitFrom > pause(ttl) && haveStarted) {
+      unusable(holders, current).ifPresentOrElse(this::end, () -> act(current, now));
     }
+  }
+
+  /** Replicas that have all restarted find each other only when the name shows their addresses. */
+  private boolean hasNewName() {
+    return own.state().isMember()
+        && !around.link().hasHadLeader()
+        && !around.survey().seeds().isFixed();
+  }
+
+  private boolean mayMissSurvivors() {
+    return hasNewName() && !around.survey().showsSelf();
+  }
+
+  private long pause(long ttl) {
+    final Timing timing = around.timing();
+    return Math.max(
+        hasNewName() ? timing.nameCached() : timing.dead(),
+        Math.min(ttl, Timing.RECOVERY_WAIT_MAX));
+  }
+
+  /** A recovery makes all others delete their data, also those that cannot recover themselves. */
+  private static Optional<RecoveryResult> unusable(List<Report> holders, Report current) {
+    for (Report other : holders) {
+      if (other.isLegacy()) {
+        return Optional.of(
+            RecoveryResult.refusal(
+                other.url()
+                    + " runs 0.2.0 and may have a newer log: upgrade it with its data, restart it"
+                    + " with force-new-cluster, or stop it"));
+      }
+      if (other.log().isNewerThan(current.log())) {
+        return Optional.of(
+            RecoveryResult.refusal(
+                other.url() + " has a newer log, but its member cannot run: mend it, or stop it"));
+      }
+    }
+    return Optional.empty();
   }
 
   private void act(Report current, long now) {
@@ -143,7 +187,7 @@ final class Recovery {
 
   private static boolean isBetter(Report other, Report own) {
     if (!own.hasWorkingMember()) {
-      return true;
+      return !other.isLegacy();
     }
     final boolean winsTie =
         other.log().equals(own.log()) && other.isRecovering() && other.id() < own.id();
@@ -154,10 +198,10 @@ final class Recovery {
     return report.isLegacy() ? !report.members().isEmpty() : report.log().isKnown();
   }
 
-  /** Includes this instance. A starved one may answer rarely, so old answers count too. */
-  private List<Report> survivors(long now) {
+  /** Returns the instances with data, also this one. A starved one may answer rarely. */
+  private List<Report> holders(long now) {
     return around.contacts().of(own.clusterId(), around.timing().dead(), now).stream()
-        .filter(one -> one.hasWorkingMember() && around.contacts().ranAfter(one.id(), since))
+        .filter(one -> one.state().isMember() && around.contacts().ranAfter(one.id(), since))
         .toList();
   }
 }

@@ -25,7 +25,7 @@ final class Survey {
   private final Map<String, Boolean> hasAnswered = new TreeMap<>(); // The last call, by seed.
   private final Map<String, Sighting> answers = new TreeMap<>(); // By seed.
   private final Map<String, Sighting> callers = new TreeMap<>(); // By their URLs.
-  private final Set<Long> otherNames = new TreeSet<>(); // Ids of clusters with another name.
+  private final Map<Long, Long> otherNames = new TreeMap<>(); // When last seen, by cluster id.
   private @Nullable Seeds seeds;
 
   Survey(Profile self, Timing timing) {
@@ -64,13 +64,14 @@ final class Survey {
   }
 
   /** An instance has another cluster name, which also holds for its siblings without a name. */
-  void sawOtherName(Report other) {
+  void sawOtherName(Report other, long now) {
     if (other.isBound()) {
-      otherNames.add(other.clusterId());
+      otherNames.put(other.clusterId(), now);
     }
   }
 
   void forgetOld(long now) {
+    otherNames.values().removeIf(at -> now - at > timing.leaderless());
     answers.values().removeIf(sighting -> now - sighting.at() > timing.leaderless());
     callers.values().removeIf(sighting -> now - sighting.at() > timing.leaderless());
   }
@@ -83,6 +84,19 @@ final class Survey {
   /** Whether there are seeds, and each has answered its last call. */
   boolean allAnswer() {
     return isComplete() && !hasAnswered.isEmpty() && !hasAnswered.containsValue(false);
+  }
+
+  /** Whether one of the seeds is this instance. */
+  boolean showsSelf() {
+    return answers.values().stream().anyMatch(one -> isOwn(one.report()));
+  }
+
+  /** Returns the instances of other clusters that the addresses lead to, if live or with data. */
+  List<Report> rivalsOf(long clusterId) {
+    return reached().stream()
+        .filter(other -> other.clusterId() != clusterId)
+        .filter(other -> other.hasLeader() || other.state().isMember())
+        .toList();
   }
 
   List<String> silent() {
@@ -118,9 +132,7 @@ final class Survey {
 
   /** A fixed address belongs to one application, so an instance that has one trusts callers. */
   private List<Report> reached() {
-    final boolean isListed =
-        seeds().isFixed() && answers.values().stream().anyMatch(one -> isOwn(one.report()));
-    return others(isListed).stream().filter(Report::isBound).toList();
+    return others(seeds().isFixed() && showsSelf()).stream().filter(Report::isBound).toList();
   }
 
   private List<Report> others(boolean withCallers) {
@@ -130,8 +142,12 @@ final class Survey {
     }
     return all.stream()
         .map(Sighting::report)
-        .filter(report -> !isOwn(report) && !otherNames.contains(report.clusterId()))
+        .filter(report -> !isOwn(report) && !isOfOtherName(report))
         .toList();
+  }
+
+  private boolean isOfOtherName(Report report) {
+    return report.profile().clusterName().isEmpty() && otherNames.containsKey(report.clusterId());
   }
 
   private boolean isOwn(Report report) {

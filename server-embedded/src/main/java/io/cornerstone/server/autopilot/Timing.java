@@ -40,6 +40,11 @@ public record Timing(long election) {
     return 12 * dead();
   }
 
+  /** Longer than the 30 s for which DNS and the JVM usually keep the addresses of a name. */
+  long nameCached() {
+    return 4 * dead();
+  }
+
   /** Longer than an election takes: an instance without a leader for this long is not ready. */
   long leaderless() {
     return 5 * election;

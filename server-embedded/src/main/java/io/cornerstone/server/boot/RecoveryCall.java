@@ -20,6 +20,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ClientCalls;
+import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -63,14 +64,15 @@ public final class RecoveryCall {
     final ServerCalls.UnaryMethod<StringValue, ListValue> method =
         (name, answers) -> {
           if (ownName.isEmpty() || name.getValue().isEmpty() || ownName.equals(name.getValue())) {
+            final CompletableFuture<RecoveryResult> request = handler.get();
+            ((ServerCallStreamObserver<ListValue>) answers)
+                .setOnCancelHandler(() -> request.cancel(false));
             var unused =
-                handler
-                    .get()
-                    .thenAccept(
-                        result -> {
-                          answers.onNext(encode(result));
-                          answers.onCompleted();
-                        });
+                request.thenAccept(
+                    result -> {
+                      answers.onNext(encode(result));
+                      answers.onCompleted();
+                    });
           } else {
             answers.onError(
                 Status.FAILED_PRECONDITION
@@ -172,8 +174,7 @@ public final class RecoveryCall {
     return switch (failure.getStatus().getCode()) {
       case UNIMPLEMENTED -> "it is not the peer port of an instance of 0.3.0 or later";
       case DEADLINE_EXCEEDED ->
-          throw new ServerStartException(
-              "the recovery has not ended yet, and goes on: see the logs of the instances");
+          throw new ServerStartException("the instance has not decided in time: see its log");
       default -> ReportCalls.reason(failure);
     };
   }

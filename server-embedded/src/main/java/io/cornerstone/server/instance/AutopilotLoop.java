@@ -93,8 +93,8 @@ public final class AutopilotLoop {
             Duration.ofNanos(timing.answer()));
     this.watch = new MemberWatch(keeper);
     this.origins = new OriginSearch(settings.snapshots(), clock, lookups);
-    final boolean isNewlyForced = files.noteForced(settings.isForced());
     final InstanceState state = state(seams.random());
+    final boolean isNewlyForced = files.noteForced(settings.isForced());
     this.autopilot = new Autopilot(self, state, timing, seams.random(), new Shell(), now());
     if (!state.isMember()) {
       keeper.discard();
@@ -169,7 +169,7 @@ public final class AutopilotLoop {
     return CompletableFuture.supplyAsync(() -> autopilot.called(caller, now()), thread);
   }
 
-  /** Recovers from a lost majority, if this instance is the one to do it. */
+  /** Recovers from a lost majority, if this instance is the one to do it. May be cancelled. */
   public CompletableFuture<RecoveryResult> recover() {
     final CompletableFuture<RecoveryResult> result = new CompletableFuture<>();
     thread.execute(
@@ -177,7 +177,14 @@ public final class AutopilotLoop {
           recoveries.add(result);
           autopilot.recover(now());
         });
+    var unused = result.whenComplete((done, cancelled) -> thread.execute(() -> withdraw(result)));
     return result;
+  }
+
+  private void withdraw(CompletableFuture<RecoveryResult> request) {
+    if (recoveries.remove(request) && recoveries.isEmpty()) {
+      autopilot.withdrawRecovery();
+    }
   }
 
   /** Passes on leadership and vote, if possible. Completes when the instance may stop. */

@@ -84,6 +84,7 @@ public final class Housekeeping {
     final String from = folder.name(clusterId, clock.wallMillis() - interval.toMillis());
     final String until = folder.name(clusterId, clock.wallMillis() + interval.toMillis());
     return folder.filesOf(clusterId, "").stream()
+        .filter(folder.predecessors()::contains) // A new cluster name needs a file at once.
         .noneMatch(name -> name.compareTo(from) > 0 && name.compareTo(until) < 0);
   }
 

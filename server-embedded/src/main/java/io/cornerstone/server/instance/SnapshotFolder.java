@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -57,21 +58,16 @@ public record SnapshotFolder(Disk disk, Path path, String clusterName, boolean i
   }
 
   /**
-   * Returns the files of this application's earlier clusters, newest first: those with its name, or
-   * else those without one, from before the name was added.
+   * Returns the files with this cluster name, newest first. Others may be another application's.
    */
   List<String> predecessors() throws IOException {
-    final List<String> named = new ArrayList<>();
-    final List<String> unnamed = new ArrayList<>();
+    final List<String> found = new ArrayList<>();
     for (String name : disk.list(path)) {
       final Matcher parts = NAME.matcher(name);
-      if (parts.matches() && parts.group(2) == null) {
-        unnamed.add(name);
-      } else if (parts.matches() && clusterName.equals(parts.group(2))) {
-        named.add(name);
+      if (parts.matches() && clusterName.equals(Objects.toString(parts.group(2), ""))) {
+        found.add(name);
       }
     }
-    final List<String> found = named.isEmpty() ? unnamed : named;
     Collections.reverse(found);
     return found;
   }

@@ -191,4 +191,50 @@ class BindingTest extends Instances {
     pass(20);
     assertThat(clusters()).hasSize(1).doesNotContain(0L, 7L);
   }
+
+  @Test
+  void anOldDirectoryStaysHeldBackWhileTheLiveClusterHasNoLeader() {
+    final Instance live = leader("a", 8);
+    final Instance old = member("c", 7, 7);
+    pass(20);
+    assertThat(old.actions).doesNotContain("run");
+    live.runs(members(), LogEnd.UNKNOWN, 0);
+    pass(7);
+    assertThat(old.actions).doesNotContain("run");
+  }
+
+  @Test
+  void anOldDirectoryStaysHeldBackAfterOneFailedLookup() {
+    seeds = new Seeds(URLS, false);
+    leader("a", 8);
+    final Instance old = member("c", 7, 7);
+    pass(20);
+    assertThat(old.actions).doesNotContain("run");
+    old.autopilot.resolved(Seeds.NONE, now);
+    assertThat(old.actions).doesNotContain("run");
+  }
+
+  @Test
+  void theNewerClusterIsNotHeldBackByAnOldSoleVoter() {
+    leader("c", 7);
+    pass(2);
+    final Instance a = member("a", 8, 1);
+    member("b", 8, 2);
+    pass(30);
+    assertThat(a.actions).contains("run");
+  }
+
+  @Test
+  void oneWrongNameDoesNotHideTheOwnCluster() {
+    clusterName = "shop";
+    leader("a", 7);
+    clusterName = "shpo";
+    standby("b", 7);
+    clusterName = "shop";
+    final Instance fresh = empty("c");
+    pass(3);
+    reachable.remove("b");
+    pass(100);
+    assertThat(fresh.clusterId()).isEqualTo(7);
+  }
 }

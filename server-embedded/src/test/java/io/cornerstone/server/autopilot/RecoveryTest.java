@@ -33,6 +33,15 @@ class RecoveryTest extends Instances {
   }
 
   @Test
+  void aWithdrawnRequestHasNoEffect() {
+    final Instance left = survivor("a", 1, members(), LOG);
+    recover(5, left);
+    left.autopilot.withdrawRecovery();
+    pass(30);
+    assertThat(left.actions).doesNotContain("recover");
+  }
+
+  @Test
   void aLeaderThatAnswersEndsTheRequest() {
     survivor("b", 2, members(), LOG)
         .leads(new LeaderView(1, 1, members(), members(), Set.of(), Map.of()));
@@ -142,5 +151,48 @@ class RecoveryTest extends Instances {
         .contains("[b (2), c (3)] are missing", "cornerstone recover --join a");
     assertThat(left.autopilot.obstacle(true, now)).isEqualTo("the cluster has no leader");
     assertThat(left.autopilot.obstacle(false, now)).as("if it stays ready").isEmpty();
+  }
+
+  @Test
+  void forcedReplicasWhoseNameDoesNotResolveDoNotAllRecover() {
+    seeds = Seeds.NONE;
+    final List<Instance> all = List.of(member("x", 7, 1), member("y", 7, 2), member("z", 7, 3));
+    all.forEach(one -> one.runs(members(), LOG, 0).autopilot.recover(now));
+    pass(100);
+    assertThat(all.stream().filter(one -> one.actions.contains("recover")).count()).isZero();
+  }
+
+  @Test
+  void aBlankLearnerDoesNotRecoverBesideALegacyVoter() {
+    member("a", 7, 1).runs(members(), new LogEnd(2, 5000), 0).isLegacy = true;
+    final Instance learner = member("b", 7, 4).runs(members(), new LogEnd(0, 0), 0);
+    learner.autopilot.recover(now);
+    pass(12);
+    assertThat(learner.actions).doesNotContain("recover");
+  }
+
+  @Test
+  void aReplacedVoterDoesNotCountAMajority() {
+    final Instance replaced = member("a", 7, 1).runs(members(), LOG, 0);
+    member("b", 7, 2)
+        .runs(List.of(voter(2, "b"), voter(3, "c"), voter(4, "d")), new LogEnd(2, 50), 0);
+    replaced.autopilot.recover(now);
+    pass(12);
+    assertThat(replaced.recoveries).map(RecoveryResult::nextUrl).containsExactly("b");
+  }
+
+  @Test
+  void aBrokenSurvivorWithANewerLogPreventsARecovery() {
+    final Instance stale = member("a", 7, 1).runs(members(), LOG, 0);
+    for (int i = 1; i < 3; i++) {
+      member(URLS.get(i), 7, i + 1)
+          .autopilot
+          .memberIs(
+              new MemberStatus(Report.Condition.BROKEN, false, List.of(), new LogEnd(2, 5000), 0),
+              now);
+    }
+    stale.autopilot.recover(now);
+    pass(12);
+    assertThat(stale.actions).doesNotContain("recover");
   }
 }

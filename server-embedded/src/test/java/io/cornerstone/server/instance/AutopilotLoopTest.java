@@ -167,7 +167,7 @@ class AutopilotLoopTest {
 
     @Override
     public Seeds resolve() {
-      return Seeds.NONE;
+      return new Seeds(List.of(), true);
     }
 
     @Override

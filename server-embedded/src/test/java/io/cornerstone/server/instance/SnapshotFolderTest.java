@@ -43,7 +43,7 @@ class SnapshotFolderTest {
   void noClusterStartsFromTheFileOfAnotherName() throws IOException {
     assertThat(folder("shop").predecessors()).containsExactly(SHOP);
     assertThat(folder("").predecessors()).containsExactly(UNNAMED, RELEASED);
-    assertThat(folder("new").predecessors()).containsExactly(UNNAMED, RELEASED);
+    assertThat(folder("new").predecessors()).isEmpty();
   }
 
   @Test

@@ -44,8 +44,8 @@ final class AutopilotMutations {
           Mutation.ofOrchestrated(
               "an old directory starts its member",
               "autopilot/Binding.java",
-              "(survey.liveClusters().isEmpty() ||",
-              "(true ||"),
+              "siblings + 1 > rivalVoters",
+              "true"),
           Mutation.ofOrchestrated(
               "a forced start acts beside a leader",
               "autopilot/Recovery.java",
