@@ -1,0 +1,10 @@
+# The program. From the root of the repository, after "mvn -Dquick -DskipTests package":
+#   docker build -f deploy/Dockerfile -t cornerstone .
+FROM eclipse-temurin:21-jre
+COPY bin/cornerstone cli/target/cornerstone-server.jar /opt/cornerstone/
+RUN ln -s /opt/cornerstone/cornerstone /usr/local/bin/cornerstone \
+    && install -d -o 10001 -g 10001 /var/lib/cornerstone
+USER 10001:10001
+WORKDIR /var/lib/cornerstone
+EXPOSE 2379 2380 2381
+ENTRYPOINT ["/opt/cornerstone/cornerstone"]

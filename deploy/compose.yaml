@@ -1,0 +1,57 @@
+# Three servers that form a cluster. Build the jar first, as the Dockerfile says. Then, in this folder:
+#   openssl rand -hex 16 > join-secret
+#   docker compose up --build --wait
+#   docker compose exec one cornerstone ctl --secret-file /run/secrets/join-secret member list
+name: cornerstone
+
+x-build: &build
+  context: ..
+  dockerfile: deploy/Dockerfile
+
+x-environment: &environment
+  ETCD_JOIN: one:2380,two:2380,three:2380
+  ETCD_CLUSTER_NAME: compose
+  ETCD_JOIN_SECRET_FILE: /run/secrets/join-secret
+  ETCD_DATA_DIR: /var/lib/cornerstone
+  ETCD_LISTEN_CLIENT_URLS: https://0.0.0.0:2379
+
+x-healthcheck: &healthcheck
+  test: [CMD, /opt/cornerstone/cornerstone, ctl, --endpoints, "127.0.0.1:2379", --secret-file, /run/secrets/join-secret, endpoint, health]
+  interval: 15s
+  timeout: 15s
+  start_period: 1m
+
+services:
+  one:
+    build: *build
+    environment: *environment
+    healthcheck: *healthcheck
+    secrets: [join-secret]
+    volumes: ["one:/var/lib/cornerstone"]
+    restart: unless-stopped
+    stop_grace_period: 40s
+  two:
+    build: *build
+    environment: *environment
+    healthcheck: *healthcheck
+    secrets: [join-secret]
+    volumes: ["two:/var/lib/cornerstone"]
+    restart: unless-stopped
+    stop_grace_period: 40s
+  three:
+    build: *build
+    environment: *environment
+    healthcheck: *healthcheck
+    secrets: [join-secret]
+    volumes: ["three:/var/lib/cornerstone"]
+    restart: unless-stopped
+    stop_grace_period: 40s
+
+volumes:
+  one:
+  two:
+  three:
+
+secrets:
+  join-secret:
+    file: ./join-secret

@@ -1,0 +1,114 @@
+# Three servers with kept disks. Push the image of ../Dockerfile to your registry, and set it below. Then:
+#   kubectl create secret generic cornerstone --from-literal=join-secret="$(openssl rand -hex 16)"
+#   kubectl apply -f server.yaml
+# Clients connect to https://cornerstone:2379 with that secret. After the loss of two volumes:
+#   kubectl exec SURVIVOR -- cornerstone recover
+
+# The instances find each other here, also before they are ready.
+apiVersion: v1
+kind: Service
+metadata:
+  name: cornerstone-peers
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector:
+    app: cornerstone
+  ports:
+    - {name: peer, port: 2380}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: cornerstone
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app: cornerstone
+---
+# With more replicas than voters, the others do not serve clients: change both numbers together.
+apiVersion: v1
+kind: Service
+metadata:
+  name: cornerstone
+spec:
+  selector:
+    app: cornerstone
+  ports:
+    - {name: client, port: 2379}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: cornerstone
+spec:
+  replicas: 3
+  serviceName: cornerstone-peers
+  podManagementPolicy: Parallel # No pod is ready before the cluster has formed.
+  selector:
+    matchLabels:
+      app: cornerstone
+  template:
+    metadata:
+      labels:
+        app: cornerstone
+    spec:
+      terminationGracePeriodSeconds: 40
+      enableServiceLinks: false
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app: cornerstone
+      securityContext:
+        runAsNonRoot: true
+        fsGroup: 10001
+      containers:
+        - name: cornerstone
+          image: cornerstone:0.3.0
+          env:
+            - name: POD_IP
+              valueFrom: {fieldRef: {fieldPath: status.podIP}}
+            - name: NAMESPACE
+              valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
+            - name: ETCD_JOIN
+              value: cornerstone-peers:2380
+            - name: ETCD_CLUSTER_NAME
+              value: cornerstone.$(NAMESPACE)
+            - name: ETCD_BOOTSTRAP_EXPECT
+              value: "3"
+            - name: ETCD_JOIN_SECRET
+              valueFrom: {secretKeyRef: {name: cornerstone, key: join-secret}}
+            - name: ETCD_DATA_DIR
+              value: /var/lib/cornerstone
+            - name: ETCD_LISTEN_PEER_URLS
+              value: https://$(POD_IP):2380
+            - name: ETCD_LISTEN_CLIENT_URLS
+              value: https://0.0.0.0:2379
+            - name: ETCD_LISTEN_METRICS_URLS
+              value: http://0.0.0.0:2381
+          readinessProbe:
+            httpGet: {path: /readyz, port: 2381}
+            periodSeconds: 2
+            timeoutSeconds: 2
+          # A member that starts without a leader answers only after 30 s.
+          livenessProbe:
+            httpGet: {path: /livez, port: 2381}
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 9
+          resources:
+            requests: {cpu: 250m, memory: 1Gi}
+            limits: {memory: 1Gi}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/cornerstone}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: {storage: 8Gi}

@@ -1,0 +1,44 @@
+package io.cornerstone.examples;
+
+import io.cornerstone.client.Client;
+import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.server.ClusterInstance;
+import io.cornerstone.server.JoinConfig;
+import io.cornerstone.server.ListenerConfig;
+import io.cornerstone.server.ServerConfig;
+import java.net.URI;
+import java.util.List;
+import java.util.Objects;
+
+/** The application of {@code deploy/kubernetes/application.yaml}: one of its replicas leads. */
+public final class DeployedApp {
+  private DeployedApp() {}
+
+  public static void main(String[] arguments) throws InterruptedException {
+    JoinConfig join =
+        JoinConfig.of(variable("PEERS"))
+            .withClusterName(variable("CLUSTER_NAME"))
+            .withSecret(variable("JOIN_SECRET"));
+    ServerConfig server =
+        ServerConfig.DEFAULT.withListeners(
+            ListenerConfig.DEFAULT
+                .withPeerUrls(List.of(URI.create(variable("PEER_URL"))))
+                .withMetricsUrls(List.of(URI.create(variable("PROBE_URL")))));
+    try (ClusterInstance instance = ClusterInstance.start(join, server).closeOnShutdown();
+        Client client = instance.newClient();
+        Coordinator coordinator = Coordinator.of(client).closeOnShutdown()) {
+      instance.ready().join();
+      coordinator.lead(
+          "leaders/scheduler",
+          hold -> {
+            System.out.println("leading with token " + hold.fencingToken());
+            hold.lost().get();
+          });
+      coordinator.awaitClose();
+    }
+  }
+
+  private static String variable(String name) {
+    return Objects.requireNonNull(System.getenv(name), "the variable " + name + " is not set");
+  }
+}

@@ -1,0 +1,275 @@
+package io.cornerstone.it.instance;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.it.instance.Pods.Pod;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+
+/**
+ * Runs the commands, variables and probes of {@code deploy/} and of the manual as processes. Only
+ * two things are replaced: a container's own addresses by a loopback address, and its paths by
+ * folders of the test.
+ */
+class DeployFilesIT {
+  private static final Path DEPLOY = Pods.ROOT.resolve("deploy");
+
+  @TempDir private Path directory;
+  private Pods pods;
+
+  @BeforeEach
+  void buildImage() throws IOException {
+    pods = new Pods(directory);
+    List<String> words = List.of(instruction("COPY").split(" "));
+    Path target = Files.createDirectories(Path.of(inPod(words.get(words.size() - 1), 0)));
+    for (String source : words.subList(0, words.size() - 1)) {
+      Path file = Pods.ROOT.resolve(source);
+      Files.copy(file, target.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
+    }
+  }
+
+  @AfterEach
+  void stop() {
+    pods.close();
+  }
+
+  @Test
+  void theCommandsOfTheManualWork() throws IOException {
+    String page = Files.readString(Pods.ROOT.resolve("docs/self-forming-cluster.md"));
+    List<List<String>> commands =
+        Pattern.compile("(?m)^ETCD_JOIN_SECRET=… cornerstone (.*)")
+            .matcher(page.replace("\\\n", ""))
+            .results()
+            .map(line -> List.of(line.group(1).split(" +")))
+            .toList();
+    List<Pod> all = new ArrayList<>();
+    for (int host = 1; host <= 3; host++) {
+      List<String> command = program(commands.get(0), host);
+      command.add("--listen-peer-urls=https://" + pods.address(host) + ":2380"); // Its own address.
+      all.add(pods.start(host, "peers.example.internal", command, Application.VARIABLES));
+    }
+    all.forEach(pod -> pods.await("readiness", () -> pod.status(2381, "/readyz") == 200));
+
+    Pod recover = pods.run(program(commands.get(1), 0), Application.VARIABLES);
+
+    assertThat(recover.output()).contains("nothing to recover");
+    assertThat(recover.exitCode()).isZero();
+  }
+
+  @Test
+  @Tag("long")
+  void theComposeFileGivesHealthyServices() throws IOException {
+    Object compose = documents("compose.yaml").get(0);
+    Path secret = Path.of(inPod("/run/secrets/join-secret", 0));
+    Files.createDirectories(secret.getParent());
+    Files.writeString(secret, Pods.SECRET + "\n");
+    Map<Pod, List<String>> checks = new LinkedHashMap<>();
+    for (Map.Entry<?, ?> service : ((Map<?, ?>) at(compose, "services")).entrySet()) {
+      int host = checks.size() + 1;
+      Map<String, String> variables = new LinkedHashMap<>();
+      ((Map<?, ?>) at(service.getValue(), "environment"))
+          .forEach((name, value) -> variables.put(name.toString(), inPod(value, host)));
+      List<?> test = (List<?>) at(service.getValue(), "healthcheck", "test");
+      checks.put(
+          pods.start(host, service.getKey().toString(), program(List.of(), host), variables),
+          test.stream().skip(1).map(word -> inPod(word, host)).toList());
+    }
+
+    for (Map.Entry<Pod, List<String>> check : checks.entrySet()) {
+      pods.await("the start", () -> check.getKey().output().contains("instance is ready"));
+      Pod health = pods.run(check.getValue(), Map.of());
+      assertThat(health.exitCode()).as(health.output()).isZero();
+    }
+    pods.stop(List.copyOf(checks.keySet()));
+  }
+
+  @Test
+  @Tag("long")
+  void theStatefulSetFormsAndRestartsAPod() throws IOException {
+    Workload set = new Workload("kubernetes/server.yaml", program(List.of(), 0));
+    List<Pod> all = set.deploy();
+
+    set.stop(all.get(2));
+    set.awaitProbes(set.start(3));
+
+    Pod recover = pods.run(program(List.of("recover"), 3), set.variables(3));
+    assertThat(recover.output()).contains("nothing to recover");
+  }
+
+  @Test
+  @Tag("long")
+  void theDeploymentRollsAndLeavesNothingBehind() throws IOException {
+    Workload deployment = new Workload("kubernetes/application.yaml", application());
+    List<Pod> old = deployment.deploy();
+    pods.await("a leader", () -> old.stream().anyMatch(DeployFilesIT::leads));
+    List<Pod> fresh = new ArrayList<>();
+
+    for (Pod pod : old) {
+      fresh.add(deployment.start(pod.host() + 10));
+      deployment.awaitProbes(fresh.get(fresh.size() - 1));
+      deployment.stop(pod);
+    }
+
+    pods.await("a new leader", () -> fresh.stream().anyMatch(DeployFilesIT::leads));
+    pods.stop(fresh);
+    assertThat(pods.temporary()).isEmptyDirectory();
+  }
+
+  private static boolean leads(Pod pod) {
+    return pod.output().contains("leading with token");
+  }
+
+  private List<String> application() {
+    String classPath = System.getProperty("java.class.path");
+    Path source =
+        Pods.ROOT.resolve("examples/src/main/java/io/cornerstone/examples/DeployedApp.java");
+    String classes = directory.resolve("classes").toString();
+    assertThat(
+            ToolProvider.getSystemJavaCompiler()
+                .run(
+                    null,
+                    null,
+                    null,
+                    "-proc:none",
+                    "-cp",
+                    classPath,
+                    "-d",
+                    classes,
+                    source.toString()))
+        .isZero();
+    return List.of(
+        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        "-cp",
+        classes + File.pathSeparator + classPath,
+        "io.cornerstone.examples.DeployedApp");
+  }
+
+  /** The pods of the last document in a manifest, behind the service of its first. */
+  private final class Workload {
+    private final Object service;
+    private final Object spec;
+    private final Object container;
+    private final List<String> command;
+
+    Workload(String file, List<String> command) throws IOException {
+      List<Object> documents = documents(file);
+      this.service = documents.get(0);
+      this.spec = at(documents.get(documents.size() - 1), "spec");
+      this.container = ((List<?>) at(spec, "template", "spec", "containers")).get(0);
+      this.command = command;
+      assertThat(at(service, "spec", "publishNotReadyAddresses")).isEqualTo(true);
+      assertThat(at(service, "spec", "selector"))
+          .isEqualTo(at(spec, "template", "metadata", "labels"));
+    }
+
+    List<Pod> deploy() throws IOException {
+      List<Pod> all = new ArrayList<>();
+      for (int host = 1; host <= (Integer) at(spec, "replicas"); host++) {
+        all.add(start(host));
+      }
+      all.forEach(this::awaitProbes);
+      return all;
+    }
+
+    Pod start(int host) throws IOException {
+      return pods.start(host, at(service, "metadata", "name").toString(), command, variables(host));
+    }
+
+    Map<String, String> variables(int host) {
+      Map<String, String> variables = new LinkedHashMap<>();
+      for (Object variable : (List<?>) at(container, "env")) {
+        String value = value((Map<?, ?>) variable, host);
+        for (Map.Entry<String, String> earlier : variables.entrySet()) {
+          value = value.replace("$(" + earlier.getKey() + ")", earlier.getValue());
+        }
+        variables.put(at(variable, "name").toString(), value);
+      }
+      return variables;
+    }
+
+    private String value(Map<?, ?> variable, int host) {
+      if (variable.containsKey("value")) {
+        return inPod(at(variable, "value"), host);
+      }
+      if (((Map<?, ?>) at(variable, "valueFrom")).containsKey("secretKeyRef")) {
+        return Pods.SECRET;
+      }
+      return requireNonNull(
+          Map.of("status.podIP", pods.address(host), "metadata.namespace", "default")
+              .get(at(variable, "valueFrom", "fieldRef", "fieldPath").toString()));
+    }
+
+    void awaitProbes(Pod pod) {
+      for (String probe : List.of("livenessProbe", "readinessProbe")) {
+        Object get = at(container, probe, "httpGet");
+        pods.await(
+            probe, () -> pod.status((Integer) at(get, "port"), at(get, "path").toString()) == 200);
+      }
+    }
+
+    void stop(Pod pod) throws IOException {
+      long start = System.nanoTime();
+      pods.stop(List.of(pod));
+      assertThat((System.nanoTime() - start) / 1_000_000_000)
+          .isLessThan((Integer) at(spec, "template", "spec", "terminationGracePeriodSeconds"));
+    }
+  }
+
+  /** Returns the entry point of the image with these arguments. */
+  private List<String> program(List<String> arguments, int host) throws IOException {
+    List<String> command = new ArrayList<>();
+    command.add(inPod(instruction("ENTRYPOINT").replaceAll("[\\[\\]\"]", ""), host));
+    arguments.forEach(word -> command.add(inPod(word, host)));
+    return command;
+  }
+
+  private String inPod(Object value, int host) {
+    String text = value.toString();
+    if (text.startsWith("/")) {
+      return directory.resolve(text.startsWith("/var/") ? "pod" + host : "image") + text;
+    }
+    return text.replaceAll("0\\.0\\.0\\.0|127\\.0\\.0\\.1", pods.address(host));
+  }
+
+  private static String instruction(String name) throws IOException {
+    Matcher line =
+        Pattern.compile("(?m)^" + name + " (.*)")
+            .matcher(Files.readString(DEPLOY.resolve("Dockerfile")));
+    assertThat(line.find()).as(name).isTrue();
+    return line.group(1);
+  }
+
+  private static List<Object> documents(String file) throws IOException {
+    List<Object> all = new ArrayList<>();
+    new Load(LoadSettings.builder().build())
+        .loadAllFromString(Files.readString(DEPLOY.resolve(file)))
+        .forEach(all::add);
+    return all;
+  }
+
+  private static Object at(Object node, String... path) {
+    Object found = node;
+    for (String key : path) {
+      found = requireNonNull(((Map<?, ?>) found).get(key), key);
+    }
+    return found;
+  }
+}

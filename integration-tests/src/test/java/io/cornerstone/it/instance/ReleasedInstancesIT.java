@@ -1,0 +1,88 @@
+package io.cornerstone.it.instance;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.cornerstone.it.instance.Pods.Pod;
+import io.cornerstone.testkit.cluster.ServerBinary;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Instances of a release beside today's, under checked lock traffic. {@code -Dcornerstone.released}
+ * names its built checkout.
+ */
+class ReleasedInstancesIT {
+  private static final String TREE = System.getProperty("cornerstone.released", "");
+
+  @TempDir private Path directory;
+  private Pods pods;
+  private Application shop;
+  private ServerBinary released;
+
+  @BeforeEach
+  void create() throws IOException {
+    pods = new Pods(directory);
+    shop = new Application(pods, "shop", directory);
+    assumeTrue(!TREE.isEmpty(), "-Dcornerstone.released is not set");
+    released = ServerBinary.ofCheckout(Path.of(TREE).toAbsolutePath());
+    assumeTrue(
+        pods.run(released.with(List.of("--help")), Map.of()).output().contains("--join"),
+        "this release has no self-forming cluster");
+  }
+
+  @AfterEach
+  void stop() {
+    try (Pods unused = pods) {
+      shop.close();
+    }
+  }
+
+  @Test
+  void aRollingDeploymentUpgradesAndAddsAName() throws IOException {
+    for (int host = 1; host <= 3; host++) {
+      shop.start(released, host, "disk" + host);
+    }
+    shop.mark();
+    List<Pod> old = shop.running();
+
+    shop.awaitReady(shop.startEmpty(List.of(4), "--cluster-name=shop"));
+    shop.stop(old.subList(0, 1));
+    shop.stop(old.subList(1, 2));
+    shop.awaitReady(List.of(shop.start(Application.current(), 2, "disk2", "--cluster-name=shop")));
+    shop.stop(old.subList(2, 3));
+
+    shop.checkMark(shop.startEmpty(List.of(5), "--cluster-name=shop"));
+  }
+
+  @Test
+  void aClusterWithARaisedRevisionGoesBack() throws IOException {
+    for (int host = 1; host <= 3; host++) {
+      shop.start(Application.current(), host, "disk" + host, "--cluster-name=shop");
+    }
+    shop.mark();
+    List<Pod> today = shop.running();
+
+    shop.stop(today.subList(0, 1));
+    shop.awaitReady(List.of(shop.start(released, 1, "disk1")));
+    for (int i = 1; i < 3; i++) {
+      shop.stop(today.subList(i, i + 1));
+      shop.awaitReady(List.of(shop.start(released, 3 + i, "empty" + i)));
+    }
+
+    shop.checkMark(shop.running());
+  }
+
+  @Test
+  void instancesOfBothFormOneCluster() throws IOException {
+    shop.start(released, 1, "disk1");
+    List<Pod> today = shop.startEmpty(List.of(2, 3));
+    shop.mark();
+    shop.checkMark(today);
+  }
+}
