@@ -9,9 +9,12 @@ import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.election.Election;
+import io.cornerstone.recipes.election.Leader;
 import io.cornerstone.recipes.internal.Deadline;
 import io.cornerstone.recipes.internal.KeeperControl;
 import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Note;
+import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.internal.contention.HeldWork;
 import io.cornerstone.recipes.internal.coordinator.Acquisition;
@@ -38,7 +41,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * <pre>{@code
  * try (Coordinator coordinator = Coordinator.connect("http://127.0.0.1:2379")) {
- *   coordinator.lock("report").run(Duration.ofSeconds(5), hold -> writeReport(hold.fencingToken()));
+ *   coordinator.lock("locks/report").run(Duration.ofSeconds(5), hold -> writeReport());
  * }
  * }</pre>
  *
@@ -187,10 +190,19 @@ public final class Coordinator implements AutoCloseable {
    * that has died stays the leader until its session expires.
    *
    * @return the {@linkplain CoordinatorOptions#withInstanceName name of the instance}; empty if
-   *     there is no candidate
+   *     there is no candidate, or another kind of recipe holds the name
    */
   public Optional<String> leader(String name) throws InterruptedException {
-    return context.get(new Election(client(), name).leader()).map(leader -> leader.value().utf8());
+    Optional<Leader> oldest = context.get(new Election(client(), name).leader());
+    if (oldest.isEmpty()) {
+      return Optional.empty();
+    }
+    // The oldest key may be that of a service or a lock with the same name.
+    Optional<Note> note =
+        context.get(client().kv().get(Note.keyFor(oldest.get().key()))).first().flatMap(Note::of);
+    return note.isPresent() && note.get().kind() != RecipeKind.ELECTION
+        ? Optional.empty()
+        : Optional.of(oldest.get().value().utf8());
   }
 
   private LeaderLoop.Task asTask(CoordinatedHold.Work<Exception> work) {

@@ -11,7 +11,7 @@ abstract class ReadmePage extends Surroundings {
   void example() throws Exception {
     try (Coordinator coordinator = Coordinator.connect("http://127.0.0.1:2379").closeOnShutdown()) {
       coordinator
-          .lock("report")
+          .lock("locks/report")
           .run(Duration.ofSeconds(5), hold -> writeReport(hold.fencingToken()));
       coordinator.runEvery(
           "cleanup", Duration.ofMinutes(10), hold -> cleanUp()); // Once among all instances.

@@ -1,7 +1,5 @@
 package io.cornerstone.manual;
 
-import io.cornerstone.client.Client;
-import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.server.ClusterInstance;
 import io.cornerstone.server.JoinConfig;
 import io.cornerstone.server.ServerConfig;
@@ -20,21 +18,5 @@ abstract class SelfFormingClusterPage extends Surroundings {
     ServerConfig server =
         ServerConfig.DEFAULT.withStorage(StorageConfig.DEFAULT.withDataDir(Path.of("data")));
     ClusterInstance instance = ClusterInstance.start(join, server).closeOnShutdown();
-  }
-
-  /** The form in the README. */
-  public static void main(String[] addresses) throws InterruptedException {
-    try (ClusterInstance instance = ClusterInstance.start(JoinConfig.of(addresses));
-        Client client = instance.newClient();
-        Coordinator coordinator = Coordinator.of(client)) {
-      instance.ready().join();
-      coordinator.lead(
-          "leaders/scheduler",
-          hold -> {
-            System.out.println("leading");
-            hold.lost().get();
-          });
-      coordinator.awaitClose();
-    }
   }
 }

@@ -104,6 +104,14 @@ class SharedNamesIT {
   }
 
   @Test
+  void aServiceOrALockWithTheNameOfAnElectionIsNoLeader() throws Exception {
+    anna.service("orders", Codec.UTF8).register("a:1");
+
+    assertThat(bert.leader("orders")).isEmpty();
+    anna.lock("report").run(WAIT, hold -> assertThat(bert.leader("report")).isEmpty());
+  }
+
+  @Test
   void aTimeoutNamesTheOtherKind() throws Exception {
     CountDownLatch ran = new CountDownLatch(1);
     anna.runEvery("nightly", Duration.ofHours(1), hold -> ran.countDown());
