@@ -149,6 +149,7 @@ public final class TlsFiles {
    * @throws IllegalArgumentException if the JVM supports none of them
    */
   public TlsFiles withProtocols(List<String> protocols) {
+    requireNonNull(protocols, "protocols");
     return new TlsFiles(this, new Handshake(TlsNames.protocols(protocols), handshake.ciphers()));
   }
 
@@ -159,6 +160,7 @@ public final class TlsFiles {
    * @throws IllegalArgumentException if the JVM supports none of them
    */
   public TlsFiles withCiphers(List<String> ciphers) {
+    requireNonNull(ciphers, "ciphers");
     return new TlsFiles(this, new Handshake(handshake.protocols(), TlsNames.ciphers(ciphers)));
   }
 
