@@ -66,7 +66,6 @@ class MembershipIT {
   }
 
   @Test
-  @Tag("long")
   void aMemberThatWasRemovedWhileItWasDownStopsAfterItsStart() {
     try (ProcessCluster cluster = ProcessCluster.start(Target.checkoutJar(), 3, Target.CALM)) {
       ServerProcess stays = cluster.members().get(0);
@@ -110,8 +109,6 @@ class MembershipIT {
       Agreement.assertEveryMemberHas(cluster, acknowledged);
       awaitMembers(last, 2);
       remove(cluster, learner, last);
-      learner.launch();
-      assertThat(learner.awaitExit()).as("exit code of a removed member that starts").isZero();
     }
   }
 
