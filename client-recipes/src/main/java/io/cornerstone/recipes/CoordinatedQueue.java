@@ -85,8 +85,8 @@ public final class CoordinatedQueue<T> {
    *
    * @throws TimeoutException if the queue stays full or the cluster unreachable; the item was not
    *     added
-   * @throws IndeterminateException if the item was sent and there is no answer; it may still be
-   *     added
+   * @throws io.cornerstone.client.IndeterminateException if the item was sent and there is no
+   *     answer; it may still be added
    */
   @CanIgnoreReturnValue
   public String put(T payload, ItemOptions options, Duration timeout)
