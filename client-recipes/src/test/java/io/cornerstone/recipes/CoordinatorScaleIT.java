@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * 25 or later if the build runs on one, or one is installed beside the JDK of the build.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
 class CoordinatorScaleIT {
   private static final Path OWN_JDK = Path.of(System.getProperty("java.home"));
   private static final Pattern NEW_RELEASE = Pattern.compile("JAVA_VERSION=\"(2[5-9]|[3-9]\\d)");

@@ -21,6 +21,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The five programs of the coordinator, in one child process, through four kinds of trouble. */
 @WithCluster(isolation = Isolation.CLUSTER)
 @Timeout(300)
+@Tag("long")
 class CoordinatorAppsIT {
   private static final Duration WAIT = Duration.ofSeconds(90);
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The programs that share out work, in two child processes, through a rolling deployment. */
 @WithCluster(isolation = Isolation.CLUSTER)
 @Timeout(300)
+@Tag("long")
 class SharedWorkAppsIT {
   private static final Duration WAIT = Duration.ofSeconds(90);
 

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Every metric that the public dashboards and alert rules for etcd look at (Grafana's dashboard
  * 3070, and the dashboard and alerts of etcd's mixin) has a value that moves when it should.
  */
+@Tag("long")
 class DashboardMetricsIT {
   private static final Duration HEARTBEAT = Duration.ofMillis(20);
 

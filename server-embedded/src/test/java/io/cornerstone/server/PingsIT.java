@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cornerstone.server.rpc.RawHttp2;
 import java.io.IOException;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Who pings whom, and how often. */
@@ -20,6 +21,7 @@ class PingsIT {
   }
 
   @Test
+  @Tag("long")
   void aSilentClientIsPingedAndLetGo() throws IOException {
     Duration soon = Duration.ofMillis(50);
     try (EmbeddedServer server = start(LimitConfig.DEFAULT.withPings(soon, soon));

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -156,6 +157,7 @@ class RealEtcdRulesIT {
         "ETCD_DATA_DIR=x fails",
         "ETCD_DATA_DIR= fails",
       })
+  @Tag("long")
   void variables(String test) throws IOException {
     String[] words = test.split("[= ]");
     Input input =
@@ -179,6 +181,7 @@ class RealEtcdRulesIT {
         "client-transport-security: {foo: 1}",
         "---\nname: b",
       })
+  @Tag("long")
   void bothStartFromFile(String lines) throws IOException {
     compare(withFile(lines), RealEtcdStart.RUNS);
   }

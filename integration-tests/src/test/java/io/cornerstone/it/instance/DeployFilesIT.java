@@ -52,6 +52,7 @@ class DeployFilesIT {
   }
 
   @Test
+  @Tag("long")
   void theCommandsOfTheManualWork() throws IOException {
     String page = Files.readString(Pods.ROOT.resolve("docs/operations/self-forming-cluster.md"));
     List<List<String>> commands =

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +97,7 @@ class BadInputIT {
   }
 
   @Test
+  @Tag("long")
   void theDirectoryOfARunningMemberIsOneLineAndExitCode1() {
     try (ServerProcess server = ServerProcess.start(Target.checkoutJar())) {
       assertFails(

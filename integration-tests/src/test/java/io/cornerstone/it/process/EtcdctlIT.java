@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -274,6 +275,7 @@ class EtcdctlIT extends OnEitherServer {
   }
 
   @Test
+  @Tag("long")
   void aLeaseWithoutKeepAliveExpiresWithItsKeys() {
     String granted = ctl.out("lease", "grant", "5");
     ctl.out("put", "expiring", "1", "--lease=" + granted.split(" ")[1]);

@@ -3,6 +3,7 @@ package io.cornerstone.it.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -106,6 +107,7 @@ class EtcdctlStreamsIT extends OnEitherServer {
   }
 
   @Test
+  @Tag("long")
   void theLockOfAKilledHolderIsReleasedWithItsLease() {
     try (RunningCommand holder = ctl.start("lock", "three", "--ttl=2")) {
       assertThat(line(holder)).startsWith("three/");
@@ -137,6 +139,7 @@ class EtcdctlStreamsIT extends OnEitherServer {
   }
 
   @Test
+  @Tag("long")
   void keepAliveRunsUntilTheLeaseIsRevoked() {
     String lease = ctl.out("lease", "grant", "6").split(" ")[1];
     try (RunningCommand keepAlive = ctl.start("lease", "keep-alive", lease)) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the executable jar as a process: start, shutdown, crashes and durability. */
@@ -67,6 +68,7 @@ class ExecutableJarIT {
   }
 
   @Test
+  @Tag("long")
   void acknowledgedWritesSurviveEachKill() {
     try (ServerProcess server = ServerProcess.start(Target.checkoutJar())) {
       for (int round = 0; round < 3; round++) {

@@ -83,6 +83,7 @@ class MembershipIT {
   }
 
   @Test
+  @Tag("long")
   void forceNewClusterRecoversFromALostMajority() {
     try (ProcessCluster cluster = ProcessCluster.start(Target.checkoutJar(), 3, Target.CALM)) {
       SortedMap<String, String> acknowledged;

@@ -13,6 +13,7 @@ import io.cornerstone.testkit.cluster.TestCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
  * contain responses to old requests; these must not make it treat the lease as alive again.
  */
 @Timeout(120)
+@Tag("long")
 class PausedClientIT {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final int TTL_SECONDS = 6;

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
  * acts as the leader for a moment, and the requests in its sockets were sent after the new leader
  * had accepted writes.
  */
+@Tag("long")
 class PausedLeaderIT {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final long LONG_DEADLINE_MILLIS = 20_000;

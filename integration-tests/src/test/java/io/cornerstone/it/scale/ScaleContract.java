@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.Logger;
@@ -130,6 +131,7 @@ abstract class ScaleContract {
   }
 
   @Test
+  @Tag("long")
   void leasesSurviveAConnectionLoss() throws Exception {
     AtomicInteger troubles = new AtomicInteger();
     List<Client> clients = new ArrayList<>();
