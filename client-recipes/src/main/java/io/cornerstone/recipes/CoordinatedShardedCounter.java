@@ -2,8 +2,8 @@ package io.cornerstone.recipes;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.IndeterminateException;
-import io.cornerstone.recipes.internal.SharedStates;
 import io.cornerstone.recipes.internal.coordinator.Context;
+import io.cornerstone.recipes.internal.shared.SharedStates;
 import io.cornerstone.recipes.sync.ShardedCounter;
 import java.util.List;
 

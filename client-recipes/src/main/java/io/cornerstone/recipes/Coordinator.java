@@ -11,7 +11,7 @@ import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.election.Election;
 import io.cornerstone.recipes.election.Leader;
 import io.cornerstone.recipes.internal.Deadline;
-import io.cornerstone.recipes.internal.KeeperControl;
+import io.cornerstone.recipes.internal.Identity;
 import io.cornerstone.recipes.internal.Names;
 import io.cornerstone.recipes.internal.Note;
 import io.cornerstone.recipes.internal.RecipeKind;
@@ -29,6 +29,7 @@ import io.cornerstone.recipes.internal.layout.Rate;
 import io.cornerstone.recipes.internal.partitions.Owners;
 import io.cornerstone.recipes.internal.partitions.PartitionMember;
 import io.cornerstone.recipes.internal.schedule.Scheduler;
+import io.cornerstone.recipes.internal.shared.Describer;
 import io.cornerstone.recipes.internal.thread.ThreadLock;
 import io.cornerstone.recipes.internal.thread.ThreadReadWriteLock;
 import io.cornerstone.recipes.lock.CohortMutex;
@@ -91,11 +92,13 @@ public final class Coordinator implements AutoCloseable {
 
   private static SessionKeeper sessions(Client client, CoordinatorOptions options) {
     SessionKeeper sessions = SessionKeeper.start(client, options.sessionTtl());
-    if (options.hasSelfDescription()) {
-      KeeperControl.of(sessions)
-          .describeAs(
-              ThisProcess.identity(options.applicationName().orElse(""), options.instanceName()));
-    }
+    Optional<Identity> identity =
+        options.hasSelfDescription()
+            ? Optional.of(
+                ThisProcess.identity(options.applicationName().orElse(""), options.instanceName()))
+            : Optional.empty();
+    var unused =
+        sessions.attachment(Describer.class, () -> new Describer(options.instanceName(), identity));
     return sessions;
   }
 

@@ -4,7 +4,6 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.Retry;
-import io.cornerstone.recipes.internal.SessionControl;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.JointAcquirer;
 import io.cornerstone.recipes.internal.contention.JointHold;
@@ -85,7 +84,7 @@ abstract class AfterHold implements JointAcquirer.Entry {
         .exceptionallyCompose(
             failure ->
                 CompletableFuture.failedFuture(
-                    session.state().isFinal() ? SessionControl.of(session).expired() : failure))
+                    session.state().isFinal() ? session.expired() : failure))
         .thenApply(
             opened -> {
               second = Optional.of(opened);

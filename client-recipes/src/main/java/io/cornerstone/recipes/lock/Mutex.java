@@ -8,7 +8,6 @@ import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.internal.Names;
 import io.cornerstone.recipes.internal.RecipeKind;
-import io.cornerstone.recipes.internal.SessionControl;
 import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.internal.contention.Acquirer;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
@@ -173,8 +172,7 @@ public final class Mutex {
     for (int i = 0; i < contenders.size(); i++) {
       KeyValue kv = contenders.get(i);
       String suffix = kv.key().substring(prefix.size()).utf8();
-      if (!kv.lease().equals(session.leaseId())
-          || !SessionControl.of(session).suffixes().isInherited(suffix)) {
+      if (!kv.lease().equals(session.leaseId()) || !session.isInherited(suffix)) {
         continue;
       }
       ContenderKey place = ContenderKey.existing(session, prefix, kv.key());

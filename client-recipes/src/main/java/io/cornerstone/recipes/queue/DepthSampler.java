@@ -12,7 +12,7 @@ import io.cornerstone.recipes.internal.Deadline;
 import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.KeyParts;
 import io.cornerstone.recipes.internal.OldestItem;
-import io.cornerstone.recipes.internal.SharedStates;
+import io.cornerstone.recipes.internal.shared.SharedStates;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

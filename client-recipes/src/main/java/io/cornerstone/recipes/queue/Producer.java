@@ -13,7 +13,6 @@ import io.cornerstone.recipes.internal.Deadline;
 import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
-import io.cornerstone.recipes.internal.SessionControl;
 import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.queue.PutBatch.Effect;
@@ -308,7 +307,7 @@ final class Producer {
         revision,
         () -> {
           if (session.state().isFinal()) {
-            failed(session, pending, SessionControl.of(session).expired());
+            failed(session, pending, session.expired());
           } else {
             next();
           }
@@ -373,11 +372,11 @@ final class Producer {
   /** Another session follows one that was lost, and the puts continue with it. */
   private void failed(Session session, Iterable<PendingPut> affected, Throwable failure) {
     if (Failures.is(failure, EtcdError.LEASE_NOT_FOUND)) {
-      SessionControl.of(session).leaseIsGone();
+      session.leaseIsGone();
     } else if (!session.state().isFinal()) {
       fail(affected, failure);
     } else if (!(session.state() instanceof LeaseState.Lost)) {
-      fail(pending, SessionControl.of(session).expired());
+      fail(pending, session.expired());
     }
     next();
   }

@@ -21,7 +21,6 @@ import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.Outcome;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
-import io.cornerstone.recipes.internal.SessionControl;
 import io.cornerstone.recipes.internal.StoppedException;
 import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.internal.contention.AbstractHold;
@@ -29,6 +28,7 @@ import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.HeldWork;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
 import io.cornerstone.recipes.internal.contention.WorkGroup;
+import io.cornerstone.recipes.internal.shared.Describer;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.List;
@@ -324,7 +324,7 @@ final class TakenItem<T> extends AbstractHold implements Delivery<T> {
   }
 
   private ItemFailure failure(String error) {
-    String worker = SessionControl.of(session).instanceName();
+    String worker = Describer.of(session).instanceName();
     return new ItemFailure(error, spec.clock().instant(), worker, deliveries);
   }
 

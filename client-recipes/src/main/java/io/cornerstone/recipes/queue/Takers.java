@@ -7,7 +7,6 @@ import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.SerialExecutor;
-import io.cornerstone.recipes.internal.SessionControl;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionExpiredException;
 import io.cornerstone.recipes.session.SessionKeeper;
@@ -296,8 +295,7 @@ final class Takers<T> implements TakerLine.Listener {
   @Override
   public void onBroken(@Nullable Throwable failure) {
     if (line != null && (failure != null || line.session().state().isFinal())) {
-      failed(
-          line.session(), failure == null ? SessionControl.of(line.session()).expired() : failure);
+      failed(line.session(), failure == null ? line.session().expired() : failure);
     }
     leaveLine();
     if (state != State.TAKING) {
@@ -308,10 +306,10 @@ final class Takers<T> implements TakerLine.Listener {
   /** Another session follows one that was lost, but none follows one that was closed. */
   private void failed(Session session, Throwable failure) {
     if (Failures.is(failure, EtcdError.LEASE_NOT_FOUND)) {
-      SessionControl.of(session).leaseIsGone();
+      session.leaseIsGone();
     }
     if (!(session.state() instanceof LeaseState.Lost)) {
-      failCallers(session.state().isFinal() ? SessionControl.of(session).expired() : failure);
+      failCallers(session.state().isFinal() ? session.expired() : failure);
     }
   }
 

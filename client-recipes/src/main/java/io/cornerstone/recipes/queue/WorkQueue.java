@@ -9,9 +9,8 @@ import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.internal.Blocking;
-import io.cornerstone.recipes.internal.KeeperControl;
-import io.cornerstone.recipes.internal.SharedStates;
 import io.cornerstone.recipes.internal.Timeouts;
+import io.cornerstone.recipes.internal.shared.SharedStates;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.time.Duration;
 import java.util.Collection;
@@ -101,7 +100,7 @@ public final class WorkQueue<T> implements AutoCloseable {
             requireNonNull(codec, "codec"),
             requireNonNull(options, "options"),
             Environment.of(sessions.client()).clock());
-    this.states = KeeperControl.of(sessions).states();
+    this.states = SharedStates.of(sessions);
     this.producer =
         states.handle(new Object(), () -> new Producer(sessions, spec), Producer::close);
     this.takers = states.handle(new Object(), () -> new Takers<>(sessions, spec), Takers::close);

@@ -11,21 +11,19 @@ import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.lease.KeepAlive;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.lease.LeaseState;
-import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.Blocking;
 import io.cornerstone.recipes.internal.ChangeListeners;
-import io.cornerstone.recipes.internal.Controlled;
 import io.cornerstone.recipes.internal.Deadline;
 import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.Listeners;
 import io.cornerstone.recipes.internal.Retry;
-import io.cornerstone.recipes.internal.SessionControl;
 import io.cornerstone.recipes.internal.Timeouts;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,7 +45,7 @@ import org.slf4j.LoggerFactory;
  * after an outage. The session revokes it once the cluster responds, unless the session is detached
  * or the cluster was restored. Thread-safe.
  */
-public final class Session extends Controlled<SessionControl> implements AutoCloseable {
+public final class Session implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Session.class);
 
   /** The default TTL, as in etcd's Go client. */
@@ -57,7 +55,8 @@ public final class Session extends Controlled<SessionControl> implements AutoClo
   private static final int SUFFIXES_PER_REVISION_LOG = 20;
 
   private final Lifecycle lifecycle = new Lifecycle();
-  private final Control control;
+  private final Suffixes suffixes;
+  private final Attachments attachments;
   private final Client client;
   private final KeepAlive keepAlive;
   private final ChangeListeners<LeaseState> states;
@@ -69,12 +68,16 @@ public final class Session extends Controlled<SessionControl> implements AutoClo
   private final LostLease lostLease;
 
   private Session(
-      Client client, KeepAlive keepAlive, ChangeListeners<LeaseState> states, long firstSuffix) {
+      Client client,
+      KeepAlive keepAlive,
+      ChangeListeners<LeaseState> states,
+      long firstSuffix,
+      Attachments attachments) {
     this.client = client;
     this.keepAlive = keepAlive;
     this.states = states;
-    this.control = new Control(Environment.of(client), keepAlive.id(), firstSuffix);
-    setControl(control);
+    this.suffixes = new Suffixes(keepAlive.id(), firstSuffix);
+    this.attachments = attachments;
     this.endListeners = new Listeners<>(client.callbackExecutor());
     this.lostLease = new LostLease(client, keepAlive);
     this.log = new SessionLog(keepAlive.id());
@@ -103,10 +106,13 @@ public final class Session extends Controlled<SessionControl> implements AutoClo
    * @throws IllegalArgumentException if the TTL is not positive
    */
   public static CompletableFuture<Session> open(Client client, Duration ttl) {
-    requireNonNull(client, "client");
-    Timeouts.requirePositive(ttl, "ttl");
+    return open(
+        requireNonNull(client, "client"), Timeouts.requirePositive(ttl, "ttl"), new Attachments());
+  }
+
+  static CompletableFuture<Session> open(Client client, Duration ttl, Attachments attachments) {
     CompletableFuture<Session> result = new CompletableFuture<>();
-    grant(client, ttl, result, true);
+    grant(client, ttl, attachments, result, true);
     return result;
   }
 
@@ -115,7 +121,11 @@ public final class Session extends Controlled<SessionControl> implements AutoClo
    * is replaced, once.
    */
   private static void grant(
-      Client client, Duration ttl, CompletableFuture<Session> result, boolean mayReplace) {
+      Client client,
+      Duration ttl,
+      Attachments attachments,
+      CompletableFuture<Session> result,
+      boolean mayReplace) {
     ChangeListeners<LeaseState> states = stateListeners();
     var unused =
         client
@@ -127,11 +137,11 @@ public final class Session extends Controlled<SessionControl> implements AutoClo
                     result.completeExceptionally(Failures.unwrap(failure));
                     return;
                   }
-                  Session session = new Session(client, keepAlive, states, 0);
+                  Session session = new Session(client, keepAlive, states, 0, attachments);
                   boolean isLate = keepAlive.remaining().compareTo(ttl.dividedBy(3)) < 0;
                   if (isLate && mayReplace && !result.isDone()) {
                     session.closeAsync();
-                    grant(client, ttl, result, false);
+                    grant(client, ttl, attachments, result, false);
                   } else if (!result.complete(session)) {
                     session.closeAsync();
                   }
@@ -186,10 +196,14 @@ public final class Session extends Controlled<SessionControl> implements AutoClo
       Client client, LeaseId lease, long firstSuffix, CompletableFuture<Session> result) {
     ChangeListeners<LeaseState> states = stateListeners();
     Session session =
-        new Session(client, client.leases().keepAlive(lease, states::report), states, firstSuffix);
+        new Session(
+            client,
+            client.leases().keepAlive(lease, states::report),
+            states,
+            firstSuffix,
+            new Attachments());
     Registration confirmation = session.onState(state -> session.resumed(result));
-    Registration end =
-        session.onEnded(last -> result.completeExceptionally(session.control.expired()));
+    Registration end = session.onEnded(last -> result.completeExceptionally(session.expired()));
     var unused =
         result.whenComplete(
             (resumed, failure) -> {
@@ -308,66 +322,62 @@ public final class Session extends Controlled<SessionControl> implements AutoClo
   }
 
   /**
-   * Returns a unique key suffix: the lease id in hexadecimal, as in etcd's own recipes, and a
-   * number. Return it with {@link #returnSuffix} once its key is deleted.
+   * For a recipe: the one object of a class that belongs to this session, such as state that all
+   * objects of the recipe share. The sessions of a {@link SessionKeeper} have those of their
+   * keeper.
    *
-   * <p>Suffixes are reused because deleted keys slow down range reads until the next compaction.
-   *
-   * @deprecated Only meant for the recipes. Name keys of your own after {@link #leaseId}.
+   * @param initial makes the object at the first call. If several threads make one at the same
+   *     time, they all get the same.
    */
-  @Deprecated
-  public String takeSuffix() {
-    return control.suffixes().take();
+  public <T> T attachment(Class<T> type, Supplier<? extends T> initial) {
+    return attachments.get(type, initial);
   }
 
   /**
-   * @deprecated Only meant for the recipes. Unlike {@link #takeSuffix}, this method never returns a
-   *     suffix that was used before.
+   * For a recipe: returns a unique key suffix. It has the lease id in hexadecimal, as in etcd's own
+   * recipes, and a number. Return it with {@link #returnSuffix} once its key is deleted.
+   *
+   * <p>Suffixes are reused because deleted keys slow down range reads until the next compaction.
+   */
+  public String takeSuffix() {
+    return suffixes.take();
+  }
+
+  /**
+   * @deprecated Use {@link #takeSuffix}. Unlike that, this method never returns a suffix that was
+   *     used before.
    */
   @Deprecated
   public String uniqueSuffix() {
-    return control.suffixes().takeUnused();
+    return suffixes.takeUnused();
   }
 
   /**
-   * Makes a suffix available again. Call it once per {@link #takeSuffix}, and only if no pending
-   * request can still change the key.
-   *
-   * @deprecated Only meant for the recipes. Name keys of your own after {@link #leaseId}.
+   * For a recipe: makes a suffix available again. Call it once per {@link #takeSuffix}, and only if
+   * no pending request can still change the key.
    */
-  @Deprecated
   public void returnSuffix(String suffix) {
-    control.suffixes().giveBack(suffix);
+    suffixes.giveBack(suffix);
   }
 
-  /**
-   * Whether a key with this suffix belongs to the previous process of a resumed session.
-   *
-   * @deprecated Only meant for the recipes. Use {@link io.cornerstone.recipes.lock.Mutex#resume}.
-   */
-  @Deprecated
+  /** For a recipe: whether the previous process of a resumed session has taken this suffix. */
   public boolean isInherited(String suffix) {
-    return control.suffixes().isInherited(suffix);
+    return suffixes.isInherited(suffix);
   }
 
   /**
-   * Ends the session. For recipes whose request was refused because the lease does not exist.
-   *
-   * @deprecated Only meant for the recipes. The session notices the loss with its next renewal.
+   * For a recipe whose request was refused because the lease does not exist: ends the session now,
+   * rather than at its next renewal.
    */
-  @Deprecated
   public void leaseIsGone() {
-    control.leaseIsGone();
+    ended(new LeaseState.Lost(LeaseState.LostCause.GONE_AT_SERVER));
+    keepAlive.close();
   }
 
-  /**
-   * Creates the exception for operations that need this session after it has ended.
-   *
-   * @deprecated Only meant for the recipes. Use {@link #state} and {@link #lossDetail}.
-   */
-  @Deprecated
+  /** For a recipe: creates the exception for operations that need this session after its end. */
   public SessionExpiredException expired() {
-    return control.expired();
+    String detail = lossDetail().map(reason -> ": " + reason).orElse("");
+    return new SessionExpiredException("session " + leaseId() + " is over: " + state() + detail);
   }
 
   /**
@@ -429,23 +439,5 @@ public final class Session extends Controlled<SessionControl> implements AutoClo
   @Override
   public void close() {
     Blocking.awaitEnd(client, closeAsync());
-  }
-
-  private final class Control extends SessionControl {
-    Control(Environment environment, LeaseId lease, long firstSuffix) {
-      super(environment, lease, firstSuffix);
-    }
-
-    @Override
-    public void leaseIsGone() {
-      ended(new LeaseState.Lost(LeaseState.LostCause.GONE_AT_SERVER));
-      keepAlive.close();
-    }
-
-    @Override
-    public SessionExpiredException expired() {
-      String detail = lossDetail().map(reason -> ": " + reason).orElse("");
-      return new SessionExpiredException("session " + leaseId() + " is over: " + state() + detail);
-    }
   }
 }

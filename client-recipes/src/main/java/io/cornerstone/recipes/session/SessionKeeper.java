@@ -8,12 +8,9 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.internal.Backoff;
 import io.cornerstone.recipes.internal.Blocking;
-import io.cornerstone.recipes.internal.Controlled;
 import io.cornerstone.recipes.internal.Failures;
-import io.cornerstone.recipes.internal.KeeperControl;
 import io.cornerstone.recipes.internal.Listeners;
 import io.cornerstone.recipes.internal.SerialExecutor;
-import io.cornerstone.recipes.internal.SessionControl;
 import io.cornerstone.recipes.internal.Timeouts;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * <p>Locks and other holds of a lost session stay lost. The listeners receive each new session and
  * acquire what they need again. Thread-safe.
  */
-public final class SessionKeeper extends Controlled<KeeperControl> implements AutoCloseable {
+public final class SessionKeeper implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SessionKeeper.class);
 
   private static final Duration PAUSE_FIRST = Duration.ofMillis(50);
@@ -46,6 +44,7 @@ public final class SessionKeeper extends Controlled<KeeperControl> implements Au
   private final Backoff failures;
   private final Listeners<Boolean> endListeners;
   private final SerialExecutor steps;
+  private final Attachments attachments = new Attachments();
   private final List<Consumer<? super Session>> listeners = new ArrayList<>();
 
   /**
@@ -75,7 +74,7 @@ public final class SessionKeeper extends Controlled<KeeperControl> implements Au
   private volatile @Nullable Session current; // Only steps write it.
 
   private SessionKeeper(Client client, Duration ttl) {
-    setControl(new KeeperControl(Environment.of(client)));
+
     this.failures = new Backoff(Environment.of(client), PAUSE_FIRST, PAUSE_MAX);
     this.client = client;
     this.ttl = ttl;
@@ -141,10 +140,15 @@ public final class SessionKeeper extends Controlled<KeeperControl> implements Au
     return endListeners.add(ended -> listener.run());
   }
 
+  /** As {@link Session#attachment}. The keeper and all its sessions have the same attachments. */
+  public <T> T attachment(Class<T> type, Supplier<? extends T> initial) {
+    return attachments.get(type, initial);
+  }
+
   private void open() {
     if (state != State.ENDED) {
       state = State.OPENING;
-      lastOpening = Session.open(client, ttl);
+      lastOpening = Session.open(client, ttl, attachments);
       steps.whenDone(lastOpening, this::granted, this::failed);
     }
   }
@@ -166,7 +170,7 @@ public final class SessionKeeper extends Controlled<KeeperControl> implements Au
     if (state == State.ENDED) {
       return; // The close or the detach has taken over the session.
     }
-    SessionControl.of(session).belongTo(KeeperControl.of(this));
+
     state = State.OPEN;
     current = session;
     if (previous != null || failures.hasFailed()) {
@@ -208,7 +212,7 @@ public final class SessionKeeper extends Controlled<KeeperControl> implements Au
   private void end() {
     state = State.ENDED;
     listeners.clear();
-    KeeperControl.of(this).states().stopTimers();
+
     steps.deliver(() -> endListeners.notifyListeners(true));
   }
 

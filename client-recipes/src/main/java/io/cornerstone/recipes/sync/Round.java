@@ -17,7 +17,6 @@ import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
-import io.cornerstone.recipes.internal.SessionControl;
 import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.ContenderNames;
@@ -101,8 +100,7 @@ final class Round {
    */
   CompletableFuture<Void> enter(@Nullable Round earlier) {
     Registration sessionEnd =
-        session.onEnded(
-            last -> entered.completeExceptionally(SessionControl.of(session).expired()));
+        session.onEnded(last -> entered.completeExceptionally(session.expired()));
     steps.whenDone(entered, () -> entryEnded(sessionEnd));
     if (earlier == null) {
       steps.execute(this::createKey);

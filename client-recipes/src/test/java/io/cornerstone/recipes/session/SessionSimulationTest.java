@@ -39,6 +39,29 @@ class SessionSimulationTest {
         });
   }
 
+  @Test
+  void aKeeperAndAllItsSessionsHaveTheSameAttachments() {
+    Simulation.run(
+        1,
+        world -> {
+          Client client = world.cluster(1).newClient();
+          SessionKeeper keeper = SessionKeeper.start(client, TTL);
+          world.advance(TTL.multipliedBy(3));
+          Session first = keeper.current().orElseThrow();
+          assertThat(first.attachment(String.class, () -> "first")).isEqualTo("first");
+
+          world.await(client.leases().revoke(first.leaseId()));
+          world.advance(TTL.multipliedBy(3));
+
+          Session second = keeper.current().orElseThrow();
+          assertThat(second).isNotSameAs(first);
+          assertThat(second.attachment(String.class, () -> "second")).isEqualTo("first");
+          assertThat(keeper.attachment(String.class, () -> "keeper")).isEqualTo("first");
+          Session alone = world.await(Session.open(client, TTL));
+          assertThat(alone.attachment(String.class, () -> "alone")).isEqualTo("alone");
+        });
+  }
+
   /** Its listeners run as early as those of a thread pool can. */
   private static Client withDirectCallbacks(Client client) {
     Executor direct = Runnable::run;

@@ -14,7 +14,6 @@ import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.Meters;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
-import io.cornerstone.recipes.internal.SessionControl;
 import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.internal.contention.JointAcquirer.Part;
@@ -157,8 +156,7 @@ final class Contender<T> {
 
   private void begin() {
     for (Session session : sessions) {
-      sessionEnds.add(
-          session.onEnded(last -> steps.execute(() -> fail(SessionControl.of(session).expired()))));
+      sessionEnds.add(session.onEnded(last -> steps.execute(() -> fail(session.expired()))));
     }
     if (whenBlocked == null) {
       enter();
@@ -308,7 +306,7 @@ final class Contender<T> {
     Optional<Session> ended = endedSession();
     if (ended.isPresent()) {
       removeKeys();
-      deliverFailure(SessionControl.of(ended.get()).expired());
+      deliverFailure(ended.get().expired());
       return;
     }
     moveTo(State.DONE);
@@ -339,8 +337,7 @@ final class Contender<T> {
   }
 
   private void deliverFailure(Throwable failure) {
-    Throwable reported =
-        endedSession().<Throwable>map(over -> SessionControl.of(over).expired()).orElse(failure);
+    Throwable reported = endedSession().<Throwable>map(Session::expired).orElse(failure);
     steps.deliver(() -> result.completeExceptionally(reported));
   }
 

@@ -13,13 +13,12 @@ import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.recipes.internal.Describer;
 import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.Outcome;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
-import io.cornerstone.recipes.internal.SessionControl;
 import io.cornerstone.recipes.internal.Subject;
+import io.cornerstone.recipes.internal.shared.Describer;
 import io.cornerstone.recipes.session.Session;
 import java.util.List;
 import java.util.Optional;
@@ -71,33 +70,23 @@ public final class ContenderKey {
 
   /** A place whose key, {@code prefix} and a suffix of the session, does not exist yet. */
   public ContenderKey(Session session, Bytes prefix, Bytes value) {
-    this(session, prefix, SessionControl.of(session).suffixes().take(), value, Optional.empty());
+    this(session, prefix, session.takeSuffix(), value, Optional.empty());
   }
 
   /** The place that stands for a request in its recipe: it has a note, and observers hear of it. */
   public ContenderKey(Session session, QueueRule rule) {
-    this(
-        session,
-        rule.ownPrefix(),
-        SessionControl.of(session).suffixes().take(),
-        rule.value(),
-        rule.subject());
+    this(session, rule.ownPrefix(), session.takeSuffix(), rule.value(), rule.subject());
   }
 
   /** A place with an empty value and a note. */
   public ContenderKey(Session session, Bytes prefix, Subject subject) {
-    this(
-        session,
-        prefix,
-        SessionControl.of(session).suffixes().take(),
-        Bytes.EMPTY,
-        Optional.of(subject));
+    this(session, prefix, session.takeSuffix(), Bytes.EMPTY, Optional.of(subject));
   }
 
   private ContenderKey(
       Session session, Bytes prefix, String suffix, Bytes value, Optional<Subject> subject) {
     this.subject = subject;
-    this.note = subject.flatMap(recipe -> SessionControl.of(session).draftNote(recipe, suffix));
+    this.note = subject.flatMap(recipe -> Describer.of(session).draft(session, recipe, suffix));
     this.session = session;
     this.client = session.client();
     this.suffix = suffix;
@@ -143,9 +132,7 @@ public final class ContenderKey {
   boolean isOfSameProcess(KeyValue other) {
     String name = other.key().utf8();
     return other.lease().equals(session.leaseId())
-        && !SessionControl.of(session)
-            .suffixes()
-            .isInherited(name.substring(name.lastIndexOf('/') + 1));
+        && !session.isInherited(name.substring(name.lastIndexOf('/') + 1));
   }
 
   /**
@@ -249,7 +236,7 @@ public final class ContenderKey {
     List<Session> sessions = keys.stream().map(ContenderKey::session).distinct().toList();
     Optional<Session> over = sessions.stream().filter(one -> one.state().isFinal()).findFirst();
     if (over.isPresent()) {
-      return CompletableFuture.failedFuture(SessionControl.of(over.get()).expired());
+      return CompletableFuture.failedFuture(over.get().expired());
     }
     return Retry.outcome(keys.get(0).client, entry::commit, shouldAbort)
         .thenCompose(
@@ -273,7 +260,7 @@ public final class ContenderKey {
   /** The refusal of a transaction does not say which of its leases is gone. */
   private static CompletableFuture<Void> endSessionsWithoutLease(List<Session> sessions) {
     if (sessions.size() == 1) {
-      SessionControl.of(sessions.get(0)).leaseIsGone();
+      sessions.get(0).leaseIsGone();
       return CompletableFuture.completedFuture(null);
     }
     return CompletableFuture.allOf(
@@ -288,7 +275,7 @@ public final class ContenderKey {
         .handle(
             (renewed, failure) -> {
               if (Failures.is(failure, EtcdError.LEASE_NOT_FOUND)) {
-                SessionControl.of(session).leaseIsGone();
+                session.leaseIsGone();
               }
               return null;
             });
@@ -375,7 +362,7 @@ public final class ContenderKey {
     state = State.REMOVED;
     if (ownsSuffix && !isPutInDoubt && !isDeleteInDoubt) {
       ownsSuffix = false;
-      SessionControl.of(session).suffixes().giveBack(suffix);
+      session.returnSuffix(suffix);
     }
     steps.deliver(() -> removed.complete(hasExisted));
   }

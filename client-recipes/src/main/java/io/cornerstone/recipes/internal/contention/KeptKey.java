@@ -16,13 +16,12 @@ import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.Backoff;
 import io.cornerstone.recipes.internal.Blocking;
-import io.cornerstone.recipes.internal.Describer;
 import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.KeyWatch;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
-import io.cornerstone.recipes.internal.SessionControl;
 import io.cornerstone.recipes.internal.Subject;
+import io.cornerstone.recipes.internal.shared.Describer;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionExpiredException;
 import io.cornerstone.recipes.session.SessionKeeper;
@@ -225,9 +224,9 @@ public final class KeptKey implements AutoCloseable {
 
     Incarnation(Session session) {
       this.session = session;
-      this.suffix = isPrefix ? SessionControl.of(session).suffixes().take() : "";
+      this.suffix = isPrefix ? session.takeSuffix() : "";
       this.key = name.concat(Bytes.of(suffix));
-      this.note = subject.flatMap(recipe -> SessionControl.of(session).draftNote(recipe, suffix));
+      this.note = subject.flatMap(recipe -> Describer.of(session).draft(session, recipe, suffix));
     }
 
     void create() {
@@ -336,7 +335,7 @@ public final class KeptKey implements AutoCloseable {
 
     private void failed(Throwable failure, int covered) {
       if (Failures.is(failure, EtcdError.LEASE_NOT_FOUND)) {
-        SessionControl.of(session).leaseIsGone();
+        session.leaseIsGone();
       }
       if (stopped.isDone()) {
         remove();
@@ -391,7 +390,7 @@ public final class KeptKey implements AutoCloseable {
 
     private void deleted() {
       if (isPrefix && !isInDoubt) {
-        SessionControl.of(session).suffixes().giveBack(suffix);
+        session.returnSuffix(suffix);
       }
       finish(removed, null);
     }

@@ -14,9 +14,9 @@ import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.recipes.internal.KeyWatch;
+import io.cornerstone.recipes.internal.Once;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
-import io.cornerstone.recipes.internal.SessionControl;
 import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.internal.WatchRetry;
 import java.util.ArrayList;
@@ -63,6 +63,9 @@ final class QueuePosition {
     /** Whether a failed read must not be repeated. Called on any thread, at any time. */
     boolean shouldAbort(Throwable failure);
   }
+
+  /** The names whose data was warned of. */
+  private record Warned(Once names) {}
 
   private enum State {
     READING,
@@ -228,7 +231,10 @@ final class QueuePosition {
     long keys = predecessors.scannedData();
     if (keys >= DATA_KEYS_TO_WARN) {
       String name = rule.subject().map(Subject::name).orElse(rule.ownPrefix().utf8());
-      if (SessionControl.of(own.session()).warnings().isFirst(name)) {
+      if (own.session()
+          .attachment(Warned.class, () -> new Warned(new Once(100)))
+          .names()
+          .isFirst(name)) {
         LOG.warn(
             "each request for {} makes the server scan {} other keys under that name;"
                 + " use a name without data below it, such as locks/{}",

@@ -17,12 +17,13 @@ import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
-import io.cornerstone.recipes.internal.SessionControl;
 import io.cornerstone.recipes.internal.Slot;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -49,6 +50,11 @@ final class ReleaseRequester {
   private static final Duration TTL_READ_PAUSE = Duration.ofSeconds(1);
   private static final long ANY_REVISION = Long.MAX_VALUE - 1;
 
+  /** Several requesters can write one key. The last one takes it over, and with it its deletion. */
+  private static final class LastWriters {
+    final Map<Bytes, ReleaseRequester> byKey = new ConcurrentHashMap<>();
+  }
+
   private enum State {
     ASKING,
     GRACE,
@@ -64,6 +70,7 @@ final class ReleaseRequester {
   private final Bytes requestKey;
   private final Bytes markerKey;
   private final PutOptions attached;
+  private final Map<Bytes, ReleaseRequester> lastWriters;
   private final SerialExecutor steps;
   private final CompletableFuture<Boolean> result;
   private final Slot timer = new Slot();
@@ -88,6 +95,7 @@ final class ReleaseRequester {
     this.requestKey = ReleaseRequests.requestKey(holder.key());
     this.markerKey = ReleaseRequests.markerKey(holder.key());
     this.attached = PutOptions.DEFAULT.withLease(session.leaseId());
+    this.lastWriters = session.attachment(LastWriters.class, LastWriters::new).byKey;
     this.steps = new SerialExecutor(Environment.of(client));
   }
 
@@ -97,8 +105,7 @@ final class ReleaseRequester {
   }
 
   private void ask() {
-    sessionEnd.put(
-        session.onEnded(last -> steps.execute(() -> fail(SessionControl.of(session).expired()))));
+    sessionEnd.put(session.onEnded(last -> steps.execute(() -> fail(session.expired()))));
     CompletableFuture<Void> gone =
         RangeFollower.await(
             client,
@@ -107,7 +114,7 @@ final class ReleaseRequester {
     holderWatch.put(() -> gone.cancel(true));
     steps.whenDone(gone, done -> holderGone(), this::fail);
     Txn put = whileHeld().then(Op.put(requestKey, ReleaseRequests.encode(request), attached));
-    SessionControl.of(session).beginWriting(requestKey, this);
+    lastWriters.put(requestKey, this);
     write(put, this::asked);
   }
 
@@ -239,7 +246,7 @@ final class ReleaseRequester {
   }
 
   private void deleteOwnKeys(long writtenUpTo) {
-    SessionControl.of(session).endWriting(requestKey, this);
+    lastWriters.remove(requestKey, this);
     deleteIfOwn(requestKey, writtenUpTo);
     if (hasMarked) {
       deleteIfOwn(markerKey, writtenUpTo);
@@ -262,7 +269,7 @@ final class ReleaseRequester {
   }
 
   private void deleteRequestIfLast(long writtenUpTo) {
-    if (SessionControl.of(session).endWriting(requestKey, this)) {
+    if (lastWriters.remove(requestKey, this)) {
       deleteIfOwn(requestKey, writtenUpTo);
     }
   }

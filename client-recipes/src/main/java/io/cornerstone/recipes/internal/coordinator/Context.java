@@ -4,9 +4,8 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
 import io.cornerstone.recipes.internal.Blocking;
 import io.cornerstone.recipes.internal.Deadline;
-import io.cornerstone.recipes.internal.KeeperControl;
-import io.cornerstone.recipes.internal.SharedStates;
 import io.cornerstone.recipes.internal.Timeouts;
+import io.cornerstone.recipes.internal.shared.SharedStates;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +19,7 @@ public record Context(
     Waits waits,
     NameClaims names) {
   public static Context of(SessionKeeper sessions, String instanceName, Duration closeTimeout) {
-    KeeperControl.of(sessions).nameAs(instanceName);
+
     RunningWork work = new RunningWork(sessions.client());
     Lifecycle lifecycle = new Lifecycle(sessions, work, closeTimeout);
     return new Context(
@@ -37,7 +36,7 @@ public record Context(
   }
 
   public SharedStates states() {
-    return KeeperControl.of(sessions).states();
+    return SharedStates.of(sessions);
   }
 
   /** See {@link Blocking#get}. */

@@ -4,7 +4,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.internal.Deadline;
-import io.cornerstone.recipes.internal.SharedStates;
+import io.cornerstone.recipes.internal.shared.SharedStates;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;

@@ -6,7 +6,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.internal.Deadline;
 import io.cornerstone.recipes.internal.Failures;
-import io.cornerstone.recipes.internal.KeeperControl;
+import io.cornerstone.recipes.internal.shared.SharedStates;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.time.Duration;
 import java.util.Collections;
@@ -231,9 +231,7 @@ public final class Lifecycle {
     // Once more, for work that has called System.exit meanwhile.
     awaitCluster(closeAll(Phase.STOP), interrupted);
     awaitCluster(
-        CompletableFuture.allOf(
-            closeAll(Phase.RELEASE), KeeperControl.of(sessions).states().close()),
-        end);
+        CompletableFuture.allOf(closeAll(Phase.RELEASE), SharedStates.of(sessions).close()), end);
     awaitCluster(closeAll(Phase.LEAVE), end);
     for (RunningWork.Activity lock : work.forgotten()) {
       LOG.warn("a task has ended and has not unlocked {}; closing releases it", lock);

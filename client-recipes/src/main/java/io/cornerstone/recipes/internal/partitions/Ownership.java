@@ -8,7 +8,6 @@ import io.cornerstone.recipes.internal.Backoff;
 import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
-import io.cornerstone.recipes.internal.SessionControl;
 import io.cornerstone.recipes.internal.Slot;
 import io.cornerstone.recipes.internal.layout.PartitionKeys.Member;
 import io.cornerstone.recipes.internal.layout.PartitionKeys.Owner;
@@ -199,7 +198,7 @@ final class Ownership {
 
   private void refused(Throwable failure) {
     if (Failures.is(failure, EtcdError.LEASE_NOT_FOUND)) {
-      SessionControl.of(session).leaseIsGone();
+      session.leaseIsGone();
     } else if (!session.state().isFinal() && !Failures.isClientClosed(failure)) {
       LOG.warn(
           "the cluster refuses to move the partitions of {}: {}; trying again",

@@ -11,7 +11,6 @@ import io.cornerstone.recipes.internal.Backoff;
 import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
-import io.cornerstone.recipes.internal.SessionControl;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.time.Instant;
@@ -137,7 +136,7 @@ final class Declarations {
 
   private void failed(Session used, List<String> names, Throwable failure) {
     if (Failures.is(failure, EtcdError.LEASE_NOT_FOUND)) {
-      SessionControl.of(used).leaseIsGone();
+      used.leaseIsGone();
     }
     if (used.state().isFinal() || Failures.isClientClosed(failure)) {
       resume(); // The next session writes all keys.

@@ -1,16 +1,22 @@
-package io.cornerstone.recipes.internal;
+package io.cornerstone.recipes.internal.shared;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.PutOptions;
-import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.txn.Op;
+import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.recipes.internal.Identity;
+import io.cornerstone.recipes.internal.Note;
+import io.cornerstone.recipes.internal.Subject;
+import io.cornerstone.recipes.internal.coordinator.ThisProcess;
+import io.cornerstone.recipes.session.Session;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Makes the {@linkplain Note notes} of the sessions of one coordinator. Thread-safe.
+ * Tells others who is behind the sessions of a keeper: by a name, and for a coordinator by
+ * {@linkplain Note notes}. Thread-safe.
  *
  * <p>A user who may write {@code a/} but not {@code a!about/} does without them. The cluster
  * refuses the first request for such a name, and later ones have no note.
@@ -19,17 +25,33 @@ public final class Describer {
   /** After refusals for so many names, no more notes are written. */
   private static final int REFUSED_MAX = 1_000;
 
-  private final Identity identity;
+  private final String instanceName;
+  private final Optional<Identity> identity;
   private final Set<String> refusedNames = ConcurrentHashMap.newKeySet();
 
-  Describer(Identity identity) {
+  /**
+   * @param identity empty to write no notes
+   */
+  public Describer(String instanceName, Optional<Identity> identity) {
+    this.instanceName = instanceName;
     this.identity = identity;
   }
 
-  Optional<Draft> draft(Subject subject, String suffix, LeaseId lease, Instant now) {
-    return mayDescribe(subject)
-        ? Optional.of(new Draft(subject, suffix, lease, now))
-        : Optional.empty();
+  /** The describer that a coordinator has attached, or one that writes no notes. */
+  public static Describer of(Session session) {
+    return session.attachment(
+        Describer.class, () -> new Describer(ThisProcess.name(), Optional.empty()));
+  }
+
+  public String instanceName() {
+    return instanceName;
+  }
+
+  /** The note for a key that is requested now; empty if none is written for that recipe. */
+  public Optional<Draft> draft(Session session, Subject subject, String suffix) {
+    return identity
+        .filter(known -> mayDescribe(subject))
+        .map(known -> new Draft(session, subject, suffix, known));
   }
 
   private boolean mayDescribe(Subject subject) {
@@ -43,14 +65,15 @@ public final class Describer {
     private final Op put;
     private volatile boolean mayExist;
 
-    private Draft(Subject subject, String suffix, LeaseId lease, Instant now) {
+    private Draft(Session session, Subject subject, String suffix, Identity identity) {
+      Instant now = Environment.of(session.client()).clock().instant();
       this.subject = subject;
       this.key = Note.key(subject.name(), suffix);
       this.put =
           Op.put(
               key,
               new Note(subject.kind(), identity, now).encode(),
-              PutOptions.DEFAULT.withLease(lease));
+              PutOptions.DEFAULT.withLease(session.leaseId()));
     }
 
     /** False once a note of its recipe was refused, unless this one may have to be deleted. */

@@ -1,8 +1,10 @@
-package io.cornerstone.recipes.internal;
+package io.cornerstone.recipes.internal.shared;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.recipes.internal.Slot;
+import io.cornerstone.recipes.session.SessionKeeper;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -40,8 +42,19 @@ public final class SharedStates {
   private boolean hasTimers = true;
   private volatile boolean isClosed;
 
-  SharedStates(Environment environment) {
+  private SharedStates(Environment environment) {
     this.environment = environment;
+  }
+
+  /** The states of all recipes on a keeper. */
+  public static SharedStates of(SessionKeeper sessions) {
+    return sessions.attachment(
+        SharedStates.class,
+        () -> {
+          SharedStates states = new SharedStates(Environment.of(sessions.client()));
+          Registration unused = sessions.onEnded(states::stopTimers);
+          return states;
+        });
   }
 
   /**
@@ -84,7 +97,7 @@ public final class SharedStates {
   }
 
   /** For the end of the keeper: a timer would keep a closed client in memory. */
-  public void stopTimers() {
+  private void stopTimers() {
     synchronized (lock) {
       hasTimers = false;
       open.forEach(Entry::stopTimer);

@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.internal;
+package io.cornerstone.recipes.session;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.lease.LeaseId;
@@ -6,7 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /** The key suffixes of one session: its lease id and a number. Thread-safe. */
-public final class Suffixes {
+final class Suffixes {
   private final LeaseId lease;
   private final long first; // 0 unless the session was resumed.
 
@@ -23,21 +23,21 @@ public final class Suffixes {
   }
 
   /** Reuses the suffix that was returned last: deleted keys slow down reads until a compaction. */
-  public synchronized String take() {
+  synchronized String take() {
     return free.isEmpty() ? takeUnused() : free.pop();
   }
 
-  public synchronized String takeUnused() {
+  synchronized String takeUnused() {
     return lease.hex() + "-" + next++;
   }
 
   /** Call it once no pending request can still change the key. */
-  public synchronized void giveBack(String suffix) {
+  synchronized void giveBack(String suffix) {
     free.push(suffix);
   }
 
   /** Whether the previous process of a resumed session has made a suffix. */
-  public boolean isInherited(String suffix) {
+  boolean isInherited(String suffix) {
     int dash = suffix.lastIndexOf('-');
     return first > 0 && (dash <= 0 || Long.parseLong(suffix.substring(dash + 1)) < first);
   }
