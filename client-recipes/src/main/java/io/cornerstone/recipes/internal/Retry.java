@@ -29,6 +29,7 @@ public final class Retry<T> {
   // Attempts follow one another.
   private @Nullable Backoff backoff;
   private @Nullable IndeterminateException doubt;
+  private int unusableAnswers;
 
   private Retry(
       Client client,
@@ -108,9 +109,15 @@ public final class Retry<T> {
         doubt == null ? new Outcome.NotApplied<>(failure) : new Outcome.Unknown<>(failure, doubt));
   }
 
-  private static boolean mayRepeat(Throwable failure) {
+  /**
+   * A write whose response is unusable, for example too large, is repeated once. If it was applied,
+   * its conditions then fail, and the other branch shows the result.
+   */
+  private boolean mayRepeat(Throwable failure) {
     return failure instanceof EtcdException e
         && (e.isTransient()
-            || (e instanceof IndeterminateException && !Failures.is(e, EtcdError.NO_SPACE)));
+            || (e instanceof IndeterminateException
+                && !Failures.is(e, EtcdError.NO_SPACE)
+                && ++unusableAnswers == 1));
   }
 }
