@@ -3,9 +3,11 @@ package io.cornerstone.server.consensus;
 import io.cornerstone.server.env.Clock;
 import io.cornerstone.server.env.StoreMeter;
 import io.cornerstone.server.mvcc.Engine;
+import io.cornerstone.server.raft.FollowerStatus;
 import io.cornerstone.server.raft.LogPosition;
 import io.cornerstone.server.raft.RaftCore;
 import io.cornerstone.server.raft.SnapshotMeta;
+import io.cornerstone.server.raft.progress.Progress;
 import io.cornerstone.server.replica.ApplyLoop;
 import io.cornerstone.server.replica.StoreSync;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -30,6 +32,7 @@ final class LogCutter {
   private final AtomicBoolean isSyncing = new AtomicBoolean(); // Between cuts.
 
   private boolean isRunning; // Raft thread only, like the rest.
+  private boolean waitsForFollower; // The last cut kept entries for one.
   private long lastApplied;
 
   /**
@@ -64,7 +67,8 @@ final class LogCutter {
     final long applied = apply.replica().appliedIndex();
     final long bytes = core.logBytes();
     final boolean isHeld =
-        bytes > retention.largeBytes() && snapshots.cutIndexMax() != Long.MAX_VALUE;
+        bytes > retention.largeBytes()
+            && (waitsForFollower || snapshots.cutIndexMax() != Long.MAX_VALUE);
     if (retention.isCutDue(applied - lastApplied, bytes, isHeld)) {
       isRunning = true;
       lastApplied = applied;
@@ -84,17 +88,37 @@ final class LogCutter {
    */
   void cut(RaftCore core, LogWriter writer, LogPosition synced, SnapshotSender snapshots) {
     isRunning = false;
-    final long index =
+    final long unneeded =
         retention.cutIndex(
             synced,
             lastApplied,
             core.status().lastIndex() - core.firstIndex() + 1,
             core.logBytes(),
             snapshots.cutIndexMax());
+    final long index = Math.min(unneeded, replicatedIndex(core));
+    waitsForFollower = index < unneeded;
     if (index >= core.firstIndex()) {
       writer.compact(new SnapshotMeta(new LogPosition(core.termAt(index), index), core.config()));
       core.compact(index);
     }
+  }
+
+  /** The index up to which all followers that the log waits for have it. */
+  private long replicatedIndex(RaftCore core) {
+    long index = Long.MAX_VALUE;
+    for (FollowerStatus follower : core.progress()) {
+      final long next =
+          follower.mode() == Progress.Mode.REPLICATE
+              ? follower.matchIndex() + 1
+              : follower.nextIndex();
+      if (follower.recentlyActive()
+          && next >= core.firstIndex()
+          && retention.waitsFor(
+              lastApplied + 1 - next, () -> core.logBytes(next, lastApplied + 1))) {
+        index = Math.min(index, next - 1);
+      }
+    }
+    return index;
   }
 
   /** Apply thread. */

@@ -5,8 +5,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Decides when the log is cut and how much of it is kept for slow followers: a number of entries,
- * and everything after a snapshot that is being sent. Both are limited, since the leader keeps
- * these entries on its heap. A follower that needs more gets another snapshot.
+ * and everything after a snapshot that is being sent. Both are limited in bytes, since the leader
+ * keeps these entries on its heap. A follower that needs more gets a snapshot.
  *
  * @param snapshotCount applied entries between two cuts
  * @param catchUpEntries entries that a cut keeps
@@ -36,6 +36,15 @@ public record LogRetention(long snapshotCount, long catchUpEntries, LongSupplier
     // A held log that is merely large would stay as it is: the cut would only cost a sync.
     final long bytesMax = isHeld ? heldBytesMax.getAsLong() : largeBytes();
     return applied >= snapshotCount || (logBytes > bytesMax && applied > 0);
+  }
+
+  /**
+   * Whether a cut keeps the applied entries that a responsive follower lacks, although the log is
+   * large. Commands that were proposed at that follower would time out if a snapshot replaced them,
+   * since it does not have their results.
+   */
+  boolean waitsFor(long lackedEntries, LongSupplier lackedBytes) {
+    return lackedEntries <= catchUpEntries && lackedBytes.getAsLong() <= heldBytesMax.getAsLong();
   }
 
   /**

@@ -2,8 +2,8 @@ package io.cornerstone.server.consensus;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.server.raft.ProposalStatus;
 import io.cornerstone.server.raft.RaftCore;
-import io.cornerstone.server.raft.RaftCore.ProposalStatus;
 import io.cornerstone.server.raft.RaftStatus;
 import io.cornerstone.server.request.PendingCommands;
 import io.cornerstone.server.request.Proposal;

@@ -2,7 +2,6 @@ package io.cornerstone.server.raft;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.server.env.Invariant;
-import io.cornerstone.server.raft.RaftCore.ProposalStatus;
 import java.util.List;
 import java.util.Objects;
 

@@ -2,7 +2,6 @@ package io.cornerstone.server.raft;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.server.env.Invariant;
-import io.cornerstone.server.raft.RaftCore.ProposalStatus;
 import io.cornerstone.server.raft.progress.Progress;
 import java.util.ArrayDeque;
 import java.util.List;

@@ -53,20 +53,6 @@ public final class RaftCore {
     }
   }
 
-  /** The outcome of a call to {@link #propose} or {@link #proposeConfig}. */
-  public enum ProposalStatus {
-    /** Appended to this leader's log. */
-    APPENDED,
-    /** Forwarded to the leader; the message may get lost. */
-    FORWARDED,
-    /** No leader is known, or a leadership transfer is running. The proposal was dropped. */
-    NO_LEADER,
-    /** Another configuration change is in progress. Retry once it is applied here. */
-    CONFIG_PENDING,
-    /** Too many bytes are waiting to be applied. The proposal was dropped. */
-    TOO_MANY
-  }
-
   private final RaftConfig settings;
   private final RandomGenerator random;
   private final Tracer tracer;
@@ -317,6 +303,11 @@ public final class RaftCore {
   /** The memory used by log entries, in bytes, for the shell's limit on the log size. */
   public long logBytes() {
     return log.bytes();
+  }
+
+  /** The memory used by those entries in [from, until) that are in the log. Takes linear time. */
+  public long logBytes(long from, long until) {
+    return log.bytes(from, until);
   }
 
   /**

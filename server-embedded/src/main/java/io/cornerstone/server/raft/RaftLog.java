@@ -94,6 +94,15 @@ final class RaftLog {
     return entries.bytes();
   }
 
+  long bytes(long from, long until) {
+    long end = Math.min(until, entries.endIndex());
+    long bytes = 0;
+    for (long index = Math.max(from, firstIndex()); index < end; index++) {
+      bytes += EntryRing.weigh(entries.get(index));
+    }
+    return bytes;
+  }
+
   LogPosition last() {
     return new LogPosition(lastTerm(), lastIndex());
   }

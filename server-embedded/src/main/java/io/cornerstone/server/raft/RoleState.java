@@ -1,7 +1,6 @@
 package io.cornerstone.server.raft;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.server.raft.RaftCore.ProposalStatus;
 import java.util.List;
 
 /**

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.server.env.Invariant.InvariantViolation;
-import io.cornerstone.server.raft.RaftCore.ProposalStatus;
 import io.cornerstone.server.raft.RaftCore.Restored;
 import java.util.ArrayList;
 import java.util.List;

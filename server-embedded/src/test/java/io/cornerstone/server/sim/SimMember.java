@@ -2,6 +2,7 @@ package io.cornerstone.server.sim;
 
 import io.cornerstone.server.datadir.FileSizes;
 import io.cornerstone.server.datadir.InitialCluster;
+import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.member.MemberLimits;
 import io.cornerstone.server.member.MemberOptions;
 import io.cornerstone.server.member.MemberProbe;
@@ -50,6 +51,7 @@ final class SimMember {
   private final InitialCluster initial;
   private final SimWorld world;
   private SimDisk disk = new SimDisk();
+  private MemberLimits limits = MemberLimits.DEFAULT;
   private @Nullable Life life;
   private long lives;
   private boolean mayFail;
@@ -75,6 +77,16 @@ final class SimMember {
 
   SimDisk disk() {
     return disk;
+  }
+
+  /** Sets the memory budget of later processes. */
+  void setBudget(long bytes) {
+    limits =
+        new MemberLimits(
+            limits.requestBytesMax(),
+            limits.txnOpsMax(),
+            limits.quotaBytes(),
+            new MemoryBudget(bytes));
   }
 
   /** The current process; null if there is none. */
@@ -279,7 +291,7 @@ final class SimMember {
         Duration.ofSeconds(1),
         60,
         10,
-        MemberLimits.DEFAULT,
+        limits,
         java.util.List.of(),
         world.random().nextBoolean(),
         MemberTuning.DEFAULT);
