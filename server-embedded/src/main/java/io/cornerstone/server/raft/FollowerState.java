@@ -18,6 +18,8 @@ final class FollowerState extends RoleState {
    */
   private long acknowledgement = NO_ACKNOWLEDGEMENT;
 
+  private long reportedIndex = NO_ACKNOWLEDGEMENT; // The highest one sent to this leader.
+
   // TimeoutNow received, but a committed configuration change must be applied first.
   private boolean isAskedToStand;
 
@@ -90,6 +92,7 @@ final class FollowerState extends RoleState {
   void flush() {
     if (acknowledgement != NO_ACKNOWLEDGEMENT) {
       core.outbox().sendAfterSync(leader, new Message.AppendAccepted(core.term(), acknowledgement));
+      reportedIndex = Math.max(reportedIndex, acknowledgement);
       acknowledgement = NO_ACKNOWLEDGEMENT;
     }
   }
@@ -114,11 +117,25 @@ final class FollowerState extends RoleState {
         core.trace("replaced log entries from index " + replaced);
       }
       long matchIndex = previous.index() + message.entries().size();
+      if (!isCommitNotice(message)) {
+        acknowledge(matchIndex);
+      }
       log.commitTo(Math.min(message.commitIndex(), matchIndex));
-      acknowledge(matchIndex);
     } else {
       reject(previous);
     }
+  }
+
+  /**
+   * Whether an append only raises the commit index, so that a response would repeat an earlier one.
+   * If that one was lost, the leader asks again after a heartbeat, with a commit index that is no
+   * longer new.
+   */
+  private boolean isCommitNotice(Message.AppendRequest message) {
+    long previous = message.previous().index();
+    return message.entries().isEmpty()
+        && previous <= reportedIndex
+        && Math.min(message.commitIndex(), previous) > core.log().commitIndex();
   }
 
   /**

@@ -181,15 +181,18 @@ final class LeaderState extends RoleState {
   @Override
   void flush() {
     appendWaitingConfig();
-    // A leader does not know the current commit index until it has committed an entry of its own
-    // term (Raft paper, 8).
-    if (core.log().commitIndex() >= openingIndex && reads.canStart()) {
+    if (knowsCommitIndex() && reads.canStart()) {
       reads.start(core.log().commitIndex());
       replication.askVoters(reads.lastRound());
       answerConfirmedReads();
     }
     replication.flush();
     handOver();
+  }
+
+  /** A leader knows it only after it has committed an entry of its own term (Raft paper, 8). */
+  private boolean knowsCommitIndex() {
+    return core.log().commitIndex() >= openingIndex;
   }
 
   /** Leaves a joint configuration as soon as it is in force, then starts the next queued change. */
@@ -306,9 +309,19 @@ final class LeaderState extends RoleState {
     }
   }
 
+  /**
+   * Needs no round if the sender and this leader are a quorum. The sender drops a response of an
+   * older term, so by accepting this one it confirms the leader as a heartbeat response would.
+   */
   @Override
   public void on(long from, Message.ReadIndexRequest message) {
-    reads.add(new ReadRounds.Request(from, message.context()));
+    ReadRounds.Request request = new ReadRounds.Request(from, message.context());
+    if (knowsCommitIndex()
+        && core.quorum().hasMajority(voter -> voter == from || voter == core.memberId())) {
+      answer(request, core.log().commitIndex());
+    } else {
+      reads.add(request);
+    }
   }
 
   /** The progress of a follower; null if the member is not in the configuration. */

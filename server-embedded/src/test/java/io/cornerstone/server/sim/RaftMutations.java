@@ -76,8 +76,13 @@ final class RaftMutations {
           Mutation.ofRaft(
               "a new leader serves reads before it has committed an entry",
               "raft/LeaderState.java",
-              "if (core.log().commitIndex() >= openingIndex && reads.canStart()) {",
-              "if (reads.canStart()) {"));
+              "return core.log().commitIndex() >= openingIndex;",
+              "return true;"),
+          Mutation.ofRaft(
+              "any member that asks for a read index is a quorum with the leader",
+              "raft/LeaderState.java",
+              "hasMajority(voter -> voter == from || voter == core.memberId())",
+              "hasMajority(voter -> true)"));
 
   private RaftMutations() {}
 }
