@@ -68,6 +68,7 @@ public final class InstanceRun {
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   private final Timing timing;
   private final ServerConfig config;
+  private final EventLoops peerLoop;
   private final Port peerPort;
   private final AutopilotLoop loop;
   private final List<ServerServiceDefinition> services;
@@ -91,7 +92,8 @@ public final class InstanceRun {
       opened.push(scheduler::close);
       final EventLoops plainLoops = EventLoops.start("instance");
       opened.push(plainLoops::close);
-      peerPort = bindPeerPort(plan, files.dataDir(), plainLoops, scheduler);
+      peerLoop = plainLoops.onFirstThreadOf(plainLoops);
+      peerPort = bindPeerPort(plan, files.dataDir(), peerLoop, scheduler);
       opened.push(peerPort::closeNow);
       peerPort.serve(services);
       final ServerConfig planned = plan.listeningOn(peerPort.urls().get(0));
@@ -101,7 +103,7 @@ public final class InstanceRun {
       vacant.open();
       opened.push(vacant::close);
       final SerialExecutor names = scheduler.serial("names-" + config.name());
-      final ReportCalls calls = new ReportCalls(tls.dialing(plainLoops), names);
+      final ReportCalls calls = new ReportCalls(tls.dialing(peerLoop), names);
       opened.push(calls::close);
       opened.push(names::close); // First, or a lookup could connect on event loops that have ended.
       final SecureRandom random = new SecureRandom();
@@ -407,6 +409,11 @@ public final class InstanceRun {
     public Optional<Consumer<ServerServiceDefinition>> peerPort() {
       return Optional.of(
           service -> peerPort.serve(Stream.concat(services.stream(), Stream.of(service)).toList()));
+    }
+
+    @Override
+    public Optional<EventLoops> peerLoops() {
+      return Optional.of(peerLoop);
     }
 
     @Override

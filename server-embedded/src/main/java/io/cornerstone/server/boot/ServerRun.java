@@ -98,7 +98,7 @@ public final class ServerRun {
       peerPort =
           Port.bind(
               seams.peerPort().isPresent() ? List.of() : config.listeners().peerUrls(),
-              loops,
+              peerLoop(),
               new PortSecurity(SharedPort.ofGrpc(), tls.peers())::credentials,
               builder ->
                   GrpcPeerNetwork.configure(
@@ -413,10 +413,14 @@ public final class ServerRun {
         self,
         new GrpcPeerNetwork(
             self,
-            loops,
+            peerLoop(),
             new PeerSeams(seams.clock(), scheduler, random, metrics.peers()),
             config.raft().heartbeatInterval(),
             seams.peerPort().orElse(this::servePeers)));
+  }
+
+  private EventLoops peerLoop() {
+    return loops.onFirstThreadOf(seams.peerLoops().orElse(loops));
   }
 
   private void servePeers(ServerServiceDefinition service) {

@@ -64,6 +64,11 @@ public interface ServerSeams {
     return Optional.empty();
   }
 
+  /** Returns the event loops of the peer port, if the caller owns it. */
+  default Optional<EventLoops> peerLoops() {
+    return Optional.empty();
+  }
+
   /** Returns the URL to publish for a client URL, if none is configured. */
   default URI advertised(URI bound) {
     return bound;

@@ -13,6 +13,7 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
+import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
 import io.grpc.netty.shaded.io.netty.channel.SingleThreadEventLoop;
@@ -84,6 +85,15 @@ public final class EventLoops implements AutoCloseable {
    */
   public EventLoops withTls(ChannelCredentials credentials) {
     return new EventLoops(isNative, group, credentials);
+  }
+
+  /**
+   * Returns the first thread of {@code owner}, with these credentials. All connections between
+   * members use one thread, so that a message that answers another one wakes no second thread. The
+   * result must not be closed.
+   */
+  public EventLoops onFirstThreadOf(EventLoops owner) {
+    return new EventLoops(isNative, (EventLoop) owner.group.iterator().next(), tls);
   }
 
   /**
