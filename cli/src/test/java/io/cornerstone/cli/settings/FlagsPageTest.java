@@ -8,6 +8,8 @@ import io.cornerstone.cli.flags.FlagState.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -29,33 +31,43 @@ class FlagsPageTest {
     assertThat(Files.readString(PAGE)).as("-Drewrite regenerates the table").isEqualTo(expected);
   }
 
+  /** Names each flag once. Defaults and meanings are in the program's help. */
   private static String table() {
-    StringBuilder text = new StringBuilder();
+    StringBuilder text = new StringBuilder("\n| subject | flags that work |\n|---|---|\n");
     for (Flag.Group group : Flag.Group.values()) {
-      text.append("\n## ").append(group.title()).append("\n| flag | default | state | meaning |\n");
-      text.append("|---|---|---|---|\n");
-      for (Flag<?> flag : ServerFlags.table().all()) {
-        if (flag.group() == group) {
-          text.append(row(flag));
-        }
+      String names = names(flag -> flag.group() == group && flag.state().kind() == Kind.WORKS);
+      if (!names.isEmpty()) {
+        text.append("| %s | %s |\n".formatted(group.title(), names));
       }
     }
+    text.append("\n| other flags | state |\n|---|---|\n");
+    ServerFlags.table().all().stream()
+        .filter(flag -> flag.state().kind() != Kind.WORKS)
+        .map(flag -> state(flag.state()))
+        .distinct()
+        .map(state -> "| %s | %s |\n".formatted(namesIn(state), state))
+        .forEach(text::append);
     return text.toString();
   }
 
-  private static String row(Flag<?> flag) {
-    String shown = flag.defaultText().isEmpty() ? "" : "`" + flag.defaultText() + "`";
-    return "| `%s` | %s | %s | %s |\n"
-        .formatted(flag.name(), shown, state(flag.state()), flag.help().replace("|", "\\|"));
+  private static String namesIn(String state) {
+    return names(flag -> state(flag.state()).equals(state));
+  }
+
+  private static String names(Predicate<Flag<?>> filter) {
+    return ServerFlags.table().all().stream()
+        .filter(filter)
+        .map(flag -> "`" + flag.name() + "`")
+        .collect(Collectors.joining(", "));
   }
 
   private static String state(FlagState state) {
     return switch (state.kind()) {
       case WORKS -> "works";
-      case ACCEPTED -> "accepted: " + state.note();
+      case ACCEPTED -> "no effect: " + state.note();
       case REFUSED -> "refused: " + state.note();
-      case OLD_NAME -> "as the new name, with a warning";
-      case FORGOTTEN -> "accepted: ignored, as by etcd";
+      case OLD_NAME -> "deprecated; the same as the flag without `experimental-`";
+      case FORGOTTEN -> "ignored, as by etcd";
     };
   }
 

@@ -29,7 +29,7 @@ import javax.crypto.spec.PBEKeySpec;
  * the same bytes, so each side presents this certificate and trusts only the secret's.
  *
  * <p>Programs of different releases must agree on every constant here: see {@code
- * docs/operations/tls.md}.
+ * docs/internals/etcd-compatibility.md}.
  */
 public final class SecretCertificates {
   /** The name that the certificate is valid for, whatever the address of its holder. */

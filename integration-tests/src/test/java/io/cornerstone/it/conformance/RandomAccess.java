@@ -66,7 +66,7 @@ final class RandomAccess {
         String range = permitted();
         String type = List.of("read", "write", "readwrite").get(random.nextInt(3));
         // A second permission for a range differs on purpose; see
-        // docs/operations/access-control.md.
+        // docs/internals/etcd-compatibility.md.
         yield List.of(
             "role revoke " + role + " " + range,
             "role grant " + role + " " + type + " " + range,

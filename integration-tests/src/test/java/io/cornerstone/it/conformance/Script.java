@@ -20,8 +20,9 @@ import java.util.stream.Stream;
  * put rev=+1
  * </pre>
  *
- * <p>If etcd 3.6 responds differently, for a reason in docs/reference/differences.md, its response
- * follows a line {@code ---- etcd}, and that of an older release a line {@code ---- etcd 3.4}.
+ * <p>If etcd 3.6 responds differently, for a reason in docs/internals/etcd-compatibility.md, its
+ * response follows a line {@code ---- etcd}, and that of an older release a line {@code ---- etcd
+ * 3.4}.
  */
 record Script(Path file, List<Case> cases) {
   private static final String RULE = "----";

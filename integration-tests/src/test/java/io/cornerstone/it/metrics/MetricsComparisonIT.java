@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * here.
  */
 class MetricsComparisonIT {
-  /** Metrics that Cornerstone does not serve; docs/reference/http.md has the reasons. */
+  /** Metrics that Cornerstone does not serve; docs/internals/etcd-compatibility.md says why. */
   private static final List<String> NOT_SERVED =
       List.of(
           "etcd_debugging_disk_backend_commit_rebalance_duration_seconds",

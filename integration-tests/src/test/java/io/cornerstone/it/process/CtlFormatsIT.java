@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Runs the same commands with etcdctl and with {@code ctl}, each on its own empty Cornerstone
  * server: output and exit code must be equal in every format. Ids, the raft term, endpoints and
- * times are masked. Intentional differences are listed in docs/reference/ctl.md and not tested
- * here.
+ * times are masked. Intentional differences are listed in docs/internals/etcd-compatibility.md and
+ * not tested here.
  */
 class CtlFormatsIT {
   private @Nullable TestCluster theirs;

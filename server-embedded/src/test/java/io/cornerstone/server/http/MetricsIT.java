@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Compares a scrape of one member with the list of etcd's metrics. */
 class MetricsIT {
   /**
-   * Metrics of etcd that this server does not have. docs/reference/http.md contains the reasons.
+   * Metrics of etcd that this server does not have. docs/internals/etcd-compatibility.md says why.
    */
   private static final Set<String> NOT_SERVED =
       new TreeSet<>(
