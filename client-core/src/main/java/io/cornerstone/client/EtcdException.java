@@ -2,7 +2,7 @@ package io.cornerstone.client;
 
 import static java.util.Objects.requireNonNull;
 
-import io.cornerstone.client.internal.retry.TransientCodes;
+import io.cornerstone.client.internal.retry.Transience;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import java.util.Optional;
@@ -42,14 +42,15 @@ public class EtcdException extends CornerstoneException {
 
   /**
    * Whether the same request may succeed later, because the cluster is unavailable or overloaded.
-   * False if the server refused the request itself, if the client is closed, and for {@code
-   * NO_SPACE}, which an operator must resolve.
+   * False if the server refused the request itself or the size of its response, if the client is
+   * closed, and for {@code NO_SPACE}, which an operator must resolve.
    *
    * <p>For a write, also check that it is safe to repeat: an {@link IndeterminateException} can be
    * transient too.
    */
   public boolean isTransient() {
-    return TransientCodes.contains(code) && error != EtcdError.NO_SPACE;
+    return Transience.isTransient(code, String.valueOf(getMessage()))
+        && error != EtcdError.NO_SPACE;
   }
 
   /** The etcd error; empty if the failure did not come from an etcd server. */

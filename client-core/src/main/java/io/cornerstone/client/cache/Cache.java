@@ -452,6 +452,9 @@ public final class Cache<V> implements AutoCloseable {
 
     @Override
     public void failed(Throwable cause) {
+      if (ready.isDone()) { // Otherwise it has the failure.
+        LOG.warn("a cache has failed, and receives no further changes", cause);
+      }
       end(new CacheState.Failed(cause), cause);
     }
 

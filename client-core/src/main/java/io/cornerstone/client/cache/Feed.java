@@ -8,7 +8,6 @@ import io.cornerstone.client.Keyspace;
 import io.cornerstone.client.internal.callback.Delays;
 import io.cornerstone.client.internal.history.HistoryBound;
 import io.cornerstone.client.internal.history.KeyVersion;
-import io.cornerstone.client.internal.retry.TransientCodes;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
@@ -33,13 +32,16 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Supplies a cache with content: lists the range in pages at one revision, watches from the next
- * revision on, and lists again if that revision is compacted or the cluster has another history.
- * Runs on the callback executor, one step at a time; only {@link #verify} runs beside these steps.
+ * revision on, and lists again if that revision is compacted or too large, or the cluster has
+ * another history. Runs on the callback executor, one step at a time; only {@link #verify} runs
+ * beside these steps.
  */
 final class Feed {
   private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
   private static final Bytes ZERO = KeyRange.all().rangeEnd();
   private static final long RETRY_PAUSE_MILLIS = 200;
+  private static final String NO_ROOM = "etcdserver: too many watchers";
+  private static final long NO_ROOM_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private final Keyspace keyspace;
   private final KeyRange range;
@@ -130,9 +132,7 @@ final class Feed {
               }
             },
             cause -> {
-              if (cause instanceof EtcdException e
-                  && TransientCodes.contains(e.code())
-                  && of == events) {
+              if (cause instanceof EtcdException e && e.isTransient() && of == events) {
                 retries.execute(() -> verify(of, revision, expected, whenEqual));
               } else {
                 of.abandon(cause);
@@ -155,7 +155,7 @@ final class Feed {
     } else if (cause instanceof CompactedException
         || (cause instanceof EtcdException e && e.error().orElse(null) == EtcdError.FUTURE_REV)) {
       retries.execute(this::list); // Compacted or restored between two pages.
-    } else if (cause instanceof EtcdException e && TransientCodes.contains(e.code())) {
+    } else if (cause instanceof EtcdException e && e.isTransient()) {
       sink.stale(cause);
       retries.execute(this::list);
     } else {
@@ -295,6 +295,13 @@ final class Feed {
                 "revision " + gap.nextRevision() + " is compacted"));
       } else if (end instanceof WatchEnd.Refused refused && refused.isHistoryChange()) {
         listAgain(new EtcdException(StatusCode.DATA_LOSS, null, refused.reason()));
+      } else if (end instanceof WatchEnd.Refused refused && refused.isRevisionTooLarge()) {
+        listAgain(new EtcdException(StatusCode.RESOURCE_EXHAUSTED, null, refused.reason()));
+      } else if (end instanceof WatchEnd.Refused refused && refused.reason().startsWith(NO_ROOM)) {
+        sink.gap(new EtcdException(StatusCode.RESOURCE_EXHAUSTED, null, refused.reason()));
+        watcher = null;
+        LOG.warn("the cache has no watcher, and lists again after a pause: {}", refused.reason());
+        Delays.after(NO_ROOM_PAUSE_NANOS, keyspace.callbackExecutor()).execute(Feed.this::list);
       } else if (end instanceof WatchEnd.Closed) {
         sink.closed();
       } else {

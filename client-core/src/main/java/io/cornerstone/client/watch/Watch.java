@@ -74,7 +74,8 @@ public interface Watch {
 
   /**
    * Allows the server to split large messages. The listener still receives all events of a revision
-   * together.
+   * together. Rarely needed: a watcher asks for this by itself when a revision is too large for one
+   * message. etcd is slow to split a message with many events.
    */
   Watch withFragment();
 
@@ -98,7 +99,8 @@ public interface Watch {
    * WatchEnd.Compacted}. The watcher lists its range at a revision R, reports the difference to
    * what it has reported before, and watches on from R + 1. It does the same if the cluster has
    * {@linkplain WatchEnd.Refused#isHistoryChange another history}; R and the reported versions may
-   * then be older than earlier ones, and keys without an event so far are reported too.
+   * then be older than earlier ones, and keys without an event so far are reported too. It also
+   * resyncs after a revision that is {@linkplain WatchEnd.Refused#isRevisionTooLarge too large}.
    *
    * <pre>{@code
    * client.watch().prefix("config/").resyncAfterCompaction().listen(event -> {

@@ -47,5 +47,14 @@ public sealed interface WatchEnd {
     public boolean isHistoryChange() {
       return reason.startsWith("the cluster has another history");
     }
+
+    /**
+     * Whether the events of one revision, such as the deletion of a large range, were more than the
+     * server can deliver, even in fragments. The watcher has received all earlier revisions. Read
+     * the current state, and start a new watcher after its revision.
+     */
+    public boolean isRevisionTooLarge() {
+      return reason.startsWith("etcdserver: revision ") && reason.contains(" exceeds ");
+    }
   }
 }

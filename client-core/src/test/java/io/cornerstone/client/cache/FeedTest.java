@@ -47,6 +47,23 @@ class FeedTest {
   }
 
   @Test
+  void listsAgainAfterARevisionThatTheServerCannotDeliver() {
+    start();
+    store.kv.write("a", "x");
+    String reason = "etcdserver: revision 2 exceeds 30000 events";
+    store.watchers.get(0).listener().onClosed(new WatchEnd.Refused(reason, Optional.empty()));
+    store.steps.run();
+    assertThat(calls).containsExactly("listed 0 at 1", "gap", "listed 1 at 2");
+  }
+
+  @Test
+  void failsIfTheListCanNeverSucceed() {
+    store.kv.failNext(new EtcdException(StatusCode.RESOURCE_EXHAUSTED, null, "the read exceeds"));
+    start();
+    assertThat(calls).containsExactly("failed the read exceeds");
+  }
+
+  @Test
   void failsIfTheListIsRefused() {
     store.kv.failNext(new EtcdException(StatusCode.PERMISSION_DENIED, null, "denied"));
     start();

@@ -142,7 +142,17 @@ public record Failure(FailureKind kind, StatusCode code, @Nullable EtcdError err
     return new Failure(kind, code, error, text + "; then: " + later.text);
   }
 
-  /** Whether the request may be sent again. */
+  /** Whether the server had no room for the request, which had no effect and may fit later. */
+  public boolean isOverload() {
+    return error == EtcdError.REQUEST_TOO_MANY_REQUESTS;
+  }
+
+  /** Whether a smaller response may be served. Memory and message limits have no error of etcd. */
+  public boolean isTooLarge() {
+    return code == StatusCode.RESOURCE_EXHAUSTED && error == null;
+  }
+
+  /** Whether the request may be sent again at once, to another member. */
   public boolean mayRetry(boolean isWrite) {
     return kind == FailureKind.NOT_APPLIED || (kind == FailureKind.UNKNOWN_OUTCOME && !isWrite);
   }

@@ -27,8 +27,6 @@ import io.cornerstone.protocol.DeleteRangeResponse;
 import io.cornerstone.protocol.KVGrpc;
 import io.cornerstone.protocol.PutRequest;
 import io.cornerstone.protocol.PutResponse;
-import io.cornerstone.protocol.RangeRequest;
-import io.cornerstone.protocol.RangeResponse;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
@@ -41,8 +39,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public record GrpcKv(Transport transport, Duration timeout, AtomicBoolean hasNoStreams)
     implements Kv {
-  private static final CallSpec<RangeRequest, RangeResponse, GetResult> GET =
-      CallSpec.read(KVGrpc.getRangeMethod(), KvWire::getResult);
   private static final CallSpec<PutRequest, PutResponse, PutResult> PUT =
       CallSpec.write(KVGrpc.getPutMethod(), KvWire::putResult);
   private static final CallSpec<DeleteRangeRequest, DeleteRangeResponse, DeleteResult> DELETE =
@@ -56,19 +52,19 @@ public record GrpcKv(Transport transport, Duration timeout, AtomicBoolean hasNoS
 
   @Override
   public CompletableFuture<GetResult> get(KeyRange range, GetOptions options) {
-    return transport.call(
-        GET,
-        KvWire.range(requireNonNull(range, "range"), requireNonNull(options, "options")),
-        timeout,
-        options.revision());
+    return reads().get(requireNonNull(range, "range"), requireNonNull(options, "options"));
   }
 
   @Override
   public Flow.Publisher<KeyValue> scan(KeyRange range, ScanOptions options) {
     return Scan.publisher(
-        () -> new StreamedPages(transport, timeout, this::get, hasNoStreams),
+        () -> new StreamedPages(transport, timeout, reads()::page, hasNoStreams),
         requireNonNull(range, "range"),
         requireNonNull(options, "options"));
+  }
+
+  private GrpcReads reads() {
+    return new GrpcReads(transport, timeout);
   }
 
   @Override

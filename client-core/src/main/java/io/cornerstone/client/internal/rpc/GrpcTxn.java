@@ -20,8 +20,6 @@ import java.util.concurrent.CompletableFuture;
 public record GrpcTxn(Transport transport, Duration timeout, Op.Nested content) implements Txn {
   private static final CallSpec<TxnRequest, TxnResponse, TxnResult> WRITE =
       CallSpec.write(KVGrpc.getTxnMethod(), TxnWire::result);
-  private static final CallSpec<TxnRequest, TxnResponse, TxnResult> READ =
-      CallSpec.read(KVGrpc.getTxnMethod(), TxnWire::result);
 
   @Override
   public Txn when(List<? extends Compare> compares) {
@@ -45,8 +43,9 @@ public record GrpcTxn(Transport transport, Duration timeout, Op.Nested content) 
 
   @Override
   public CompletableFuture<TxnResult> commit() {
-    CallSpec<TxnRequest, TxnResponse, TxnResult> spec = TxnWire.isReadOnly(content) ? READ : WRITE;
-    return transport.call(spec, TxnWire.request(content), timeout);
+    return TxnWire.isReadOnly(content)
+        ? new GrpcReads(transport, timeout).txn(content)
+        : transport.call(WRITE, TxnWire.request(content), timeout);
   }
 
   private Txn with(Op.Nested content) {

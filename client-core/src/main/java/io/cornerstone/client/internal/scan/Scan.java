@@ -3,7 +3,6 @@ package io.cornerstone.client.internal.scan;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
-import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.internal.flow.Demand;
 import io.cornerstone.client.internal.flow.Drain;
@@ -12,12 +11,10 @@ import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.ScanOptions;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.StatusCode;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -134,12 +131,15 @@ public final class Scan implements Flow.Subscription {
   }
 
   private void answered(@Nullable GetResult result, @Nullable Throwable failure) {
-    if (failure != null && revision > 0 && serializable && isOfLaggingMember(failure)) {
+    if (failure != null
+        && revision > 0
+        && serializable
+        && PagedRead.is(failure, EtcdError.FUTURE_REV)) {
       serializable = false; // A linearizable read waits until the member has reached the revision.
       fetch();
       return;
     }
-    if (failure != null && pageSize > 1 && isTooLarge(failure)) {
+    if (failure != null && pageSize > 1 && PagedRead.isTooLarge(failure)) {
       pageSize = Math.max(1, pageSize / 4);
       fetch();
       return;
@@ -150,20 +150,6 @@ public final class Scan implements Flow.Subscription {
       arrived.set(result);
     }
     drain.run();
-  }
-
-  private static boolean isOfLaggingMember(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    return cause instanceof EtcdException e
-        && e.error().filter(EtcdError.FUTURE_REV::equals).isPresent();
-  }
-
-  /** A member's memory budget and a proxy's message limit have no error of etcd. */
-  private static boolean isTooLarge(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    return cause instanceof EtcdException e
-        && e.code() == StatusCode.RESOURCE_EXHAUSTED
-        && e.error().isEmpty();
   }
 
   private void step() {

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Sends single calls and streams to the endpoints of the cluster. */
@@ -36,6 +37,7 @@ public final class Transport {
   private final @Nullable LocalSync localSync;
   private final Tokens tokens;
   private final Pauses pauses;
+  private final Throttle throttle;
   private final HistoryTracker history;
 
   private volatile boolean closed;
@@ -55,6 +57,7 @@ public final class Transport {
     this.deadlines = new Deadlines(env.clock(), env.loop());
     this.backoff = new BackoffPolicy(config.backoffFirst(), config.backoffMax(), env.random());
     this.pauses = new Pauses(env.loop());
+    this.throttle = new Throttle(env.loop(), env.clock(), pauses, backoff);
     this.pool = new EndpointPool(config, env.clock(), backoff, env.network());
     // Parses all endpoints before a channel is opened, so that a malformed one leaks nothing.
     List<EndpointSpec> specs =
@@ -103,11 +106,36 @@ public final class Transport {
   }
 
   /**
+   * Calls any one endpoint with a read.
+   *
+   * @param ifTooLarge completes the future in another way if the response is too large. It gets the
+   *     deadline of the call, and must not block
+   */
+  public <Q, P, R> ClientFuture<R> read(
+      CallSpec<Q, P, R> spec,
+      Q request,
+      Duration timeout,
+      long revision,
+      ObjLongConsumer<ClientFuture<R>> ifTooLarge) {
+    return new UnaryCall<>(this, pool, spec, request, revision)
+        .ifTooLarge(ifTooLarge)
+        .start(timeout);
+  }
+
+  /**
    * Makes a call for the client itself. It completes on the client loop, so user code that blocks
    * the callback executor does not delay it.
    */
   public <Q, P, R> ClientFuture<R> callOnLoop(CallSpec<Q, P, R> spec, Q request, Duration timeout) {
-    return new UnaryCall<>(this, pool, spec, request, 0).onLoop().start(timeout);
+    return callOnLoop(spec, request, timeout, 0);
+  }
+
+  /**
+   * Makes a call for the client itself. A {@code CompactedException} reports the given revision.
+   */
+  public <Q, P, R> ClientFuture<R> callOnLoop(
+      CallSpec<Q, P, R> spec, Q request, Duration timeout, long revision) {
+    return new UnaryCall<>(this, pool, spec, request, revision).onLoop().start(timeout);
   }
 
   /** The login call, which has no token. It completes on the client loop. */
@@ -270,6 +298,10 @@ public final class Transport {
 
   Discovery discovery() {
     return discovery;
+  }
+
+  Throttle throttle() {
+    return throttle;
   }
 
   Pauses pauses() {

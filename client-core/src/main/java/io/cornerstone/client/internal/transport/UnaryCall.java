@@ -3,21 +3,19 @@ package io.cornerstone.client.internal.transport;
 import com.google.protobuf.MessageLite;
 import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.env.Loop;
-import io.cornerstone.client.internal.history.History;
 import io.cornerstone.client.internal.retry.Failure;
 import io.cornerstone.client.internal.retry.FailureKind;
 import io.cornerstone.client.observe.CallObserver;
 import io.cornerstone.client.observe.CallOutcome;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
-import io.grpc.ClientCall;
-import io.grpc.Metadata;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,15 +33,22 @@ final class UnaryCall<Q, P, R> {
   /** Further logins of one call follow a pause. */
   private static final int LOGINS_AT_ONCE = 2;
 
+  private static final Failure BEHIND_REFUSED_CALLS =
+      Failure.of(
+          true, StatusCode.RESOURCE_EXHAUSTED, EtcdError.REQUEST_TOO_MANY_REQUESTS.message());
+
   private final Transport transport;
   private final EndpointPool pool;
   private final CallSpec<Q, P, R> spec;
   private final Q request;
   private final long revision;
+  private final long ticket;
   private ClientFuture<R> future; // Not replaced after the start.
+  private @Nullable ObjLongConsumer<ClientFuture<R>> ifTooLarge;
 
-  private volatile @Nullable Attempt current;
+  private volatile @Nullable Attempt<Q, P> current;
   private volatile boolean abandoned;
+  private long timeoutNanos;
   private long deadline;
   private int attempts;
   private int failures;
@@ -59,15 +64,30 @@ final class UnaryCall<Q, P, R> {
     this.spec = spec;
     this.request = request;
     this.revision = revision;
+    this.ticket = transport.throttle().ticket();
     this.future = new ClientFuture<>(transport.callbacks());
   }
 
   ClientFuture<R> start(Duration timeout) {
-    deadline = now() + timeout.toNanos();
+    timeoutNanos = timeout.toNanos();
+    deadline = now() + timeoutNanos;
     future.onAbandoned(this::abandon);
     observe();
-    attempt();
+    if (transport.throttle().isActive()
+        && spec.isWrite()
+        && !isOnLoop
+        && pool == transport.pool()) {
+      awaitTurn(BEHIND_REFUSED_CALLS, null); // It would overtake writes that were started earlier.
+    } else {
+      attempt();
+    }
     return future;
+  }
+
+  /** See {@link Transport#read}. Called before the start. */
+  UnaryCall<Q, P, R> ifTooLarge(ObjLongConsumer<ClientFuture<R>> replacement) {
+    ifTooLarge = replacement;
+    return this;
   }
 
   /** Lets the future complete on the client loop. Called before the start. */
@@ -91,7 +111,7 @@ final class UnaryCall<Q, P, R> {
   }
 
   private CallOutcome outcome(@Nullable Throwable failure) {
-    Attempt last = current;
+    Attempt<Q, P> last = current;
     Optional<String> endpoint =
         last == null ? Optional.empty() : Optional.of(last.endpoint.toString());
     return new CallOutcome(endpoint, attempts, Optional.ofNullable(failure));
@@ -104,7 +124,7 @@ final class UnaryCall<Q, P, R> {
 
   private void abandon() {
     abandoned = true;
-    Attempt running = current;
+    Attempt<Q, P> running = current;
     if (running != null) {
       running.cancel();
     }
@@ -126,10 +146,12 @@ final class UnaryCall<Q, P, R> {
       return;
     }
     Endpoint endpoint = pool.pick();
-    Attempt attempt = new Attempt(endpoint, attemptNanos(left));
+    String token = withoutToken ? null : transport.tokens().current();
+    Attempt<Q, P> attempt =
+        new Attempt<>(transport, endpoint, token, attemptNanos(left), this::closed);
     attempts++;
     current = attempt;
-    attempt.start();
+    attempt.start(spec.method(), request);
     if (abandoned) {
       attempt.cancel();
     }
@@ -155,9 +177,10 @@ final class UnaryCall<Q, P, R> {
     return shared ? Math.min(left, Math.max(left / 2, ATTEMPT_MIN_NANOS)) : left;
   }
 
-  private void closed(Attempt attempt, Status status, @Nullable P answer) {
+  private void closed(Attempt<Q, P> attempt, Status status, @Nullable P answer) {
     if (status.isOk() && answer != null) {
       attempt.endpoint.succeeded();
+      transport.throttle().answered(spec.isWrite());
       // Calls to one endpoint are not checked: it may be that of another cluster on purpose.
       if (pool != transport.pool()
           || transport.history().accepts(attempt.history, attempt.floor, request, answer)) {
@@ -176,6 +199,9 @@ final class UnaryCall<Q, P, R> {
     Failure failure =
         Statuses.failure(attempt.endpoint.address(), attempt.mark.isSent(), status)
             .ofRequestSize(request instanceof MessageLite sent ? sent.getSerializedSize() : -1);
+    if (!failure.isOverload()) {
+      transport.throttle().answered(spec.isWrite());
+    }
     if (!withoutToken && transport.tokens().isRejected(attempt.token, failure.error())) {
       transport.tokens().discard(attempt.token);
       transport.env().loop().execute(() -> retryWithNewToken(failure, attempt.endpoint));
@@ -192,15 +218,48 @@ final class UnaryCall<Q, P, R> {
     } else if (isRefusedAsRepeated(failure)) {
       return;
     }
-    if (failure.error() == EtcdError.LEASE_NOT_FOUND && pool.size() > 1 && !transport.isClosed()) {
-      transport.env().loop().execute(() -> checkMissingLease(failure, attempt.endpoint));
-      return;
+    continueAfter(failure, attempt.endpoint);
+  }
+
+  private void continueAfter(Failure failure, Endpoint endpoint) {
+    if (transport.isClosed()) {
+      fail(failure, endpoint);
+    } else if (failure.isOverload()) {
+      awaitTurn(failure, endpoint);
+    } else if (failure.isTooLarge() && ifTooLarge != null) {
+      ifTooLarge.accept(future, deadline);
+    } else if (failure.error() == EtcdError.LEASE_NOT_FOUND && pool.size() > 1) {
+      transport.env().loop().execute(() -> checkMissingLease(failure, endpoint));
+    } else if (failure.mayRetry(!spec.mayRepeat())) {
+      transport.env().loop().execute(() -> retry(failure, endpoint));
+    } else {
+      fail(failure, endpoint);
     }
-    if (!failure.mayRetry(!spec.mayRepeat()) || transport.isClosed()) {
-      fail(failure, attempt.endpoint);
-      return;
+  }
+
+  /**
+   * Waits for room at the server. The wait ends before the deadline, because an attempt with too
+   * little time would turn a write that certainly had no effect into one of unknown outcome.
+   */
+  private void awaitTurn(Failure refusal, @Nullable Endpoint endpoint) {
+    long left = deadline - now();
+    long wait = left - Math.min(ATTEMPT_MIN_NANOS, timeoutNanos / 4);
+    transport
+        .throttle()
+        .await(
+            ticket,
+            spec.isWrite(),
+            Math.max(0, wait),
+            this::takeTurn,
+            () -> fail(refusal, endpoint));
+  }
+
+  private void takeTurn() {
+    if (abandoned) {
+      transport.throttle().answered(spec.isWrite()); // Passes the turn on.
+    } else {
+      attempt();
     }
-    transport.env().loop().execute(() -> retry(failure, attempt.endpoint));
   }
 
   /**
@@ -221,7 +280,7 @@ final class UnaryCall<Q, P, R> {
   }
 
   /** Holds back an answer that contradicts the known history. Runs on the client loop. */
-  private void checkHistory(Attempt attempt, P answer) {
+  private void checkHistory(Attempt<Q, P> attempt, P answer) {
     String late = "the answer contradicts earlier ones, and was not verified in time";
     Loop.Timer limit =
         failAtDeadline(Failure.of(true, StatusCode.DEADLINE_EXCEEDED, late), attempt.endpoint);
@@ -332,114 +391,5 @@ final class UnaryCall<Q, P, R> {
 
   private long now() {
     return transport.env().clock().nanos();
-  }
-
-  /** One attempt at one endpoint. */
-  private final class Attempt extends ClientCall.Listener<P> {
-    private final Endpoint endpoint;
-    private final SentMark mark = new SentMark();
-    private final @Nullable String token = withoutToken ? null : transport.tokens().current();
-    private final History history = transport.history().current();
-    private final long floor = history.revision(); // From before the request is sent.
-    private final long timeoutNanos;
-    private final long due;
-    private final Deadlines.Deadline deadline;
-    private volatile @Nullable ClientCall<Q, P> call;
-    private @Nullable P answer;
-    private Loop.Timer connectTimer = Loop.Timer.NONE;
-
-    Attempt(Endpoint endpoint, long timeoutNanos) {
-      this.endpoint = endpoint;
-      this.timeoutNanos = timeoutNanos;
-      this.due = now() + timeoutNanos;
-      this.deadline = transport.deadlines().in(timeoutNanos, () -> cancelCall("late"));
-    }
-
-    void start() {
-      Metadata headers = Tokens.headers(token);
-      Timeouts.put(headers, timeoutNanos);
-      boolean connected = endpoint.isConnected();
-      ClientCall<Q, P> call = endpoint.newCall(spec.method(), mark);
-      call.start(this, headers);
-      call.request(2);
-      try {
-        call.sendMessage(request);
-        call.halfClose();
-      } catch (RuntimeException e) {
-        call.cancel("the request could not be sent", e);
-      }
-      this.call = call; // Set late, because a cancelled call must not be started or written to.
-      if (isLate()) {
-        cancelCall("late"); // The deadline may have passed before the field was set.
-      }
-      if (!connected) {
-        long connectNanos = transport.config().connectTimeout().toNanos();
-        connectTimer = transport.env().loop().schedule(connectNanos, this::giveUpConnecting);
-      }
-    }
-
-    /**
-     * Ends the attempt if there is no connection yet, so that an endpoint that accepts connections
-     * but does not answer fails as quickly as one that refuses them.
-     */
-    private void giveUpConnecting() {
-      if (!mark.isSent()) {
-        cancelCall(ConnectFailures.TIMEOUT);
-      }
-    }
-
-    void cancel() {
-      cancelCall("cancelled by the caller");
-    }
-
-    private boolean isLate() {
-      return now() - due >= 0;
-    }
-
-    private void cancelCall(String why) {
-      ClientCall<Q, P> running = call;
-      if (running != null) {
-        running.cancel(why, null);
-      }
-    }
-
-    @Override
-    public void onMessage(P message) {
-      answer = message;
-    }
-
-    @Override
-    public void onClose(Status status, Metadata trailers) {
-      connectTimer.cancel();
-      deadline.cancel();
-      closed(this, reason(status), answer);
-    }
-
-    /**
-     * The status to report. CANCELLED is reserved for cancellation by the user and for a closed
-     * client.
-     */
-    private Status reason(Status status) {
-      if (status.getCode() != Status.Code.CANCELLED) {
-        return status;
-      }
-      if (isLate()) {
-        return lateStatus(); // Cancelled by this attempt, or by the server, which knows the
-        // deadline too.
-      }
-      return mark.isSent()
-          ? status
-          : Status.UNAVAILABLE
-              .withDescription(status.getDescription())
-              .withCause(status.getCause());
-    }
-
-    private Status lateStatus() {
-      long millis = TimeUnit.NANOSECONDS.toMillis(timeoutNanos);
-      return Status.DEADLINE_EXCEEDED.withDescription(
-          mark.isSent()
-              ? "no answer within " + millis + " ms"
-              : "not connected before the deadline");
-    }
   }
 }

@@ -2,10 +2,14 @@ package io.cornerstone.client.internal.watch;
 
 import io.cornerstone.protocol.EtcdError;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Identifies the etcd error in the reason that a server gives for cancelling a watcher. */
 final class CancelReasons {
   private static final String DESCRIPTION = " desc = ";
+  private static final Pattern TOO_LARGE =
+      Pattern.compile("etcdserver: revision (\\d{1,18}) exceeds ");
 
   private CancelReasons() {}
 
@@ -16,5 +20,11 @@ final class CancelReasons {
     int description = reason.indexOf(DESCRIPTION);
     String text = description < 0 ? reason : reason.substring(description + DESCRIPTION.length());
     return EtcdError.fromMessage(text);
+  }
+
+  /** The revision whose events a member could not deliver in one message; 0 for other reasons. */
+  static long tooLargeRevision(String reason) {
+    Matcher matcher = TOO_LARGE.matcher(reason);
+    return matcher.lookingAt() ? Long.parseLong(matcher.group(1)) : 0;
   }
 }

@@ -8,7 +8,6 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.callback.SerialTasks;
 import io.cornerstone.client.internal.history.History;
-import io.cornerstone.client.internal.retry.TransientCodes;
 import io.cornerstone.client.internal.wire.WatchOptions;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
@@ -35,8 +34,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A watcher that continues after compactions and restores. When its plain watcher ends because of
- * one, it lists the range and starts another plain watcher at the revision after the list.
+ * A watcher that continues after compactions, restores and too large revisions. When its plain
+ * watcher ends because of one, it lists the range and starts another plain watcher at the revision
+ * after the list.
  *
  * <p>All steps run one after the other: the calls of a plain watcher, those of the list, and those
  * of the next plain watcher. So the user's listener receives one call at a time, and {@link
@@ -236,7 +236,7 @@ final class ResyncingWatcher implements Watcher {
     } else if (cause instanceof CompactedException
         // The cluster was restored during the list.
         || (cause instanceof EtcdException e && e.error().orElse(null) == EtcdError.FUTURE_REV)
-        || (cause instanceof EtcdException e && TransientCodes.contains(e.code()))) {
+        || (cause instanceof EtcdException e && e.isTransient())) {
       source.later().execute(() -> resync(gap));
     } else if (cause instanceof EtcdException e) {
       finish(new WatchEnd.Refused(String.valueOf(e.getMessage()), e.error()));
@@ -298,7 +298,10 @@ final class ResyncingWatcher implements Watcher {
     @Override
     public void onClosed(WatchEnd end) {
       mayBeRestored = end instanceof WatchEnd.Refused refused && refused.isHistoryChange();
-      if ((mayBeRestored || end instanceof WatchEnd.Compacted) && known.isComplete() && !closed) {
+      boolean isGap =
+          end instanceof WatchEnd.Compacted
+              || (end instanceof WatchEnd.Refused refused && refused.isRevisionTooLarge());
+      if ((mayBeRestored || isGap) && known.isComplete() && !closed) {
         next = end instanceof WatchEnd.Compacted gap ? gap.nextRevision() : nextRevision();
         resync(end);
       } else {

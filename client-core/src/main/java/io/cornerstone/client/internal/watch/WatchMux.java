@@ -35,6 +35,10 @@ import org.jspecify.annotations.Nullable;
  * rejected create request has no id. Servers answer create requests in order, so it belongs to the
  * oldest unanswered one.
  *
+ * <p><b>Fragments.</b> A watcher that is cancelled because a revision is too large is created again
+ * at that revision, and asks for fragments. It does not ask from the start, because the time that
+ * etcd takes to split a message is quadratic in its events: minutes for 100,000 deletions.
+ *
  * <p><b>Progress.</b> Progress notifications for the whole stream (watch id -1) are ignored,
  * because servers before 3.5.8 send them although watchers lag behind.
  */
@@ -79,7 +83,7 @@ final class WatchMux {
   private static final class Entry {
     final long id;
     final KeyRange range;
-    final WatchOptions options;
+    WatchOptions options;
 
     /**
      * The revision below which all events are delivered; 0 until a server has accepted a watcher
@@ -361,8 +365,13 @@ final class WatchMux {
 
   private void onCanceled(Entry entry, WatchResponse response) {
     String reason = response.getCancelReason();
+    long tooLarge = CancelReasons.tooLargeRevision(reason);
     forgetWireId(entry);
-    if (response.getCompactRevision() > 0 || reason.equals(EtcdError.COMPACTED.message())) {
+    if (tooLarge > 0 && !entry.options.fragment()) {
+      entry.options = entry.options.withFragment();
+      entry.next = Math.max(entry.next, tooLarge); // Earlier revisions may be compacted by now.
+      create(entry);
+    } else if (response.getCompactRevision() > 0 || reason.equals(EtcdError.COMPACTED.message())) {
       end(entry, new WatchEnd.Compacted(entry.next, response.getCompactRevision()));
     } else if (!reason.isEmpty()) {
       end(entry, new WatchEnd.Refused(reason, CancelReasons.error(reason)));

@@ -58,6 +58,21 @@ class FailureTest {
 
   @ParameterizedTest
   @CsvSource({
+    "'etcdserver: the read exceeds the 4 bytes', false",
+    "'etcdserver: the request was applied at revision 5, but its response exceeds the 4', false",
+    "'etcdserver: the keys of the lease exceed the 4 bytes', false",
+    "'gRPC message exceeds maximum size 4: 5', false",
+    "'grpc: received message larger than max (5 vs. 4)', false",
+    "'grpc-proxy: the request was executed, but the arriving responses exceed the 4', true",
+    "'etcdserver: too many requests: clients have reached the 4 bytes', true"
+  })
+  void aLimitOfTheSizeIsNotTransient(String text, boolean isTransient) {
+    Failure failure = Failure.of(true, StatusCode.RESOURCE_EXHAUSTED, text);
+    assertThat(failure.toException(false, 0, "Range").isTransient()).isEqualTo(isTransient);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "REQUEST_TOO_MANY_REQUESTS, true",
     "NO_LEADER, true",
     "LEADER_CHANGED, true",

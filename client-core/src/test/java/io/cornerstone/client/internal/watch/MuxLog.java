@@ -30,9 +30,12 @@ final class MuxLog implements WatchMux.Output {
     } else {
       WatchCreateRequest create = request.getCreateRequest();
       lines.add(
-          "create %d %s from %d"
+          "create %d %s from %d%s"
               .formatted(
-                  create.getWatchId(), create.getKey().toStringUtf8(), create.getStartRevision()));
+                  create.getWatchId(),
+                  create.getKey().toStringUtf8(),
+                  create.getStartRevision(),
+                  create.getFragment() ? " in fragments" : ""));
     }
   }
 

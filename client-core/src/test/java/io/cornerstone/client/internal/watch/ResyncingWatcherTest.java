@@ -68,6 +68,18 @@ class ResyncingWatcherTest {
   }
 
   @Test
+  void resyncsAfterARevisionThatTheServerCannotDeliver() {
+    kv.write("a", "1");
+    watcher(ResyncOptions.DEFAULT, 2);
+    plain.get(0).listener.onEvents(new WatchBatch(Header.NONE, List.of(put("a", 2))));
+    kv.remove("a");
+    String reason = "etcdserver: revision 3 exceeds 30000 events";
+    plain.get(0).listener.onClosed(new WatchEnd.Refused(reason, Optional.empty()));
+    steps.run();
+    assertThat(calls).containsExactly("put a at 2", "synthetic delete a at 3", "progress 3");
+  }
+
+  @Test
   void repeatsAListAfterATransientFailure() {
     watcher(ResyncOptions.DEFAULT, 2);
     kv.failNext(new EtcdException(StatusCode.UNAVAILABLE, null, "away"));

@@ -71,6 +71,35 @@ class WatchMuxTest {
   }
 
   @Test
+  void asksForFragmentsOnceARevisionIsTooLarge() {
+    open("a", 5);
+    cancelAsTooLarge(1, 9);
+    assertThat(log.take()).containsExactly("create 2 a from 9 in fragments");
+    created(2, 20);
+    events(2, true, 9, 9);
+    events(2, false, 9);
+    assertThat(log.take()).containsExactly("w1 events [9, 9, 9]");
+  }
+
+  @Test
+  void endsIfFragmentsDoNotHelp() {
+    open("a", 5);
+    cancelAsTooLarge(1, 9);
+    created(2, 20);
+    cancelAsTooLarge(2, 9);
+    assertThat(log.take()).hasSize(2).last().asString().contains("Refused", "revision 9 exceeds");
+  }
+
+  private void cancelAsTooLarge(long wireId, long revision) {
+    mux.onResponse(
+        WatchResponse.newBuilder()
+            .setWatchId(wireId)
+            .setCanceled(true)
+            .setCancelReason("etcdserver: revision " + revision + " exceeds 30000 events")
+            .build());
+  }
+
+  @Test
   void resumesAfterTheLastProgressNotification() {
     open("a", 5);
     events(1, false, 6);

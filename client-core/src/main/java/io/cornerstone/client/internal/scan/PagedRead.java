@@ -1,0 +1,196 @@
+package io.cornerstone.client.internal.scan;
+
+import io.cornerstone.client.EtcdException;
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.internal.callback.ClientFuture;
+import io.cornerstone.client.kv.GetOptions;
+import io.cornerstone.client.kv.GetResult;
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.client.txn.OpResult;
+import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.protocol.StatusCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+
+/**
+ * A get or a read-only transaction whose response was too large, read again in pages at one
+ * revision. The result is the one that the server would have given at that revision. If the
+ * revision is compacted or the cluster is restored meanwhile, the read starts again.
+ *
+ * <p>One request is under way at a time.
+ */
+public final class PagedRead<R> {
+  private final Source source;
+  private final ClientFuture<R> result;
+  private final long bytesMax;
+  private long bytesOfEarlierGets;
+
+  /** Sends single requests. They share the deadline of the call. */
+  public interface Source {
+    CompletableFuture<GetResult> get(KeyRange range, GetOptions options);
+
+    CompletableFuture<TxnResult> txn(Op.Nested txn);
+
+    /** An object that is replaced when the cluster has another history. */
+    Object history();
+  }
+
+  /** The revision that this read has chosen cannot be read any more. */
+  private static final class RevisionLostException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    RevisionLostException() {
+      super(null, null, false, false);
+    }
+  }
+
+  private PagedRead(Source source, ClientFuture<R> result, long bytesMax) {
+    this.source = source;
+    this.result = result;
+    this.bytesMax = bytesMax;
+  }
+
+  /**
+   * Completes the future of a get.
+   *
+   * @param bytesMax the most heap that the result may take
+   */
+  public static void get(Source source, Op.Get get, long bytesMax, ClientFuture<GetResult> result) {
+    PagedRead<GetResult> read = new PagedRead<>(source, result, bytesMax);
+    read.run(() -> read.pages(new PagedRange(get.range(), get.options(), 0)));
+  }
+
+  /**
+   * Completes the future of a read-only transaction. The transaction runs with counts in place of
+   * its gets, which decides the branches and the revision. The gets follow at that revision.
+   */
+  public static void txn(
+      Source source, Op.Nested txn, long bytesMax, ClientFuture<TxnResult> result) {
+    PagedRead<TxnResult> read = new PagedRead<>(source, result, bytesMax);
+    read.run(
+        () ->
+            source
+                .txn(counting(txn))
+                .thenCompose(counts -> read.filled(txn, counts, counts.revision())));
+  }
+
+  /** Whether less data may be served. A memory budget and a message limit have no error of etcd. */
+  static boolean isTooLarge(Throwable failure) {
+    return cause(failure) instanceof EtcdException e
+        && e.code() == StatusCode.RESOURCE_EXHAUSTED
+        && e.error().isEmpty();
+  }
+
+  static boolean is(Throwable failure, EtcdError error) {
+    return cause(failure) instanceof EtcdException e && e.error().orElse(null) == error;
+  }
+
+  private static Throwable cause(Throwable failure) {
+    Throwable cause = failure.getCause();
+    return failure instanceof CompletionException && cause != null ? cause : failure;
+  }
+
+  private void run(Supplier<CompletableFuture<R>> read) {
+    Object history = source.history();
+    bytesOfEarlierGets = 0;
+    CompletableFuture<R> unused =
+        read.get()
+            .whenComplete(
+                (value, failure) -> {
+                  if (failure != null && !(cause(failure) instanceof RevisionLostException)) {
+                    result.fail(cause(failure));
+                  } else if (failure != null || !history.equals(source.history())) {
+                    run(read);
+                  } else {
+                    result.succeed(value);
+                  }
+                });
+  }
+
+  private CompletableFuture<GetResult> pages(PagedRange range) {
+    if (result.isDone()) {
+      return CompletableFuture.failedFuture(new CancellationException());
+    }
+    return source
+        .get(range.rest(), range.nextPage())
+        .handle((page, failure) -> failure == null ? add(range, page) : recover(range, failure))
+        .thenCompose(
+            isComplete ->
+                isComplete ? CompletableFuture.completedFuture(range.result()) : pages(range));
+  }
+
+  /** Returns whether the page was the last one. */
+  private boolean add(PagedRange range, GetResult page) {
+    boolean isLast = range.add(page);
+    if (bytesOfEarlierGets + range.bytes() > bytesMax) {
+      throw new EtcdException(
+          StatusCode.RESOURCE_EXHAUSTED,
+          null,
+          "the read exceeds the %s bytes that one result may take of the client's heap; use scan"
+              .formatted(bytesMax));
+    }
+    bytesOfEarlierGets += isLast ? range.bytes() : 0;
+    return isLast;
+  }
+
+  /** Returns false if another request for the page may succeed, and throws otherwise. */
+  private static boolean recover(PagedRange range, Throwable failure) {
+    boolean isFuture = is(failure, EtcdError.FUTURE_REV);
+    if ((isTooLarge(failure) && range.shrinkPage()) || (isFuture && range.makeLinearizable())) {
+      return false;
+    }
+    if (range.hasChosenRevision() && (isFuture || is(failure, EtcdError.COMPACTED))) {
+      throw new RevisionLostException();
+    }
+    throw new CompletionException(cause(failure));
+  }
+
+  private static Op.Nested counting(Op.Nested txn) {
+    return new Op.Nested(txn.compares(), counting(txn.then()), counting(txn.otherwise()));
+  }
+
+  private static List<Op> counting(List<Op> reads) {
+    return reads.stream()
+        .map(
+            op ->
+                op instanceof Op.Get get
+                    ? Op.get(get.range(), get.options().withCountOnly())
+                    : counting((Op.Nested) op))
+        .toList();
+  }
+
+  /** Replaces the counts of the branch that ran by the results of its gets. */
+  private CompletableFuture<TxnResult> filled(Op.Nested txn, TxnResult counts, long revision) {
+    List<Op> reads = counts.succeeded() ? txn.then() : txn.otherwise();
+    List<OpResult> results = new ArrayList<>();
+    CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
+    for (Op op : reads) {
+      all =
+          all.thenCompose(done -> filled(op, counts.results().get(results.size()), revision))
+              .thenAccept(results::add);
+    }
+    return all.thenApply(
+        done -> new TxnResult(counts.header(), counts.succeeded(), List.copyOf(results)));
+  }
+
+  private CompletableFuture<OpResult> filled(Op read, OpResult count, long revision) {
+    if (!(read instanceof Op.Get get)) {
+      return filled((Op.Nested) read, ((OpResult.Nested) count).result(), revision)
+          .thenApply(OpResult.Nested::new);
+    }
+    GetResult counted = ((OpResult.Get) count).result();
+    if (get.options().countOnly() || counted.count() == 0) {
+      return CompletableFuture.completedFuture(count);
+    }
+    return pages(new PagedRange(get.range(), get.options(), revision))
+        .thenApply(
+            found ->
+                new OpResult.Get(
+                    new GetResult(counted.header(), found.kvs(), found.more(), found.count())));
+  }
+}
