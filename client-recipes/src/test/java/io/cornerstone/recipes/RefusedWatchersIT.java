@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.Registration;
+import io.cornerstone.client.cache.Cache;
+import io.cornerstone.client.cache.CacheState;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.watch.Watch;
 import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.recipes.lock.Mutex;
+import io.cornerstone.recipes.pubsub.Topic;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.ItemOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
@@ -82,6 +86,27 @@ class RefusedWatchersIT {
       queue.put(Bytes.of("item")).get();
       assertThat(second.get().isHeld()).isTrue();
       assertThat(item.get().payload()).isEqualTo(Bytes.of("item"));
+    }
+  }
+
+  @Test
+  void cachesAndSubscribersContinueOnceThereIsRoom() throws Exception {
+    List<Watcher> others = fillWatchers(client);
+    BlockingQueue<String> received = new LinkedBlockingQueue<>();
+    Topic<String> topic = new Topic<>(client, QUEUE, Codec.UTF8);
+    long revision = topic.publish("first").get();
+    try (Registration unused = topic.subscribeFrom(revision, (text, at) -> received.add(text));
+        Cache<String> cache = Cache.open(client, QUEUE, Codec.UTF8)) {
+      Polling.await(
+          Duration.ofMinutes(1), "a stale cache", () -> cache.state() instanceof CacheState.Stale);
+      topic.publish("second").get();
+      others.forEach(Watcher::close);
+
+      assertThat(List.of(received.take(), received.take())).containsExactly("first", "second");
+      Polling.await(
+          Duration.ofMinutes(1),
+          "the change in the cache",
+          () -> cache.get(QUEUE).orElseThrow().value().equals("second"));
     }
   }
 

@@ -10,6 +10,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.internal.ChangeListeners;
+import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.internal.Slot;
 import java.util.LinkedHashMap;
@@ -145,7 +146,9 @@ public final class ServiceView<T> implements AutoCloseable {
 
     @Override
     public void onEnded(EtcdException cause) {
-      ready.completeExceptionally(cause);
+      if (!ready.completeExceptionally(cause) && !Failures.isClientClosed(cause)) {
+        LOG.warn("changes of a service are no longer received", cause);
+      }
       ended.completeExceptionally(cause);
     }
   }

@@ -3,6 +3,7 @@ package io.cornerstone.recipes.group;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.Listeners;
 import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.internal.contention.ContenderNames;
@@ -70,6 +71,9 @@ final class GroupFollower implements RangeFollower.Listener {
 
   @Override
   public void onEnded(EtcdException cause) {
+    if (!Failures.isClientClosed(cause)) {
+      LOG.warn("changes of a group are no longer received", cause);
+    }
     listener.onEnded(cause);
   }
 }

@@ -9,7 +9,8 @@ import java.time.Duration;
 
 /**
  * Makes a recipe poll while a server has no room for its watcher. Other clients could otherwise end
- * its holds and waits by opening many watchers.
+ * its holds and waits by opening many watchers. A revision that is too large for the server to
+ * deliver is reported as a gap in the events.
  *
  * @param poll reads and watches again; runs on the callback executor, a pause after the refusal
  */
@@ -42,6 +43,8 @@ public record WatchRetry(Client client, WatchListener recipe, Runnable poll)
   public void onClosed(WatchEnd end) {
     if (end instanceof WatchEnd.Refused refused && refused.reason().startsWith(NO_ROOM)) {
       Environment.of(client).after(Backoff.about(PAUSE, client), poll);
+    } else if (end instanceof WatchEnd.Refused refused && refused.isRevisionTooLarge()) {
+      recipe.onClosed(new WatchEnd.Compacted(0, 0));
     } else {
       recipe.onClosed(end);
     }

@@ -18,6 +18,7 @@ import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.Listeners;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.Slot;
+import io.cornerstone.recipes.internal.WatchRetry;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -52,9 +53,22 @@ final class Subscription<T> implements Registration {
 
   /** Starts or continues at a position. */
   void watch(Position position) {
+    watch(new Events(position));
+  }
+
+  private void watch(Events events) {
     Slot watcher = new Slot(); // First: the watcher may start the next phase at once.
     phase.put(watcher);
-    watcher.put(client.watch().key(key).from(position.next()).listen(new Events(position))::close);
+    WatchListener listener = new WatchRetry(client, events, () -> watchAgain(events));
+    watcher.put(client.watch().key(key).from(events.position.next()).listen(listener)::close);
+  }
+
+  private void watchAgain(Events events) {
+    if (!events.wasRefused) {
+      LOG.warn("the cluster has no room for the watcher of topic {}; messages are delayed", key);
+    }
+    events.wasRefused = true;
+    watch(events);
   }
 
   @Override
@@ -155,6 +169,7 @@ final class Subscription<T> implements Registration {
   private final class Events implements WatchListener {
     private Position position;
     private boolean wasLive; // The watcher ran until a connection was lost.
+    private boolean wasRefused; // Since the last message.
 
     Events(Position position) {
       this.position = position;
@@ -162,6 +177,7 @@ final class Subscription<T> implements Registration {
 
     @Override
     public void onEvents(WatchBatch batch) {
+      wasRefused = false;
       for (WatchEvent event : batch.events()) {
         KeyValue message = event instanceof WatchEvent.Put put ? put.kv() : null;
         position = Position.after(event.modRevision(), message);
