@@ -2,8 +2,7 @@
 # examples/src/main/java/io/cornerstone/examples/DeployedApp.java. Set your image below. Then:
 #   kubectl create secret generic shop --from-literal=join-secret="$(openssl rand -hex 16)"
 #   kubectl apply -f application.yaml
-# With the Spring Boot starter, set CORNERSTONE_EMBEDDED_ENABLED=true, CORNERSTONE_EMBEDDED_JOIN,
-# CORNERSTONE_EMBEDDED_CLUSTERNAME and CORNERSTONE_EMBEDDED_SECRET instead, and use Boot's probes.
+# With the Spring Boot starter, take the variables and probes from docs/guide/spring-boot.md.
 
 # The instances find each other here, also before they are ready.
 apiVersion: v1
