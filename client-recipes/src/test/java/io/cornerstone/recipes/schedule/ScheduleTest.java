@@ -131,6 +131,14 @@ class ScheduleTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"*/30", "0/30", "0-59/30", "0-59"})
+  void aStepOrRangeOfMinutesKeepsItsPaceInTheRepeatedHour(String minutes) {
+    Instant change = Instant.parse("2027-10-31T01:00:00Z");
+    Schedule schedule = Schedule.cron("0 " + minutes + " 1-3 * * ?", ZoneId.of("Europe/Berlin"));
+    assertThat(schedule.next(change.minusSeconds(1))).contains(change);
+  }
+
   private static void checkFixedTime(LocalTime time, ZoneId zone, ZoneOffsetTransition change) {
     Schedule daily = Schedule.cron(time.getMinute() + " " + time.getHour() + " * * *", zone);
     LocalDate start = change.getDateTimeBefore().toLocalDate().minusDays(2);

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
  *   <li>Times that the clock skips are due once, at the change, unless the expression has all
  *       hours.
  *   <li>Times that the clock repeats are due only in the first pass, unless the expression has all
- *       hours or its minutes start with {@code *}.
+ *       hours, all minutes, or a step of minutes.
  * </ul>
  */
 public final class Cron {
@@ -32,6 +32,7 @@ public final class Cron {
   private static final int YEARS_MAX = 41;
 
   private static final long ALL_HOURS = (1L << 24) - 1;
+  private static final long ALL_MINUTES = (1L << 60) - 1;
   private static final Map<String, String> MACROS =
       Map.of(
           "@YEARLY", "0 0 1 1 *",
@@ -60,7 +61,8 @@ public final class Cron {
     this.hours = CronField.HOUR.parse(fields[minute + 1]);
     this.months = CronField.MONTH.parse(fields[minute + 3]);
     this.days = CronDays.parse(fields[minute + 2], fields[minute + 4], isUnix);
-    this.runsInRepeatedHour = hours == ALL_HOURS || fields[minute].startsWith("*");
+    this.runsInRepeatedHour =
+        hours == ALL_HOURS || minutes == ALL_MINUTES || fields[minute].contains("/");
     this.rules = zone.getRules();
   }
 
