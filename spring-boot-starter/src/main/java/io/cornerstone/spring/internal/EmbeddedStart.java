@@ -31,23 +31,29 @@ final class EmbeddedStart {
     }
   }
 
+  private static SetupException needsJoin(String name) {
+    return new SetupException(
+        "The property cornerstone.embedded.%s needs cornerstone.embedded.join; without that, the member is alone"
+            .formatted(name),
+        "Set cornerstone.embedded.join (the variable CORNERSTONE_EMBEDDED_JOIN) to the addresses of the instances.");
+  }
+
   /** The variable for {@code join} may be misspelled or missing, and no name check sees that. */
   private static void requireSingle(CornerstoneProperties.Embedded settings) {
-    String reason = "it needs cornerstone.embedded.join; without that, the member is alone";
     if (settings.secret() != null) {
-      throw SetupException.invalid("cornerstone.embedded.secret", reason);
+      throw needsJoin("secret");
     }
     if (settings.joinOnly()) {
-      throw SetupException.invalid("cornerstone.embedded.join-only", reason);
+      throw needsJoin("join-only");
     }
     if (settings.snapshotDir() != null) {
-      throw SetupException.invalid("cornerstone.embedded.snapshot-dir", reason);
+      throw needsJoin("snapshot-dir");
     }
     if (settings.clusterName() != null) {
-      throw SetupException.invalid("cornerstone.embedded.cluster-name", reason);
+      throw needsJoin("cluster-name");
     }
     if (settings.restoreSnapshot()) {
-      throw SetupException.invalid("cornerstone.embedded.restore-snapshot", reason);
+      throw needsJoin("restore-snapshot");
     }
   }
 
