@@ -9,6 +9,8 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Keyspace;
 import io.cornerstone.client.cache.Cache;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.kv.DeleteOptions;
+import io.cornerstone.client.kv.DeleteResult;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.view.Namespace;
 import io.cornerstone.client.watch.WatchEvent;
@@ -64,12 +66,20 @@ class SmallMemberIT {
   }
 
   @Test
-  void aBurstOfPutsSucceeds() {
+  void aBurstOfPutsSucceedsAndTheirDeletionReturnsAllValues() {
     IntStream.range(0, 400)
         .mapToObj(i -> client.kv().put(Bytes.of("burst/" + i), VALUE))
         .toList()
         .forEach(CompletableFuture::join);
-    assertThat(client.kv().delete(KeyRange.prefix("burst/")).join().deleted()).isEqualTo(400);
+    long revision = client.kv().get("burst/").join().revision();
+
+    DeleteResult all =
+        client.kv().delete(KeyRange.prefix("burst/"), DeleteOptions.DEFAULT.withPrevKv()).join();
+
+    assertThat(all.deleted()).isEqualTo(400);
+    assertThat(all.prevKvs().stream().filter(kv -> kv.value().equals(VALUE)).count())
+        .isEqualTo(400);
+    assertThat(all.header().revision()).isEqualTo(revision + 1);
   }
 
   @Test

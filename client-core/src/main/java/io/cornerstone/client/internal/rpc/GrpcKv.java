@@ -22,8 +22,6 @@ import io.cornerstone.client.kv.PutResult;
 import io.cornerstone.client.kv.ScanOptions;
 import io.cornerstone.protocol.CompactionRequest;
 import io.cornerstone.protocol.CompactionResponse;
-import io.cornerstone.protocol.DeleteRangeRequest;
-import io.cornerstone.protocol.DeleteRangeResponse;
 import io.cornerstone.protocol.KVGrpc;
 import io.cornerstone.protocol.PutRequest;
 import io.cornerstone.protocol.PutResponse;
@@ -41,8 +39,6 @@ public record GrpcKv(Transport transport, Duration timeout, AtomicBoolean hasNoS
     implements Kv {
   private static final CallSpec<PutRequest, PutResponse, PutResult> PUT =
       CallSpec.write(KVGrpc.getPutMethod(), KvWire::putResult);
-  private static final CallSpec<DeleteRangeRequest, DeleteRangeResponse, DeleteResult> DELETE =
-      CallSpec.write(KVGrpc.getDeleteRangeMethod(), KvWire::deleteResult);
   private static final CallSpec<CompactionRequest, CompactionResponse, Header> COMPACT =
       CallSpec.write(KVGrpc.getCompactMethod(), answer -> KvWire.header(answer.getHeader()));
 
@@ -52,19 +48,19 @@ public record GrpcKv(Transport transport, Duration timeout, AtomicBoolean hasNoS
 
   @Override
   public CompletableFuture<GetResult> get(KeyRange range, GetOptions options) {
-    return reads().get(requireNonNull(range, "range"), requireNonNull(options, "options"));
+    return paged().get(requireNonNull(range, "range"), requireNonNull(options, "options"));
   }
 
   @Override
   public Flow.Publisher<KeyValue> scan(KeyRange range, ScanOptions options) {
     return Scan.publisher(
-        () -> new StreamedPages(transport, timeout, reads()::page, hasNoStreams),
+        () -> new StreamedPages(transport, timeout, paged()::page, hasNoStreams),
         requireNonNull(range, "range"),
         requireNonNull(options, "options"));
   }
 
-  private GrpcReads reads() {
-    return new GrpcReads(transport, timeout);
+  private PagedCalls paged() {
+    return new PagedCalls(transport, timeout);
   }
 
   @Override
@@ -80,10 +76,7 @@ public record GrpcKv(Transport transport, Duration timeout, AtomicBoolean hasNoS
 
   @Override
   public CompletableFuture<DeleteResult> delete(KeyRange range, DeleteOptions options) {
-    return transport.call(
-        DELETE,
-        KvWire.delete(requireNonNull(range, "range"), requireNonNull(options, "options")),
-        timeout);
+    return paged().delete(requireNonNull(range, "range"), requireNonNull(options, "options"));
   }
 
   @Override

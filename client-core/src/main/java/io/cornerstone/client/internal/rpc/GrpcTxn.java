@@ -44,7 +44,7 @@ public record GrpcTxn(Transport transport, Duration timeout, Op.Nested content) 
   @Override
   public CompletableFuture<TxnResult> commit() {
     return TxnWire.isReadOnly(content)
-        ? new GrpcReads(transport, timeout).txn(content)
+        ? new PagedCalls(transport, timeout).txn(content)
         : transport.call(WRITE, TxnWire.request(content), timeout);
   }
 

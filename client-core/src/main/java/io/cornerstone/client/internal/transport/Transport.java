@@ -3,6 +3,7 @@ package io.cornerstone.client.internal.transport;
 import com.google.protobuf.MessageLite;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Diagnosis;
+import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.internal.address.Address;
 import io.cornerstone.client.internal.address.DnsNames;
 import io.cornerstone.client.internal.address.EndpointSpec;
@@ -20,7 +21,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
-import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Sends single calls and streams to the endpoints of the cluster. */
@@ -105,21 +105,18 @@ public final class Transport {
     return new UnaryCall<>(this, pool, spec, request, revision).start(timeout);
   }
 
-  /**
-   * Calls any one endpoint with a read.
-   *
-   * @param ifTooLarge completes the future in another way if the response is too large. It gets the
-   *     deadline of the call, and must not block
-   */
-  public <Q, P, R> ClientFuture<R> read(
-      CallSpec<Q, P, R> spec,
-      Q request,
-      Duration timeout,
-      long revision,
-      ObjLongConsumer<ClientFuture<R>> ifTooLarge) {
+  /** Calls any one endpoint, and lets a fallback take over if the response is too large. */
+  public <Q, P, R> ClientFuture<R> call(
+      CallSpec<Q, P, R> spec, Q request, Duration timeout, long revision, Fallback<R> ifTooLarge) {
     return new UnaryCall<>(this, pool, spec, request, revision)
         .ifTooLarge(ifTooLarge)
         .start(timeout);
+  }
+
+  /** Gets the result of a call in another way. */
+  public interface Fallback<R> {
+    /** Completes the future later, or fails it. Runs on a thread of the network. */
+    void start(ClientFuture<R> result, long deadlineNanos, EtcdException refusal);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.cornerstone.client.internal.transport;
 
 import com.google.protobuf.MessageLite;
+import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.client.internal.retry.Failure;
@@ -15,7 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +44,7 @@ final class UnaryCall<Q, P, R> {
   private final long revision;
   private final long ticket;
   private ClientFuture<R> future; // Not replaced after the start.
-  private @Nullable ObjLongConsumer<ClientFuture<R>> ifTooLarge;
+  private Transport.@Nullable Fallback<R> ifTooLarge;
 
   private volatile @Nullable Attempt<Q, P> current;
   private volatile boolean abandoned;
@@ -84,9 +84,9 @@ final class UnaryCall<Q, P, R> {
     return future;
   }
 
-  /** See {@link Transport#read}. Called before the start. */
-  UnaryCall<Q, P, R> ifTooLarge(ObjLongConsumer<ClientFuture<R>> replacement) {
-    ifTooLarge = replacement;
+  /** Sets what happens if the response is too large. Called before the start. */
+  UnaryCall<Q, P, R> ifTooLarge(Transport.Fallback<R> fallback) {
+    ifTooLarge = fallback;
     return this;
   }
 
@@ -227,7 +227,7 @@ final class UnaryCall<Q, P, R> {
     } else if (failure.isOverload()) {
       awaitTurn(failure, endpoint);
     } else if (failure.isTooLarge() && ifTooLarge != null) {
-      ifTooLarge.accept(future, deadline);
+      ifTooLarge.start(future, deadline, exception(failure, endpoint));
     } else if (failure.error() == EtcdError.LEASE_NOT_FOUND && pool.size() > 1) {
       transport.env().loop().execute(() -> checkMissingLease(failure, endpoint));
     } else if (failure.mayRetry(!spec.mayRepeat())) {
@@ -372,11 +372,15 @@ final class UnaryCall<Q, P, R> {
   }
 
   private void fail(Failure failure, @Nullable Endpoint endpoint) {
+    future.fail(exception(failure, endpoint));
+  }
+
+  private EtcdException exception(Failure failure, @Nullable Endpoint endpoint) {
     String where = spec.method().getBareMethodName() + (endpoint == null ? "" : " at " + endpoint);
     if (failures > 1) {
       where += " after " + failures + " attempts; endpoints: " + pool.describe();
     }
-    future.fail(combined(failure).toException(spec.isWrite(), revision, where));
+    return combined(failure).toException(spec.isWrite(), revision, where);
   }
 
   /**
