@@ -56,6 +56,14 @@ public final class KeyParts {
     return value.substring(PERMITS.size()).utf8().split(" ", 2)[0];
   }
 
+  /** The start of a key, if the rest of it is a suffix. */
+  public static Optional<String> nameBefore(Bytes key, String suffix) {
+    String text = key.utf8();
+    return text.length() > suffix.length() && text.endsWith(suffix)
+        ? Optional.of(text.substring(0, text.length() - suffix.length()))
+        : Optional.empty();
+  }
+
   /** The part of an id that says when the item was put. */
   public static String putHint(long epochMillis) {
     return epochMillis > 0 ? "-p" + Long.toHexString(epochMillis) : "";

@@ -43,33 +43,24 @@ public record Note(RecipeKind kind, Identity identity, Instant requested) {
     return key(key.substring(0, slash), key.substring(slash + 1));
   }
 
+  /** Each text has one line, as 0.2.0 expects. */
   public Bytes encode() {
-    return Bytes.of(
-        ("kind=" + kind.label())
-            + Fields.line("application", identity.application())
-            + Fields.line("instance", identity.instance())
-            + Fields.line("host", identity.host())
-            + ("\nprocess=" + identity.process())
-            + ("\nstarted=" + identity.started().toEpochMilli())
-            + ("\nrequested=" + requested.toEpochMilli()));
+    return new Fields()
+        .with("kind", kind.label())
+        .with("application", identity.application().replace('\n', ' '))
+        .with("instance", identity.instance().replace('\n', ' '))
+        .with("host", identity.host().replace('\n', ' '))
+        .with("process", identity.process())
+        .with("started", identity.started().toEpochMilli())
+        .with("requested", requested.toEpochMilli())
+        .encode();
   }
 
   /** Empty for a value that is no note. */
   public static Optional<Note> decode(Bytes value) {
-    Map<String, String> fields = Fields.parse(value.utf8());
-    try {
-      Identity identity =
-          new Identity(
-              fields.getOrDefault("application", ""),
-              fields.getOrDefault("instance", ""),
-              fields.getOrDefault("host", ""),
-              Long.parseLong(fields.getOrDefault("process", "")),
-              Fields.time(fields, "started"));
-      Instant requested = Fields.time(fields, "requested");
-      return RecipeKind.of(fields.getOrDefault("kind", ""))
-          .map(kind -> new Note(kind, identity, requested));
-    } catch (NumberFormatException e) {
-      return Optional.empty();
-    }
+    return Fields.decode(value, fields -> new Note(
+        RecipeKind.of(fields.text("kind")).orElseThrow(IllegalArgumentException::new),
+        new Identity(fields.text("application"), fields.text("instance"), fields.text("host"), fields.number("process"), fields.epochMillis("started")),
+        fields.epochMillis("requested")));
   }
 }

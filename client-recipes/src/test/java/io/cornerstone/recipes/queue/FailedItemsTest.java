@@ -288,7 +288,7 @@ class FailedItemsTest {
 
   @Test
   void unknownFieldsAreSkippedAndForeignValuesAreNoErrors() {
-    assertThat(FailureFormat.decode(Bytes.of("time=5\nzone=a\ndelivery=2\nerror=x\nerror=y")))
+    assertThat(FailureFormat.decode(Bytes.of("time=5\nzone=a\ndelivery=2\nerror=x\n error=y")))
         .contains(new ItemFailure("x\nerror=y", Instant.ofEpochMilli(5), "", 2));
     for (String foreign : List.of("", "note", "time=now\ndelivery=1\nerror=x", "time=5\nerror=x")) {
       assertThat(FailureFormat.decode(Bytes.of(foreign))).isEmpty();

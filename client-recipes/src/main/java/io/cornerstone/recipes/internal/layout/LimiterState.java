@@ -1,5 +1,7 @@
 package io.cornerstone.recipes.internal.layout;
 
+import io.cornerstone.recipes.internal.KeyParts;
+import io.cornerstone.recipes.internal.Fields;
 import io.cornerstone.client.Bytes;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,26 +36,26 @@ public record LimiterState(long spentNanos, long writtenNanos, Rate rate) {
 
   /** The name of the limiter, if a key has the form of one. */
   public static Optional<String> nameOf(Bytes key) {
-    return StoredValue.nameBefore(key, SUFFIX);
+    return KeyParts.nameBefore(key, SUFFIX);
   }
 
   /** Empty for a value of another version, or of something else. */
   public static Optional<LimiterState> decode(Bytes value) {
-    return StoredValue.decode(
+    return Fields.decodeVersioned(
         value,
         fields ->
             new LimiterState(
                 fields.number("spent"),
                 fields.number("written"),
                 new Rate(
-                    fields.smallNumber("permits"),
+                    fields.count("permits"),
                     Duration.ofNanos(fields.number("period")),
-                    fields.smallNumber("burst"))));
+                    fields.count("burst"))));
   }
 
   /** Sorts after the values that have spent at most this time, and before all others. */
   public static Bytes above(long spentNanos) {
-    return Bytes.of(start(spentNanos + 1));
+    return start(spentNanos + 1).encodeVersioned();
   }
 
   public static long nanosOf(Instant time) {
@@ -61,12 +63,7 @@ public record LimiterState(long spentNanos, long writtenNanos, Rate rate) {
   }
 
   public Bytes encode() {
-    return Bytes.of(
-        start(spentNanos)
-            + StoredValue.line("written", writtenNanos)
-            + StoredValue.line("permits", rate.permits())
-            + StoredValue.line("period", rate.period().toNanos())
-            + StoredValue.line("burst", rate.burst()));
+    return start(spentNanos).with("written", writtenNanos).with("permits", rate.permits()).with("period", rate.period().toNanos()).with("burst", rate.burst()).encodeVersioned();
   }
 
   /** How many permits are free at a time. A negative number of them is reserved ahead. */
@@ -74,8 +71,7 @@ public record LimiterState(long spentNanos, long writtenNanos, Rate rate) {
     return Math.min(rate.burst(), Math.floorDiv(nanosOf(now) - spentNanos, rate.intervalNanos()));
   }
 
-  private static String start(long spentNanos) {
-    return StoredValue.VERSION
-        + StoredValue.line("spent", String.format(Locale.ROOT, "%019d", spentNanos));
-  }
+  private static Fields start(long spentNanos) {
+ return new Fields().with("spent", String.format(Locale.ROOT, "%019d", spentNanos));
+ }
 }

@@ -1,5 +1,7 @@
 package io.cornerstone.recipes.internal.layout;
 
+import io.cornerstone.recipes.internal.KeyParts;
+import io.cornerstone.recipes.internal.Fields;
 import io.cornerstone.client.Bytes;
 import java.time.Instant;
 import java.util.Optional;
@@ -23,22 +25,19 @@ public record OnceRecord(String instance, Instant completed) {
 
   /** The name of the work, if a key has the form of a record. */
   public static Optional<String> nameOf(Bytes key) {
-    return StoredValue.nameBefore(key, SUFFIX);
+    return KeyParts.nameBefore(key, SUFFIX);
   }
 
   /** Empty for a value of another version, or of something else. */
   public static Optional<OnceRecord> decode(Bytes value) {
-    return StoredValue.decode(
+    return Fields.decodeVersioned(
         value,
         fields ->
             new OnceRecord(
-                fields.text("instance"), Instant.ofEpochMilli(fields.number("completed"))));
+                fields.text("instance"), fields.epochMillis("completed")));
   }
 
   public Bytes encode() {
-    return Bytes.of(
-        StoredValue.VERSION
-            + StoredValue.line("instance", instance)
-            + StoredValue.line("completed", completed.toEpochMilli()));
+    return new Fields().with("instance", instance).with("completed", completed.toEpochMilli()).encodeVersioned();
   }
 }

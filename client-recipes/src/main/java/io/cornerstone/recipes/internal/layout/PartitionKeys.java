@@ -1,5 +1,7 @@
 package io.cornerstone.recipes.internal.layout;
 
+import com.google.common.base.Strings;
+import io.cornerstone.recipes.internal.Fields;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.KeyValue;
@@ -127,19 +129,16 @@ public final class PartitionKeys {
   }
 
   public static Bytes memberValue(int count, String instance) {
-    return Bytes.of(
-        StoredValue.VERSION
-            + StoredValue.line("count", count)
-            + StoredValue.line("instance", instance));
+    return new Fields().with("count", count).with("instance", instance).encodeVersioned();
   }
 
   public static Bytes ownerValue(String instance) {
-    return Bytes.of(StoredValue.VERSION + StoredValue.line("instance", instance));
+    return new Fields().with("instance", instance).encodeVersioned();
   }
 
   /** The instance in the value of a member or an owner; an empty text if it cannot be read. */
   public static String instanceOf(KeyValue kv) {
-    return StoredValue.decode(kv.value(), fields -> fields.text("instance")).orElse("");
+    return Fields.decodeVersioned(kv.value(), fields -> fields.text("instance")).orElse("");
   }
 
   /** Empty for any other key. The key must have been read with its value. */
@@ -148,7 +147,7 @@ public final class PartitionKeys {
       return Optional.empty();
     }
     int count =
-        StoredValue.decode(kv.value(), fields -> fields.smallNumber("count"))
+        Fields.decodeVersioned(kv.value(), fields -> fields.count("count"))
             .filter(stored -> stored > 0 && stored <= COUNT_MAX)
             .orElse(0);
     return Optional.of(
@@ -180,8 +179,7 @@ public final class PartitionKeys {
   }
 
   private static String digits(int number) {
-    String text = Integer.toString(number);
-    return "0".repeat(DIGITS - text.length()) + text;
+    return Strings.padStart(Integer.toString(number), DIGITS, '0');
   }
 
   /** Negative if there is no number. */

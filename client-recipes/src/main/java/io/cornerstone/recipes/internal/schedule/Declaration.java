@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.internal.schedule;
 
+import io.cornerstone.recipes.internal.Fields;
 import io.cornerstone.client.Bytes;
 import java.time.Instant;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import java.util.Optional;
 record Declaration(
     String application, String instance, String schedule, Instant since, long firstRevision) {
   static Optional<Declaration> decode(Bytes value) {
-    return JobValue.decode(
+    return Fields.decodeVersioned(
         value,
         fields ->
             new Declaration(
@@ -25,12 +26,12 @@ record Declaration(
   }
 
   Bytes encode() {
-    return JobValue.create()
-        .withAny("application", Optional.of(application).filter(name -> !name.isEmpty()))
+    return new Fields()
+        .with("application", application)
         .with("instance", instance)
         .with("schedule", schedule)
         .with("since", since)
         .with("first", firstRevision)
-        .encode();
+        .encodeVersioned();
   }
 }

@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.internal.schedule;
 
+import io.cornerstone.recipes.internal.Fields;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.JobRecord;
@@ -44,7 +45,7 @@ public record HistoryLine(
   }
 
   private static Optional<HistoryLine> decode(Bytes value) {
-    return JobValue.decode(
+    return Fields.decodeVersioned(
         value,
         fields ->
             new HistoryLine(
@@ -61,7 +62,7 @@ public record HistoryLine(
   }
 
   Bytes encode() {
-    return JobValue.create()
+    return new Fields()
         .with("number", number)
         .with("scheduled", scheduledAt)
         .withAny("until", missedUntil)
@@ -72,6 +73,6 @@ public record HistoryLine(
         .with("started", startedAt)
         .with("ended", endedAt)
         .with("detail", detail)
-        .encode();
+        .encodeVersioned();
   }
 }

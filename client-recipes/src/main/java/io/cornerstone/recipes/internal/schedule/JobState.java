@@ -1,5 +1,8 @@
 package io.cornerstone.recipes.internal.schedule;
 
+import java.util.Arrays;
+import com.google.common.base.Enums;
+import io.cornerstone.recipes.internal.Fields;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.recipes.JobRecord.Outcome;
 import java.time.Instant;
@@ -87,7 +90,7 @@ public record JobState(
   }
 
   static Optional<JobState> decode(Bytes value) {
-    return JobValue.decode(
+    return Fields.decodeVersioned(
         value,
         fields ->
             new JobState(
@@ -99,10 +102,15 @@ public record JobState(
                 fields.number("lines"),
                 fields.time("created"),
                 fields.anyTime("succeeded"),
-                fields.anyOutcome("outcome")));
+                outcomeOf(fields.text("outcome"))));
   }
 
-  private static Position positionOf(JobValue fields, String prefix) {
+  /** Empty also for an outcome of a later version. */
+  private static Optional<Outcome> outcomeOf(String name) {
+    return Arrays.stream(Outcome.values()).filter(one -> one.name().equals(name)).findAny();
+  }
+
+  private static Position positionOf(Fields fields, String prefix) {
     return new Position(
         fields.text(prefix + "schedule"),
         fields.time(prefix + "last"),
@@ -110,7 +118,7 @@ public record JobState(
         fields.anyTime(prefix + "next"));
   }
 
-  private static Attempt attemptOf(JobValue fields) {
+  private static Attempt attemptOf(Fields fields) {
     return new Attempt(
         fields.time("scheduled"),
         fields.flag("manual"),
@@ -122,7 +130,7 @@ public record JobState(
   }
 
   Bytes encode() {
-    JobValue fields = JobValue.create();
+    Fields fields = new Fields();
     add(fields, "", position);
     replaced.ifPresent(old -> add(fields, REPLACED, old));
     fields
@@ -140,10 +148,10 @@ public record JobState(
                 .with("instance", open.instance())
                 .with("started", open.startedAt())
                 .withAny("retry", open.retryAt()));
-    return fields.encode();
+    return fields.encodeVersioned();
   }
 
-  private static void add(JobValue fields, String prefix, Position position) {
+  private static void add(Fields fields, String prefix, Position position) {
     fields
         .with(prefix + "schedule", position.schedule())
         .with(prefix + "last", position.last())
