@@ -1,5 +1,6 @@
 package io.cornerstone.recipes;
 
+import io.cornerstone.client.Registration;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
@@ -27,8 +28,7 @@ import java.util.zip.CRC32;
  */
 public final class Partitions implements AutoCloseable {
   private final PartitionMember member;
-  private final PartitionWork work;
-  private final Lifecycle.Part part;
+  private final Registration part;
 
   /** The work for one partition, on a thread of its own. */
   @FunctionalInterface
@@ -65,7 +65,7 @@ public final class Partitions implements AutoCloseable {
       int count,
       PartitionWork work) {
     this.member = new PartitionMember(context, Names.requireName(name), requireCount(count), work);
-    this.work = work;
+    
     this.part = member.start(members);
   }
 
@@ -134,10 +134,6 @@ public final class Partitions implements AutoCloseable {
    */
   @Override
   public void close() {
-    if (work.includesCaller()) {
-      part.closeAsync();
-    } else {
-      part.close();
-    }
+    part.close();
   }
 }

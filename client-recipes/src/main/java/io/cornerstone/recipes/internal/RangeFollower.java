@@ -37,15 +37,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The watcher comes first for the reason that {@link KeyWatch} gives. One thread at a time owns
  * the copy: first that of the list, then that of the watcher. The listener runs on it, so a slow
- * one holds the watcher back, which the steps of a {@link SerialExecutor} could not. A lock guards
- * the transitions.
- *
- * <pre>
- * IDLE       start, or the end of a pause                              LISTING
- * LISTING    the list and the watcher's calls since then are applied   FOLLOWING
- * LISTING, FOLLOWING   a compaction, a restore or a refusal            IDLE
- * any        close                                                     CLOSED
- * </pre>
+ * one holds the watcher back, which the steps of a {@link SerialExecutor} could not. 
  */
 public final class RangeFollower implements Registration {
   private static final Logger LOG = LoggerFactory.getLogger(RangeFollower.class);
@@ -59,23 +51,7 @@ public final class RangeFollower implements Registration {
   private final Map<Bytes, KeyValue> keys = new TreeMap<>(); // Calls come one after the other.
   private final Backoff refusals; // Owned with the copy.
 
-  @GuardedBy("this")
-  private State state = State.IDLE;
-
-  /** The listener of the watcher, while LISTING or FOLLOWING. Calls of others are ignored. */
-  @GuardedBy("this")
-  private @Nullable Events current;
-
-  /** The calls of the watcher while LISTING. */
-  @GuardedBy("this")
-  private final Queue<Runnable> early = new ArrayDeque<>();
-
-  private enum State {
-    IDLE,
-    LISTING,
-    FOLLOWING,
-    CLOSED
-  }
+  private volatile boolean isClosed;
 
   /**
    * Receives the keys on the callback executor, one call at a time. If a call throws an exception,
@@ -163,10 +139,10 @@ public final class RangeFollower implements Registration {
   }
 
   private void list() {
-    Events events = new Events();
-    if (!moveTo(State.LISTING, events)) {
+    if (isClosed) {
       return;
     }
+    Events events = new Events();
     Slot own = new Slot(); // First: the watcher may be replaced at once.
     watcher.put(own);
     Watcher started = client.watch().range(range).listen(new WatchRetry(client, events));
@@ -175,58 +151,22 @@ public final class RangeFollower implements Registration {
     var unused =
         started
             .created()
-            .handle((revision, refused) -> isClosed())
+            .handle((revision, refused) -> isClosed)
             .thenCompose(
                 isOver ->
                     isOver
                         ? CompletableFuture.<GetResult>failedFuture(new CancellationException())
-                        : Retry.untilAnswered(
-                            client, () -> client.kv().get(range), e -> isClosed()))
+                        : Retry.untilAnswered(client, () -> client.kv().get(range), e -> isClosed))
             .whenCompleteAsync(
                 (found, failure) -> {
                   if (failure == null) {
                     events.listed(found);
-                  } else if (moveTo(State.IDLE, null)) {
+                  } else if (!isClosed) {
                     own.close();
                     end(asRefusal(Failures.unwrap(failure)));
                   }
                 },
                 client.callbackExecutor());
-  }
-
-  /** Returns false if the follower is closed. */
-  @CanIgnoreReturnValue
-  private synchronized boolean moveTo(State next, @Nullable Events events) {
-    if (state == State.CLOSED) {
-      return false;
-    }
-    state = next;
-    current = events;
-    early.clear();
-    return true;
-  }
-
-  private synchronized boolean isClosed() {
-    return state == State.CLOSED;
-  }
-
-  /** Whether a call of a watcher is to run now. While LISTING, it is kept for later. */
-  private synchronized boolean admits(Events events, Runnable call) {
-    if (events == current && state == State.LISTING) {
-      early.add(call);
-    }
-    return events == current && state == State.FOLLOWING;
-  }
-
-  /** The next call that was kept. After the last one, the watcher owns the copy. */
-  private synchronized @Nullable Runnable nextEarly(Events events) {
-    if (events != current) {
-      return null;
-    }
-    if (early.isEmpty()) {
-      state = State.FOLLOWING;
-    }
-    return early.poll();
   }
 
   private static EtcdException asRefusal(Throwable failure) {
@@ -250,7 +190,7 @@ public final class RangeFollower implements Registration {
   }
 
   private void call(Runnable listenerCall) {
-    if (isClosed()) {
+    if (isClosed) {
       return;
     }
     Listeners.callLogged(
@@ -259,11 +199,13 @@ public final class RangeFollower implements Registration {
 
   @Override
   public void close() {
-    moveTo(State.CLOSED, null);
+    isClosed = true;
     watcher.close();
   }
 
   private final class Events implements WatchListener {
+    private final CompletableFuture<Void> listed = new CompletableFuture<>();
+    private CompletableFuture<Void> lastCall = listed; // Only the calls of the watcher use it.
     private long listedAt;
 
     void listed(GetResult found) {
@@ -273,15 +215,12 @@ public final class RangeFollower implements Registration {
       found.kvs().forEach(kv -> keys.put(kv.key(), kv));
       keys.keySet().forEach(listener::onChanged);
       report(listedAt);
-      for (Runnable call = nextEarly(this); call != null; call = nextEarly(this)) {
-        call.run();
-      }
+      listed.complete(null);
     }
 
+    /** Runs a call of the watcher after the list and all earlier calls; never if the list fails. */
     private void afterList(Runnable call) {
-      if (admits(this, call)) {
-        call.run();
-      }
+      lastCall = lastCall.thenRun(() -> call(call));
     }
 
     @Override
@@ -319,22 +258,10 @@ public final class RangeFollower implements Registration {
 
     @Override
     public void onClosed(WatchEnd end) {
-      afterList(() -> closed(end));
-    }
-
-    private void closed(WatchEnd end) {
-      if (!moveTo(State.IDLE, null)) {
-        return;
-      }
-      if (end instanceof WatchEnd.Refused refused && !refused.isHistoryChange()) {
-        end(
-            new EtcdException(
-                StatusCode.FAILED_PRECONDITION, refused.error().orElse(null), refused.reason()));
-      } else if (end instanceof WatchEnd.Closed) {
-        end(new EtcdException(StatusCode.CANCELLED, null, "the client is closed"));
-      } else {
-        list();
-      }
+      afterList(
+          end instanceof WatchEnd.Closed
+              ? () -> end(new EtcdException(StatusCode.CANCELLED, null, "the client is closed"))
+              : () -> KeyWatch.refusal(end).ifPresentOrElse(RangeFollower.this::end, RangeFollower.this::list));
     }
   }
 }

@@ -1,5 +1,9 @@
 package io.cornerstone.recipes.session;
 
+import static java.util.Objects.requireNonNullElseGet;
+import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicBoolean;
 import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -54,7 +58,8 @@ public final class Session implements AutoCloseable {
   /** A resumed session starts its key suffixes at the revision of the store, times 2^20. */
   private static final int SUFFIXES_PER_REVISION_LOG = 20;
 
-  private final Lifecycle lifecycle = new Lifecycle();
+  private final AtomicBoolean isClosed = new AtomicBoolean(); // Or detached, by the user.
+  private final AtomicReference<@Nullable LeaseState> finalState = new AtomicReference<>();
   private final Suffixes suffixes;
   private final Attachments attachments;
   private final Client client;
@@ -223,8 +228,8 @@ public final class Session implements AutoCloseable {
   }
 
   private void ended(LeaseState last) {
-    Optional<Lifecycle.State> reached = lifecycle.end(last);
-    if (reached.isEmpty()) {
+    boolean isLoss = !isClosed.get(); // First, since a listener may close the session.
+ if (!finalState.compareAndSet(null, last)) {
       return;
     }
     log.ended(last, lossDetail());
@@ -236,7 +241,7 @@ public final class Session implements AutoCloseable {
     }
     // The stages of the user may block, and the caller may be a step of a recipe.
     client.callbackExecutor().execute(() -> endReport.complete(last));
-    if (reached.get() == Lifecycle.State.LOST) {
+    if (isLoss) {
       client.callbackExecutor().execute(() -> lost.complete(null));
     }
   }
@@ -253,7 +258,7 @@ public final class Session implements AutoCloseable {
 
   /** The state of the lease, as known to this process. */
   public LeaseState state() {
-    return lifecycle.last().orElseGet(keepAlive::state);
+    return requireNonNullElseGet(finalState.get(), keepAlive::state);
   }
 
   /**
@@ -266,7 +271,7 @@ public final class Session implements AutoCloseable {
 
   /** The guaranteed remaining lifetime; zero if the session may have expired or has ended. */
   public Duration remaining() {
-    return lifecycle.last().isPresent() ? Duration.ZERO : keepAlive.remaining();
+    return finalState.get() != null ? Duration.ZERO : keepAlive.remaining();
   }
 
   /** Whether the session is guaranteed to be alive at this moment. */
@@ -287,7 +292,8 @@ public final class Session implements AutoCloseable {
 
   /** Completes when the session is lost or closed. Uses memory as {@link #lost} does. */
   public CompletableFuture<LeaseState> ended() {
-    return lifecycle.last().map(CompletableFuture::completedFuture).orElseGet(endReport::copy);
+    LeaseState last = finalState.get();
+ return last == null ? endReport.copy() : CompletableFuture.completedFuture(last);
   }
 
   /**
@@ -387,7 +393,7 @@ public final class Session implements AutoCloseable {
    */
   @CanIgnoreReturnValue
   public CompletableFuture<Void> closeAsync() {
-    if (lifecycle.close()) {
+    if (isClosed.compareAndSet(false, true)) {
       boolean isClientClosed = state() instanceof LeaseState.Closed;
       keepAlive.close();
       if (isClientClosed) {
@@ -406,7 +412,7 @@ public final class Session implements AutoCloseable {
    */
   public void detach() {
     lostLease.leave();
-    if (lifecycle.close()) {
+    if (isClosed.compareAndSet(false, true)) {
       keepAlive.close();
       revoked.complete(null);
     }

@@ -71,9 +71,7 @@ class RestoreMutationTest {
               "false"),
           new Mutation(
               "recipes stop following their keys",
-              RECIPES + "internal/RangeFollower.java",
-              " && !refused.isHistoryChange()",
-              ""),
+              RECIPES + "internal/RangeFollower.java", "RangeFollower.this::list", "() -> {}"),
           new Mutation(
               "a restored key acknowledges a put to a queue",
               RECIPES + "queue/PutBatch.java",

@@ -47,16 +47,18 @@ public final class LeaderLoop implements Registration {
   private final NameUse use;
   private final Task task;
   private final Executor threads;
-  private final SerialExecutor steps;
+  private final Tasks tasks;
+ private final SerialExecutor steps;
+ 
   private final Slot claim = new Slot();
   private final Slot timer = new Slot();
-  private final CompletableFuture<Void> stopped = new CompletableFuture<>(); // Ends a sleep.
+  private final CompletableFuture<Void> stopped = new CompletableFuture<>(); 
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
   private State state = State.PAUSING;
   private volatile @Nullable Term term; // The current or the last one. Only steps write it.
-  private volatile Lifecycle.@Nullable Part part;
-  private volatile boolean isStopped;
+  
+  private volatile Registration part = () -> {};
 
   private enum State {
     CAMPAIGNING,
@@ -78,7 +80,8 @@ public final class LeaderLoop implements Registration {
     this.use = use;
     this.task = task;
     this.threads = environment.threads("cornerstone-leader-" + name);
-    this.steps = new SerialExecutor(environment);
+    this.tasks = new Tasks(context, "a task");
+ this.steps = new SerialExecutor(environment);
   }
 
   /**
@@ -90,7 +93,7 @@ public final class LeaderLoop implements Registration {
   public static LeaderLoop start(Context context, String name, NameUse use, Task task) {
     LeaderLoop loop = new LeaderLoop(context, name, use, task);
     loop.claim.put(context.names().claim(name, use));
-    loop.part = context.lifecycle().add(Lifecycle.Phase.STOP, loop::stop);
+    loop.part = context.lifecycle().addWork(loop::stop, loop.tasks::includesCaller);
     loop.steps.execute(loop::campaign);
     return loop;
   }
@@ -111,25 +114,17 @@ public final class LeaderLoop implements Registration {
 
   /** Whether the task, which calls this, was told to stop. */
   boolean hasInterruptedTask() {
-    Activity activity = requireNonNull(term).activity;
-    return Thread.currentThread().isInterrupted()
-        || (activity != null && activity.wasInterrupted());
+    return Thread.currentThread().isInterrupted() || tasks.wasInterrupted();
   }
 
   /** Stops for good, and waits for the resignation unless the task itself calls this. */
   @Override
   public void close() {
-    Term current = term;
-    Activity activity = current == null ? null : current.activity;
-    if (activity != null && activity.isOfCaller()) {
-      requireNonNull(part).closeAsync();
-    } else {
-      requireNonNull(part).close();
-    }
-  }
+ part.close();
+ }
 
   private CompletableFuture<?> stop() {
-    isStopped = true;
+    
     stopped.complete(null);
     claim.close();
     Term current = term;
@@ -148,11 +143,11 @@ public final class LeaderLoop implements Registration {
   }
 
   private boolean isOver() {
-    return isStopped || context.lifecycle().isClosing();
+    return stopped.isDone() || context.lifecycle().isClosing();
   }
 
   private void campaign() {
-    if (isStopped) {
+    if (stopped.isDone()) {
       end();
       return;
     }
@@ -169,7 +164,7 @@ public final class LeaderLoop implements Registration {
   }
 
   private void pause() {
-    if (isStopped) {
+    if (stopped.isDone()) {
       end();
     } else {
       state = State.PAUSING;
@@ -187,7 +182,7 @@ public final class LeaderLoop implements Registration {
   private final class Term implements Candidate.Listener {
     private @Nullable Candidate candidate;
     private volatile @Nullable Leadership leadership;
-    private volatile @Nullable Activity activity; // While the task runs.
+    
     private volatile boolean mustEnd;
 
     @Override
@@ -198,7 +193,7 @@ public final class LeaderLoop implements Registration {
               state = State.LEADING;
               leadership = won;
               timer.put(() -> {});
-              steps.deliver(() -> startThread(won));
+              steps.deliver(() -> start(won));
             }
           });
     }
@@ -216,15 +211,13 @@ public final class LeaderLoop implements Registration {
 
     private void interrupt() {
       mustEnd = true;
-      Activity running = activity;
-      if (running != null) {
-        running.interrupt();
-      }
+      if (term == this) {
+ tasks.interrupt();
+ }
     }
 
     void stop() {
-      Activity running = activity;
-      if (state == State.CAMPAIGNING || (running != null && running.isThreadGone())) {
+      if (state == State.CAMPAIGNING || tasks.isThreadGone()) {
         resign();
       }
     }
@@ -236,38 +229,22 @@ public final class LeaderLoop implements Registration {
       }
     }
 
-    private void startThread(Leadership won) {
-      try {
-        threads.execute(() -> lead(won));
-      } catch (Throwable noThread) {
-        logEnd(noThread);
-        steps.execute(this::resign);
+    private void start(Leadership won) {
+      steps.whenDone(tasks.submit(threads, () -> lead(won)).exceptionally(this::logEnd), this::resign);
+    }
+
+    private void lead(Leadership won) throws Exception {
+      if (!mustEnd && !isOver()) {
+        won.call(
+            () -> {
+              task.run(LeaderLoop.this, won);
+              return true;
+            });
+        LOG.info("the leader task of {} has returned; this instance resigns", name);
       }
     }
 
-    private void lead(Leadership won) {
-      Activity running = context.work().begin();
-      activity = running;
-      try {
-        if (!mustEnd && !isOver()) {
-          won.call(
-              () -> {
-                task.run(LeaderLoop.this, won);
-                return true;
-              });
-          LOG.info("the leader task of {} has returned; this instance resigns", name);
-        }
-      } catch (Throwable failure) {
-        logEnd(failure);
-      } finally {
-        activity = null;
-        running.end();
-        Thread.interrupted(); // It was meant for the task.
-        steps.execute(this::resign);
-      }
-    }
-
-    private void logEnd(Throwable failure) {
+    private @Nullable Void logEnd(Throwable failure) {
       if (failure instanceof HoldLostException || failure instanceof SessionExpiredException) {
         LOG.info("the leadership of {} has ended: {}", name, failure.toString());
       } else if (failure instanceof InterruptedException) {
@@ -276,7 +253,8 @@ public final class LeaderLoop implements Registration {
       } else if (!(isOver() && failure instanceof CancellationException)
           && !context.lifecycle().hasCaused(failure)) {
         LOG.error("the leader task of {} failed; this instance resigns", name, failure);
-      }
+ }
+ return null;
     }
   }
 }

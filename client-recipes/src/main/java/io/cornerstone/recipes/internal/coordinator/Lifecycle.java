@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.internal.coordinator;
 
+import java.util.function.BooleanSupplier;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Client;
@@ -96,9 +97,8 @@ public final class Lifecycle {
       }
     }
 
-    /** Closes the part without waiting, as its own work has to. */
     @CanIgnoreReturnValue
-    public CompletableFuture<?> closeAsync() {
+ private CompletableFuture<?> closeAsync() {
       return closer.get().whenComplete((done, failure) -> forget());
     }
 
@@ -174,6 +174,18 @@ public final class Lifecycle {
     }
     var unused = closer.get();
     throw new ClosedException();
+  }
+
+  /** Adds work to stop. The result waits for the stop, unless the work itself closes it. */
+  public Registration addWork(Supplier<? extends CompletableFuture<?>> closer, BooleanSupplier includesCaller) {
+    Part part = add(Phase.STOP, closer);
+    return () -> {
+      if (includesCaller.getAsBoolean()) {
+        part.closeAsync();
+      } else {
+        part.close();
+      }
+    };
   }
 
   /** Adds a listener, which is removed when the work is stopped. */

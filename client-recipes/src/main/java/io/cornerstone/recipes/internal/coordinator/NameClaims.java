@@ -1,5 +1,8 @@
 package io.cornerstone.recipes.internal.coordinator;
 
+import com.google.common.collect.EnumMultiset;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.LinkedListMultimap;
 import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
@@ -44,7 +47,7 @@ public final class NameClaims {
 
   /** For each name, the number of claims of each use. */
   @GuardedBy("this")
-  private final Map<String, Map<NameUse, Integer>> claims = new HashMap<>();
+  private final Map<String, Multiset<NameUse>> claims = new HashMap<>();
 
   private record Samples(Once names, Deadline end) {}
 
@@ -73,23 +76,19 @@ public final class NameClaims {
 
   /** Returns the other uses. */
   private synchronized List<NameUse> add(String name, NameUse use) {
-    Map<NameUse, Integer> uses = claims.computeIfAbsent(name, free -> new EnumMap<>(NameUse.class));
-    List<NameUse> others = List.copyOf(uses.keySet());
+    Multiset<NameUse> uses = claims.computeIfAbsent(name, free -> EnumMultiset.create(NameUse.class));
+    List<NameUse> others = List.copyOf(uses.elementSet());
     for (NameUse other : others) {
       if (use.relationTo(other) == Relation.CONFLICT) {
         throw new IllegalStateException(describe(name, use, other, "this instance"));
       }
     }
-    uses.merge(use, 1, Integer::sum);
+    uses.add(use);
     return others;
   }
 
   private synchronized void remove(String name, NameUse use) {
-    Map<NameUse, Integer> uses = requireNonNull(claims.get(name));
-    uses.computeIfPresent(use, (same, count) -> count == 1 ? null : count - 1);
-    if (uses.isEmpty()) {
-      claims.remove(name);
-    }
+    claims.computeIfPresent(name, (same, uses) -> uses.remove(use) && uses.isEmpty() ? null : uses);
   }
 
   /** Reads in the background how other processes use a name now, and warns. */

@@ -1,5 +1,7 @@
 package io.cornerstone.recipes.internal.coordinator;
 
+import java.util.concurrent.Callable;
+import java.util.ArrayList;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.internal.environment.Environment;
@@ -13,59 +15,33 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
-/**
- * A {@link Worker} of a coordinator. An item whose handler the closing stops has not failed.
- *
- * @param <T> the type of the payloads
- */
-public final class QueueWorker<T> implements Worker.Handler<T> {
-  private final Context context;
-  private final Worker.Handler<T> handler;
-  private final Set<Thread> handling = ConcurrentHashMap.newKeySet();
+/** Starts a {@link Worker} of a coordinator. An item whose handler the closing stops has not failed. */
+public final class QueueWorker {
+  private QueueWorker() {}
 
-  private QueueWorker(Context context, Worker.Handler<T> handler) {
-    this.context = context;
-    this.handler = handler;
-  }
-
-  /** Starts a worker that owns its queue object. Its own handlers close it without waiting. */
-  public static <T> Registration start(
-      Context context, WorkQueue<T> queue, int concurrency, Worker.Handler<T> handler) {
+  /** The worker owns its queue object. Its own handlers close it without waiting. */
+  public static <T> Registration start(Context context, WorkQueue<T> queue, int concurrency, Worker.Handler<T> handler) {
     context.lifecycle().requireOpen();
-    QueueWorker<T> wrapper = new QueueWorker<>(context, handler);
+    Tasks tasks = new Tasks(context, "a handler of a queue");
     Executor threads = Environment.of(context.client()).threads("cornerstone-queue-handler");
-    Worker<T> worker = Worker.start(queue, concurrency, threads, wrapper);
-    Lifecycle.Part part =
-        context
-            .lifecycle()
-            .add(Lifecycle.Phase.STOP, () -> worker.closeAsync().thenRun(queue::closeAsync));
-    return () -> {
-      if (wrapper.handling.contains(Thread.currentThread())) {
-        part.closeAsync();
-      } else {
-        part.close();
-      }
-    };
+    Worker<T> worker = Worker.start(queue, concurrency, threads, item -> handle(context.lifecycle(), tasks, () -> handler.handle(item)));
+    return context.lifecycle().addWork(() -> worker.closeAsync().thenRun(queue::closeAsync), tasks::includesCaller);
   }
 
-  @Override
-  public List<Op> handle(Delivery<T> item) throws Exception {
-    Activity activity = context.work().begin("a handler of a queue");
-    handling.add(Thread.currentThread());
-    List<Op> results;
+  private static List<Op> handle(Lifecycle lifecycle, Tasks tasks, Callable<List<Op>> handler) throws Exception {
+    List<List<Op>> results = new ArrayList<>(1);
     try {
-      context.lifecycle().requireAdmitted();
-      results = handler.handle(item);
+      if (!tasks.run(() -> {
+            lifecycle.requireAdmitted();
+            results.add(handler.call());
+          })) {
+        return results.get(0);
+      }
     } catch (Exception e) {
-      throw context.lifecycle().hasCaused(e) ? new StoppedException() : e;
-    } finally {
-      handling.remove(Thread.currentThread());
-      activity.end();
-      activity.clearInterrupt();
+      if (!lifecycle.hasCaused(e)) {
+        throw e;
+      }
     }
-    if (activity.wasInterrupted()) {
-      throw new StoppedException();
-    }
-    return results;
+    throw new StoppedException();
   }
 }

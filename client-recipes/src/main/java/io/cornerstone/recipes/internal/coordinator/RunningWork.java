@@ -1,5 +1,7 @@
 package io.cornerstone.recipes.internal.coordinator;
 
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.LinkedListMultimap;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
 import io.cornerstone.internal.environment.Environment;
@@ -25,7 +27,7 @@ public final class RunningWork {
 
   private final Client client;
   private final ReentrantLock lock = new ReentrantLock(); // So that no interrupt follows the end.
-  private final Map<Thread, List<Activity>> byThread = new LinkedHashMap<>(); // Under the lock.
+  private final ListMultimap<Thread, Activity> byThread = LinkedListMultimap.create(); // Under the lock.
   private final Set<CompletableFuture<?>> expected = ConcurrentHashMap.newKeySet();
 
   RunningWork(Client client) {
@@ -44,7 +46,7 @@ public final class RunningWork {
     Activity activity = new Activity(title);
     locked(
         () ->
-            byThread.computeIfAbsent(activity.thread, thread -> new ArrayList<>(2)).add(activity));
+            byThread.put(activity.thread, activity));
     return activity;
   }
 
@@ -92,7 +94,7 @@ public final class RunningWork {
   }
 
   private List<Activity> all() {
-    return locked(() -> byThread.values().stream().flatMap(List::stream).toList());
+    return locked(() -> List.copyOf(byThread.values()));
   }
 
   @CanIgnoreReturnValue
@@ -134,38 +136,33 @@ public final class RunningWork {
       return wasInterrupted && Threads.isIdleInPool(thread);
     }
 
-    public boolean isThreadGone() {
+    boolean isThreadGone() {
       return Threads.isGone(thread);
     }
 
-    public boolean isOfCaller() {
+    boolean isOfCaller() {
       return thread.equals(Thread.currentThread());
     }
 
-    public void interrupt() {
+    void interrupt() {
       locked(
           () -> {
-            boolean isReached = !isOfCaller() && ofSameThread().contains(this);
+            boolean isReached = !isOfCaller() && byThread.get(thread).contains(this);
             if (isReached) {
-              ofSameThread().forEach(activity -> activity.wasInterrupted = true);
+              byThread.get(thread).forEach(activity -> activity.wasInterrupted = true);
               Environment.of(client).interrupt(thread);
             }
             return isReached;
           });
     }
 
-    private List<Activity> ofSameThread() {
-      return byThread.getOrDefault(thread, List.of());
-    }
+    
 
     /** Reports that the work has ended. Idempotent. */
     public void end() {
       locked(
           () ->
-              Optional.ofNullable(
-                  byThread.computeIfPresent(
-                      thread,
-                      (same, nested) -> nested.remove(this) && nested.isEmpty() ? null : nested)));
+              byThread.remove(thread, this));
       ended.complete(null);
     }
 
@@ -178,7 +175,7 @@ public final class RunningWork {
     public void clearInterrupt() {
       if (wasInterrupted) {
         HeldWork.clearInterrupt();
-        if (locked(() -> ofSameThread().stream().anyMatch(Activity::wasInterrupted))) {
+        if (locked(() -> byThread.get(thread).stream().anyMatch(Activity::wasInterrupted))) {
           Thread.currentThread().interrupt();
         }
       }

@@ -102,7 +102,7 @@ public final class PartitionMember {
    * @param members of the coordinator, by name. Its session can be only one member of a name, so
    *     this one waits for an earlier one that is still leaving.
    */
-  public Lifecycle.Part start(Map<String, PartitionMember> members) {
+  public Registration start(Map<String, PartitionMember> members) {
     context.lifecycle().requireOpen();
     members.compute(
         store.name(),
@@ -116,7 +116,7 @@ public final class PartitionMember {
           return this;
         });
     registration.put(() -> members.remove(store.name(), this));
-    Lifecycle.Part part = context.lifecycle().add(Lifecycle.Phase.STOP, this::leave);
+    Registration part = context.lifecycle().addWork(this::leave, work::includesCaller);
     steps.whenDone(predecessorLeft, this::join);
     return part;
   }

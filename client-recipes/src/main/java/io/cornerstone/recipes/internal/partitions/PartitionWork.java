@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.internal.partitions;
 
+import io.cornerstone.recipes.internal.coordinator.Tasks;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.Backoff;
@@ -36,7 +37,7 @@ public final class PartitionWork {
   private final BiFunction<PartitionWork, OwnedPartition, CompletableFuture<?>> run;
   private final Executor
       executor; // Unlimited: a stop that waited for a thread would come too late.
-  private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+  private final Tasks tasks;
 
   /** Of the partitions that the user has released, which usually come back at once. */
   private final Map<Integer, Backoff> pausesAfterRelease = new ConcurrentHashMap<>();
@@ -54,6 +55,7 @@ public final class PartitionWork {
     this.name = name;
     this.environment = Environment.of(context.client());
     this.run = run;
+ this.tasks = new Tasks(context, "a task");
     this.executor = environment.threads("cornerstone-partition");
   }
 
@@ -74,9 +76,9 @@ public final class PartitionWork {
   }
 
   /** Whether the calling thread runs a task or a callback of these partitions. */
-  public boolean includesCaller() {
-    return threads.contains(Thread.currentThread());
-  }
+ boolean includesCaller() {
+ return tasks.includesCaller();
+ }
 
   void start(OwnedPartition partition) {
     Backoff before = pausesAfterRelease.remove(partition.partition());
@@ -111,33 +113,10 @@ public final class PartitionWork {
   }
 
   private CompletableFuture<Void> submit(OwnedPartition partition, Code code) {
-    CompletableFuture<Void> ended = new CompletableFuture<>();
-    try {
-      executor.execute(() -> runHere(partition, code, ended));
-    } catch (Throwable noThread) {
-      ended.completeExceptionally(noThread);
-    }
-    return ended;
-  }
-
-  private void runHere(OwnedPartition partition, Code code, CompletableFuture<Void> ended) {
-    Activity activity = context.work().begin();
-    threads.add(Thread.currentThread());
-    Thread.currentThread().setName("cornerstone-partition-" + name + "-" + partition.partition());
-    Throwable failure = null;
-    try {
-      code.run(partition);
-    } catch (Throwable e) {
-      failure = e;
-    }
-    threads.remove(Thread.currentThread());
-    activity.end();
-    Thread.interrupted(); // It was meant for the code.
-    if (failure == null) {
-      ended.complete(null);
-    } else {
-      ended.completeExceptionally(failure);
-    }
+    return tasks.submit(executor, () -> {
+          Thread.currentThread().setName("cornerstone-partition-" + name + "-" + partition.partition());
+          code.run(partition);
+        });
   }
 
   /** What went wrong in the code of the user; null if it has only been stopped. */

@@ -266,7 +266,7 @@ final class Job {
 
   private void enqueue() {
     state = State.QUEUED;
-    shared.limit().acquire(this::onRoom);
+    steps.whenDone(shared.limit().enter(), this::onRoom);
   }
 
   private void onRoom() {
@@ -343,7 +343,7 @@ final class Job {
         released.returned(),
         () -> {
           hanging--;
-          shared.limit().release();
+          shared.limit().leave();
           advance();
         });
   }
@@ -362,7 +362,7 @@ final class Job {
   }
 
   private void endTurn() {
-    shared.limit().release();
+    shared.limit().leave();
     becomeIdle();
   }
 

@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.internal.schedule;
 
+import io.cornerstone.recipes.internal.coordinator.Tasks;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.txn.Compare;
@@ -46,6 +47,7 @@ final class Run implements JobRun {
   private final JobOptions options;
   private final RunHold hold;
   private final Change claim;
+ private final Tasks task;
   private final Slot timeout = new Slot();
   private final Slot stopTimer = new Slot();
   private final Slot overrun = new Slot();
@@ -53,10 +55,10 @@ final class Run implements JobRun {
   private final CompletableFuture<Void> released = new CompletableFuture<>();
   private final CompletableFuture<Void> returned = new CompletableFuture<>();
   private volatile Meters.Run meter = hasFailed -> {};
-  private volatile @Nullable Activity activity; // While the work runs.
+  
   private volatile boolean isComplete;
   private volatile boolean isStopping;
-  private volatile boolean hasLeftThread;
+  
   private volatile boolean isRecording; // The release follows by itself.
   private volatile @Nullable Change ending;
   private boolean isOverdue; // Only steps use it.
@@ -68,6 +70,7 @@ final class Run implements JobRun {
     this.options = options;
     this.hold = hold;
     this.claim = Change.from(claimed);
+ this.task = new Tasks(context, "a task");
   }
 
   void start(Executor threads, Work work) {
@@ -75,10 +78,11 @@ final class Run implements JobRun {
       threads.execute(
           () -> {
             try {
-              perform(work);
-            } finally {
-              hasLeftThread = true;
-            }
+              task.run(() -> perform(work));
+ } finally {
+ Thread.interrupted(); // It was meant for the work.
+ returned.complete(null);
+ }
           });
     } catch (Throwable noThread) {
       end(Outcome.FAILED, Failures.describe(noThread), noThread);
@@ -104,27 +108,20 @@ final class Run implements JobRun {
   }
 
   boolean isOnThisThread() {
-    Activity running = activity;
-    return running != null && running.isOfCaller();
+    return task.includesCaller();
   }
 
   /** The job is being closed. Work that has called {@code System.exit} never returns. */
   void onStop(Optional<Duration> grace) {
-    Activity running = activity;
-    if (running != null && running.isThreadGone()) {
+    if (task.isThreadGone()) {
       end(Outcome.CUT_OFF, "the job has ended its process", null);
     } else if (!isStopping) {
-      grace.ifPresent(time -> stopTimer.put(Environment.of(client).after(time, this::interrupt)));
+      grace.ifPresent(time -> stopTimer.put(Environment.of(client).after(time, task::interrupt)));
     }
     isStopping = true;
   }
 
-  private void interrupt() {
-    Activity running = activity;
-    if (running != null) {
-      running.interrupt();
-    }
-  }
+  
 
   /**
    * Called every few seconds. An error such as {@link OutOfMemoryError} can break off the ending of
@@ -137,20 +134,18 @@ final class Run implements JobRun {
       String detail = "an error such as OutOfMemoryError has hidden the outcome of the run";
       recordAndRelease(
           known != null ? known : claim.end(Outcome.FAILED, detail, options, JobClock.now(client)));
-      returned.complete(null);
-    }
-    isOverdue = hasLeftThread;
+ }
+ isOverdue = returned.isDone();
   }
 
   private void perform(Work work) {
-    Activity running = context.work().begin();
-    activity = running;
+    
     try {
       if (context.lifecycle().isClosing()) {
         withdraw();
       } else {
-        startTimers(running);
-        ended(hold.call(() -> failureOf(work)), running);
+        startTimers();
+        ended(hold.call(() -> failureOf(work)));
       }
     } catch (Exception lost) { // Only the watchdog of the hold throws.
       if (lost instanceof HoldLostException early && !early.hasWorkBegun()) {
@@ -158,11 +153,6 @@ final class Run implements JobRun {
       } else {
         end(Outcome.CUT_OFF, "the instance has lost its session or its hold on the job", null);
       }
-    } finally {
-      activity = null;
-      running.end();
-      Thread.interrupted(); // It was meant for the work.
-      returned.complete(null);
     }
   }
 
@@ -176,11 +166,11 @@ final class Run implements JobRun {
     }
   }
 
-  private void startTimers(Activity running) {
+  private void startTimers() {
     Environment environment = Environment.of(client);
     options
         .timeout()
-        .ifPresent(limit -> timeout.put(environment.after(limit, () -> timeOut(limit, running))));
+        .ifPresent(limit -> timeout.put(environment.after(limit, () -> timeOut(limit))));
     Instant now = JobClock.now(client);
     claim
         .state()
@@ -193,9 +183,9 @@ final class Run implements JobRun {
                     environment.after(Duration.between(now, next), () -> logOverrun(next))));
   }
 
-  private void timeOut(Duration limit, Activity running) {
+  private void timeOut(Duration limit) {
     end(Outcome.TIMED_OUT, "not done within " + limit, null);
-    running.interrupt();
+    task.interrupt();
   }
 
   private void logOverrun(Instant next) {
@@ -210,8 +200,8 @@ final class Run implements JobRun {
    * Work that was interrupted may have returned before it was complete. Work that throws during a
    * shutdown has probably lost something that it needs, such as a pool of connections.
    */
-  private void ended(Optional<Throwable> failure, Activity running) {
-    if (running.wasInterrupted()) {
+  private void ended(Optional<Throwable> failure) {
+    if (task.wasInterrupted()) {
       end(Outcome.CUT_OFF, "the instance was shut down, or has closed the job", null);
     } else if (failure.isPresent() && (isStopping || context.lifecycle().isClosing())) {
       end(Outcome.CUT_OFF, "failed during a shutdown: " + Failures.describe(failure.get()), null);

@@ -1,5 +1,8 @@
 package io.cornerstone.recipes.internal.schedule;
 
+import com.google.common.collect.Table;
+import com.google.common.collect.HashBasedTable;
+import io.cornerstone.recipes.internal.FairGate;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
@@ -46,11 +49,12 @@ import org.slf4j.LoggerFactory;
 public final class Scheduler {
   private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
   private static final Duration TICK_INTERVAL = Duration.ofSeconds(10);
-  private static final Duration REFUSAL_LOG_INTERVAL = Duration.ofMinutes(1);
+  private static final int CROWDED_TICKS_TO_WARN = 7;
+ private static final Duration REFUSAL_LOG_INTERVAL = Duration.ofMinutes(1);
 
   private final Context context;
   private final Client client;
-  private final Duration grace;
+  private final CoordinatorOptions options;
   private final Shared shared;
   private final SerialExecutor steps;
   private final Declarations declarations;
@@ -58,8 +62,9 @@ public final class Scheduler {
   private final Map<String, Job> names = new ConcurrentHashMap<>(); // For the user's threads.
 
   private final Map<String, Job> jobs = new LinkedHashMap<>();
-  private final Map<String, Map<Bytes, KeyValue>> keysByJob = new HashMap<>(); // Of all jobs.
+  private final Table<String, Bytes, KeyValue> keysByJob = HashBasedTable.create(); // Of all jobs.
   private boolean isStarted;
+ private int crowdedTicks; // In a row, with due jobs that wait for the limit.
   private @Nullable Deadline nextRefusalLog;
 
   /** What the jobs of a scheduler have in common. */
@@ -67,7 +72,7 @@ public final class Scheduler {
       Context context,
       SerialExecutor steps,
       Alarms alarms,
-      RunLimit limit,
+      FairGate limit,
       Executor threads,
       Consumer<Throwable> onRefused,
       String application) {}
@@ -76,14 +81,14 @@ public final class Scheduler {
     Environment environment = Environment.of(context.client());
     this.context = context;
     this.client = context.client();
-    this.grace = options.closeTimeout().dividedBy(2);
+    this.options = options;
     this.steps = new SerialExecutor(environment);
     this.shared =
         new Shared(
             context,
             steps,
             new Alarms(client, steps),
-            new RunLimit(steps, options.runningJobsMax()),
+            new FairGate(options.runningJobsMax()),
             environment.threads("cornerstone-job"),
             this::logRefusal,
             ThisProcess.identity(options.applicationName().orElse(""), "").application());
@@ -108,15 +113,7 @@ public final class Scheduler {
           "the job " + name + " is scheduled twice; give one another name, or close the first");
     }
     steps.execute(() -> start(name, job));
-    Lifecycle.Part part =
-        context.lifecycle().add(Lifecycle.Phase.STOP, () -> stop(name, job, claim));
-    return () -> {
-      if (job.runsOnThisThread()) {
-        part.closeAsync();
-      } else {
-        part.close();
-      }
-    };
+    return context.lifecycle().addWork(() -> stop(name, job, claim), job::runsOnThisThread);
   }
 
   /** If this instance has just added the job, waits up to a call timeout until it is stored. */
@@ -155,7 +152,7 @@ public final class Scheduler {
 
   private CompletableFuture<?> stop(String name, Job job, Registration claim) {
     claim.close();
-    Optional<Duration> patience = job.runsOnThisThread() ? Optional.empty() : Optional.of(grace);
+    Optional<Duration> patience = job.runsOnThisThread() ? Optional.empty() : Optional.of(options.closeTimeout().dividedBy(2));
     steps.execute(
         () ->
             job.stop(
@@ -172,7 +169,7 @@ public final class Scheduler {
             JobKeys.of(key)
                 .ifPresent(
                     job -> {
-                      store(job.name(), key, value);
+                      keysByJob.row(job.name()).compute(key, (same, before) -> value.orElse(null));
                       declarations.onChanged(job.name(), key, value.map(KeyValue::value));
                       changed.add(job.name());
                     }));
@@ -184,22 +181,23 @@ public final class Scheduler {
     }
   }
 
-  private void store(String name, Bytes key, Optional<KeyValue> value) {
-    Map<Bytes, KeyValue> keys = keysByJob.computeIfAbsent(name, absent -> new LinkedHashMap<>(4));
-    keys.compute(key, (same, before) -> value.orElse(null));
-    if (keys.isEmpty()) {
-      keysByJob.remove(name);
-    }
-  }
+  
 
   private LiveKeys liveKeys(String name) {
-    return LiveKeys.of(JobKeys.named(name), keysByJob.getOrDefault(name, Map.of()).values());
+    return LiveKeys.of(JobKeys.named(name), keysByJob.row(name).values());
   }
 
   private void tick() {
     ticks.put(steps.schedule(TICK_INTERVAL, this::tick));
     shared.alarms().check(); // An error such as OutOfMemoryError may have ended their timer.
     jobs.values().forEach(Job::supervise);
+    crowdedTicks = shared.limit().hasWaiters() ? crowdedTicks + 1 : 0;
+    if (crowdedTicks == CROWDED_TICKS_TO_WARN) {
+      LOG.warn(
+          "due jobs have been waiting for a minute, because this instance runs {} jobs already; see"
+              + " CoordinatorOptions.withRunningJobsMax",
+          options.runningJobsMax());
+    }
     client
         .recipeObserver()
         .ifPresent(

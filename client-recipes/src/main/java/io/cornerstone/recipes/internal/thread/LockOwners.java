@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.internal.thread;
 
+import io.cornerstone.recipes.internal.FairGate;
 import io.cornerstone.recipes.internal.Slot;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public class LockOwners<A> {
   /** Admits the one thread that holds the lock exclusively, or contends for that. */
-  final FairGate gate = new FairGate();
+  final FairGate gate = new FairGate(1);
 
   final Map<Thread, Owner<A>> byThread = new ConcurrentHashMap<>();
 

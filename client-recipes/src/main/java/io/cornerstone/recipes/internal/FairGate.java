@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.internal.thread;
+package io.cornerstone.recipes.internal;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.LinkedHashSet;
@@ -7,24 +7,32 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Admits one thread at a time, in the order of their arrival. Unlike a lock of the JDK, it can be
- * left on behalf of a dead thread, and closing can cancel a wait.
+ * Admits a number of callers at a time, in the order of their arrival. Unlike a semaphore of the JDK,
+ * it blocks no thread, and closing can cancel a wait. Thread-safe.
  */
-final class FairGate {
+public final class FairGate {
   @GuardedBy("this")
   private final Set<CompletableFuture<Boolean>> waiting = new LinkedHashSet<>();
 
   @GuardedBy("this")
-  private boolean isTaken;
+  private int room;
 
-  synchronized boolean tryEnter() {
-    boolean wasFree = !isTaken;
-    isTaken = true;
-    return wasFree;
+  public FairGate(int room) {
+    this.room = room;
+  }
+
+  public synchronized boolean tryEnter() {
+    boolean hasRoom = room > 0;
+    room -= hasRoom ? 1 : 0;
+    return hasRoom;
+  }
+
+  public synchronized boolean hasWaiters() {
+    return !waiting.isEmpty();
   }
 
   /** Completes when the caller is admitted. Cancelling it ends the wait. */
-  synchronized CompletableFuture<Boolean> enter() {
+  public synchronized CompletableFuture<Boolean> enter() {
     if (tryEnter()) {
       return CompletableFuture.completedFuture(true);
     }
@@ -34,7 +42,7 @@ final class FairGate {
     return turn;
   }
 
-  void leave() {
+  public void leave() {
     CompletableFuture<Boolean> next;
     do {
       next = nextOrFree();
@@ -42,8 +50,8 @@ final class FairGate {
   }
 
   private synchronized @Nullable CompletableFuture<Boolean> nextOrFree() {
-    isTaken = !waiting.isEmpty();
-    if (!isTaken) {
+    if (waiting.isEmpty()) {
+ room++;
       return null;
     }
     CompletableFuture<Boolean> first = waiting.iterator().next();
