@@ -245,6 +245,40 @@ class RateLimiterSimulationTest {
   }
 
   @Test
+  void aLargeCallThatDiesWhileItWaitsBlocksNobody() {
+    run(
+        (world, cluster, app) -> {
+          App large = new App(world, cluster, "bert");
+          large.coordinator.rateLimiter("api", 60, MINUTE).acquire(60);
+          var unused = large.run(() -> large.coordinator.rateLimiter("api", 60, MINUTE).acquire(60));
+          world.advance(Duration.ofSeconds(10));
+          large.process.kill();
+
+          assertThat(app.coordinator.rateLimiter("api", 60, MINUTE).tryAcquire(9, Duration.ZERO)).isTrue();
+        });
+  }
+
+  @Test
+  void aLargeCallIsOnTimeAloneAndTakesAtMostTwiceAsLongAmongBusyOnes() {
+    run(
+        (world, cluster, app) -> {
+          CoordinatedRateLimiter large = app.coordinator.rateLimiter("api", 60, MINUTE);
+          large.acquire(60);
+          assertThat(timeOf(world, () -> large.acquire(60))).isBetween(Duration.ofSeconds(59), Duration.ofSeconds(61));
+
+          App busy = new App(world, cluster, "bert");
+          var unused =
+              busy.run(
+                  () -> {
+                    while (true) {
+                      busy.coordinator.rateLimiter("api", 60, MINUTE).acquire();
+                    }
+                  });
+          assertThat(timeOf(world, () -> large.acquire(60))).isLessThan(MINUTE.multipliedBy(2));
+        });
+  }
+
+  @Test
   void aDeploymentOfAHigherRateDoesNotWaitForTheBacklogOfTheOldOne() {
     run(
         (world, cluster, app) -> {

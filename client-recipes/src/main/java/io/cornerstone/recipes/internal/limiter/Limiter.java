@@ -64,7 +64,8 @@ public final class Limiter {
   private long usedNanos; // Of the last span, unless the process has been idle since.
   private long lastGrantNanos;
   private boolean isReserving;
-  private long permitsWanted; // Of all waiters.
+  private long plannedEndNanos = Long.MAX_VALUE; // Of the span that the covered ones wait to reserve.
+ private long permitsWanted; // Of all waiters.
   private volatile boolean hasWaiters; // For the retries, which run outside of steps.
 
   private record Waiter(int permits, Deadline deadline, CompletableFuture<Boolean> result) {}
@@ -118,6 +119,7 @@ public final class Limiter {
   @CanIgnoreReturnValue
   private boolean remove(Waiter waiter) {
     boolean wasWaiting = waiters.remove(waiter);
+ plannedEndNanos = covered.contains(waiter) ? Long.MAX_VALUE : plannedEndNanos;
     permitsWanted -= wasWaiting ? waiter.permits() : 0;
     hasWaiters = !waiters.isEmpty();
     return wasWaiting;
@@ -188,8 +190,10 @@ public final class Limiter {
     if (permits == 0) {
       return;
     }
-    long early = start + rate.intervalNanos() - now - horizonNanos();
-    if (start + permits * rate.intervalNanos() <= free) {
+    long end = start + permits * rate.intervalNanos();
+    // The whole span must be near. If others have pushed it back meanwhile, it is our turn.
+    long early = Math.max(start + rate.intervalNanos(), Math.min(end, plannedEndNanos)) - now - horizonNanos();
+    if (end <= free) {
       serve(); // The stock was too small only for a caller that has been refused.
     } else if (early <= 0) {
       long ahead =
@@ -198,7 +202,8 @@ public final class Limiter {
     } else if (reservations.forgetIfOld()) {
       reserve(now);
     } else {
-      long pause = early - early / (HORIZON_GROWTH_DIVISOR + 1); // The horizon grows meanwhile.
+      plannedEndNanos = Math.min(end, plannedEndNanos);
+ long pause = early - early / (HORIZON_GROWTH_DIVISOR + 1); // The horizon grows meanwhile.
       timer.put(steps.schedule(Duration.ofNanos(Math.min(pause, SLEEP_NANOS_MAX)), this::serve));
     }
   }
