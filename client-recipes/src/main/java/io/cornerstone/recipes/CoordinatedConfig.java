@@ -6,7 +6,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.config.LiveConfig;
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.coordinator.Context;
 import io.cornerstone.recipes.internal.coordinator.Follower;
 import java.util.List;
@@ -36,7 +36,7 @@ public final class CoordinatedConfig<T> implements Supplier<T> {
     Object identity =
         List.of(
             LiveConfig.class,
-            Names.requireName(key),
+            Arguments.requireName(key),
             requireNonNull(codec, "codec"),
             requireNonNull(defaultValue, "defaultValue"));
     Follower<LiveConfig<T>> follower =

@@ -3,7 +3,7 @@ package io.cornerstone.recipes;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.Registration;
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.coordinator.Context;
 import io.cornerstone.recipes.internal.coordinator.NameUse;
 import io.cornerstone.recipes.internal.shared.SharedStates;
@@ -30,7 +30,7 @@ public final class CoordinatedCounter {
   /** All objects of one name share a recipe, so their concurrent additions share a request. */
   CoordinatedCounter(Context context, String name) {
     this.context = context;
-    this.name = Names.requireName(name);
+    this.name = Arguments.requireName(name);
     this.shared =
         context
             .states()

@@ -1,5 +1,6 @@
 package io.cornerstone.recipes;
 
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.internal.Deadline;
 import io.cornerstone.recipes.internal.coordinator.Context;
@@ -41,9 +42,7 @@ public final class CoordinatedDoubleBarrier {
   private record Inside(DoubleBarrier barrier) implements State {}
 
   CoordinatedDoubleBarrier(Context context, String name, int members) {
-    if (members < 1) {
-      throw new IllegalArgumentException("members must be positive: " + members);
-    }
+    Arguments.requirePositive(members, "members");
     this.context = context;
     this.name = name;
     this.members = members;

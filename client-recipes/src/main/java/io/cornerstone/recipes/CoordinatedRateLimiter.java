@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.recipes.internal.Deadline;
 import io.cornerstone.recipes.internal.Meters;
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.internal.coordinator.Context;
@@ -33,7 +33,7 @@ public final class CoordinatedRateLimiter {
 
   CoordinatedRateLimiter(Context context, String name, Rate rate) {
     this.context = context;
-    this.name = Names.requireName(name);
+    this.name = Arguments.requireName(name);
     this.rate = rate;
     this.shared =
         context
@@ -75,9 +75,7 @@ public final class CoordinatedRateLimiter {
    *     extended, up to a second, while the cluster has not answered.
    */
   public boolean tryAcquire(int permits, Duration timeout) throws InterruptedException {
-    if (requireNonNull(timeout, "timeout").isNegative()) {
-      throw new IllegalArgumentException("timeout must not be negative: " + timeout);
-    }
+    Arguments.requireNotNegative(timeout, "timeout");
     Deadline deadline = Deadline.after(timeout, context.client());
     try {
       return context.waits().await(request(permits, deadline), deadline.withAttempt());

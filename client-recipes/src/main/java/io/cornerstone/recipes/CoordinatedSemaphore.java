@@ -1,5 +1,6 @@
 package io.cornerstone.recipes;
 
+import io.cornerstone.recipes.internal.Arguments;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.recipes.internal.coordinator.ClusterLock;
 import io.cornerstone.recipes.internal.coordinator.Context;
@@ -23,7 +24,7 @@ public final class CoordinatedSemaphore extends CoordinatedAccess {
     super(context, one, one);
     this.context = context;
     this.name = name;
-    this.permits = requirePermits(permits, Semaphore.PERMITS_MAX);
+    this.permits = Arguments.requireInRange(permits, 1, Semaphore.PERMITS_MAX, "permits");
   }
 
   /**
@@ -32,18 +33,12 @@ public final class CoordinatedSemaphore extends CoordinatedAccess {
    * @param count from 1 to the number of permits, and at most {@link Semaphore#PERMITS_AT_ONCE_MAX}
    */
   public CoordinatedAccess taking(int count) {
-    requirePermits(count, Math.min(permits, Semaphore.PERMITS_AT_ONCE_MAX));
+    Arguments.requireInRange(count, 1, Math.min(permits, Semaphore.PERMITS_AT_ONCE_MAX), "permits");
     ClusterLock several = ClusterLock.semaphore(context, name, permits, count);
     return new CoordinatedAccess(context, several, several);
   }
 
-  @CanIgnoreReturnValue
-  private static int requirePermits(int number, int max) {
-    if (number < 1 || number > max) {
-      throw new IllegalArgumentException("permits must be from 1 to " + max + ": " + number);
-    }
-    return number;
-  }
+  
 
   /**
    * The asynchronous recipe for the current session. It ends with that session, so do not keep it.

@@ -12,7 +12,7 @@ import io.cornerstone.recipes.election.Election;
 import io.cornerstone.recipes.election.Leader;
 import io.cornerstone.recipes.internal.Deadline;
 import io.cornerstone.recipes.internal.Identity;
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.Note;
 import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.Timeouts;
@@ -137,7 +137,7 @@ public final class Coordinator implements AutoCloseable {
         context,
         name,
         locks.computeIfAbsent(
-            Names.requireName(name),
+            Arguments.requireName(name),
             absent -> ThreadLock.exclusive(ClusterLock.mutex(context, name))));
   }
 
@@ -156,7 +156,7 @@ public final class Coordinator implements AutoCloseable {
   public CoordinatedReadWriteLock readWriteLock(String name) {
     ThreadReadWriteLock<Acquisition> lock =
         readWriteLocks.computeIfAbsent(
-            Names.requireName(name),
+            Arguments.requireName(name),
             absent ->
                 new ThreadReadWriteLock<>(
                     ClusterLock.read(context, name), ClusterLock.write(context, name)));
@@ -169,7 +169,7 @@ public final class Coordinator implements AutoCloseable {
    * @param permits how many can be held at a time; the same for all instances
    */
   public CoordinatedSemaphore semaphore(String name, int permits) {
-    return new CoordinatedSemaphore(context, Names.requireName(name), permits);
+    return new CoordinatedSemaphore(context, Arguments.requireName(name), permits);
   }
 
   /**
@@ -205,7 +205,7 @@ public final class Coordinator implements AutoCloseable {
 
   /** The scheduled job with this name, to read and control it. Sends no request. */
   public CoordinatedJob job(String name) {
-    return new CoordinatedJob(context, scheduler, Names.requireName(name), () -> {});
+    return new CoordinatedJob(context, scheduler, Arguments.requireName(name), () -> {});
   }
 
   /**
@@ -218,7 +218,7 @@ public final class Coordinator implements AutoCloseable {
    */
   @CanIgnoreReturnValue
   public LeaderTask runEvery(String name, Duration period, CoordinatedHold.Work<Exception> job) {
-    Timeouts.requirePositive(period, "period");
+    Arguments.requirePositive(period, "period");
     PeriodicRuns runs =
         new PeriodicRuns(client(), name, period, asTask(requireNonNull(job, "job")));
     return new LeaderTask(LeaderLoop.start(context, name, NameUse.JOB, runs));
@@ -277,9 +277,7 @@ public final class Coordinator implements AutoCloseable {
    *     the partition has no owner
    */
   public Optional<String> ownerOfPartition(String name, int partition) throws InterruptedException {
-    if (partition < 0) {
-      throw new IllegalArgumentException("partition must not be negative: " + partition);
-    }
+    Arguments.requireNotNegative(partition, "partition");
     return Owners.read(client(), name, count -> partition);
   }
 
@@ -320,7 +318,7 @@ public final class Coordinator implements AutoCloseable {
   public <E extends Exception> boolean once(String name, CoordinatedHold.Work<E> work)
       throws E, InterruptedException {
     requireNonNull(work, "work");
-    return new RunOnce(context, Names.requireName(name)).run(lock(OnceRecord.lockName(name)), work);
+    return new RunOnce(context, Arguments.requireName(name)).run(lock(OnceRecord.lockName(name)), work);
   }
 
   /**
@@ -352,7 +350,7 @@ public final class Coordinator implements AutoCloseable {
       throws InterruptedException {
     return CoordinatedEntry.start(
         context,
-        Names.requireName(key),
+        Arguments.requireName(key),
         NameUse.EPHEMERAL_KEY,
         () -> {
           EphemeralKey kept = EphemeralKey.start(sessions(), key, codec.encode(value));
@@ -403,7 +401,7 @@ public final class Coordinator implements AutoCloseable {
    * @param members how many must enter; the same for all instances
    */
   public CoordinatedDoubleBarrier doubleBarrier(String name, int members) {
-    return new CoordinatedDoubleBarrier(context, Names.requireName(name), members);
+    return new CoordinatedDoubleBarrier(context, Arguments.requireName(name), members);
   }
 
   /** The client, for keys and for the asynchronous recipes. */

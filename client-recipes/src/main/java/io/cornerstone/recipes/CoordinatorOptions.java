@@ -1,6 +1,6 @@
 package io.cornerstone.recipes;
 
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.internal.coordinator.ThisProcess;
 import java.time.Duration;
@@ -42,7 +42,7 @@ public final class CoordinatorOptions {
 
   /** Sets the time after which the cluster frees what a dead process has held; positive. */
   public CoordinatorOptions withSessionTtl(Duration sessionTtl) {
-    Timeouts.requirePositive(sessionTtl, "sessionTtl");
+    Arguments.requirePositive(sessionTtl, "sessionTtl");
     return new CoordinatorOptions(
         sessionTtl,
         closeTimeout,
@@ -56,7 +56,7 @@ public final class CoordinatorOptions {
   public CoordinatorOptions withCloseTimeout(Duration closeTimeout) {
     return new CoordinatorOptions(
         sessionTtl,
-        Timeouts.requirePositive(closeTimeout),
+        Arguments.requireTimeout(closeTimeout),
         instanceName,
         applicationName,
         hasSelfDescription,
@@ -68,7 +68,7 @@ public final class CoordinatorOptions {
     return new CoordinatorOptions(
         sessionTtl,
         closeTimeout,
-        Names.requireName(instanceName),
+        Arguments.requireName(instanceName),
         applicationName,
         hasSelfDescription,
         runningJobsMax);
@@ -83,7 +83,7 @@ public final class CoordinatorOptions {
         sessionTtl,
         closeTimeout,
         instanceName,
-        Optional.of(Names.requireName(applicationName)),
+        Optional.of(Arguments.requireName(applicationName)),
         hasSelfDescription,
         runningJobsMax);
   }
@@ -108,9 +108,7 @@ public final class CoordinatorOptions {
    * each on a thread; positive, and 32 by default. Further jobs wait, or run on other instances.
    */
   public CoordinatorOptions withRunningJobsMax(int runningJobsMax) {
-    if (runningJobsMax < 1) {
-      throw new IllegalArgumentException("runningJobsMax must be positive: " + runningJobsMax);
-    }
+    Arguments.requirePositive(runningJobsMax, "runningJobsMax");
     return new CoordinatorOptions(
         sessionTtl,
         closeTimeout,

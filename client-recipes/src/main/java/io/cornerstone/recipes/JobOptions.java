@@ -1,5 +1,6 @@
 package io.cornerstone.recipes;
 
+import io.cornerstone.recipes.internal.Arguments;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.recipes.internal.Timeouts;
@@ -35,7 +36,7 @@ public final class JobOptions {
    */
   public JobOptions withTimeout(Duration timeout) {
     return new JobOptions(
-        Optional.of(Timeouts.requirePositive(timeout)), retries, retryDelay, repeats, catchUp);
+        Optional.of(Arguments.requireTimeout(timeout)), retries, retryDelay, repeats, catchUp);
   }
 
   /**
@@ -48,7 +49,7 @@ public final class JobOptions {
     if (requireNonNull(delay, "delay").isNegative() || delay.compareTo(RETRY_DELAY_MAX) > 0) {
       throw new IllegalArgumentException("delay must be from zero to 365 days: " + delay);
     }
-    return new JobOptions(timeout, requireCount(retries, "retries"), delay, repeats, catchUp);
+    return new JobOptions(timeout, Arguments.requireNotNegative(retries, "retries"), delay, repeats, catchUp);
   }
 
   /**
@@ -57,7 +58,7 @@ public final class JobOptions {
    * start twice.
    */
   public JobOptions withRepeats(int repeats) {
-    return new JobOptions(timeout, retries, retryDelay, requireCount(repeats, "repeats"), catchUp);
+    return new JobOptions(timeout, retries, retryDelay, Arguments.requireNotNegative(repeats, "repeats"), catchUp);
   }
 
   /**
@@ -67,9 +68,7 @@ public final class JobOptions {
    * @param runs from 0 to 1,000
    */
   public JobOptions withCatchUp(int runs) {
-    if (runs < 0 || runs > CATCH_UP_MAX) {
-      throw new IllegalArgumentException("runs must be from 0 to " + CATCH_UP_MAX + ": " + runs);
-    }
+    Arguments.requireInRange(runs, 0, CATCH_UP_MAX, "runs");
     return new JobOptions(timeout, retries, retryDelay, repeats, runs);
   }
 
@@ -98,10 +97,5 @@ public final class JobOptions {
     return catchUp;
   }
 
-  private static int requireCount(int count, String parameter) {
-    if (count < 0) {
-      throw new IllegalArgumentException(parameter + " must not be negative: " + count);
-    }
-    return count;
-  }
+  
 }

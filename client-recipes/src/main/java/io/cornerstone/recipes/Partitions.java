@@ -4,7 +4,7 @@ import io.cornerstone.client.Registration;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.coordinator.Context;
 import io.cornerstone.recipes.internal.coordinator.Lifecycle;
 import io.cornerstone.recipes.internal.layout.PartitionKeys;
@@ -64,7 +64,7 @@ public final class Partitions implements AutoCloseable {
       String name,
       int count,
       PartitionWork work) {
-    this.member = new PartitionMember(context, Names.requireName(name), requireCount(count), work);
+    this.member = new PartitionMember(context, Arguments.requireName(name), requireCount(count), work);
     
     this.part = member.start(members);
   }

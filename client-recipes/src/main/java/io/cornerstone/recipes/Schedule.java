@@ -1,5 +1,6 @@
 package io.cornerstone.recipes;
 
+import io.cornerstone.recipes.internal.Arguments;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.recipes.internal.Timeouts;
@@ -49,7 +50,7 @@ public final class Schedule {
    * @param period positive, in whole milliseconds, and at most 100 years
    */
   public static Schedule every(Duration period) {
-    Timeouts.requirePositive(period, "period");
+    Arguments.requirePositive(period, "period");
     if (period.compareTo(PERIOD_MAX) > 0 || period.getNano() % 1_000_000 != 0) {
       throw new IllegalArgumentException(
           "period must be in whole milliseconds, and at most 100 years: " + period);

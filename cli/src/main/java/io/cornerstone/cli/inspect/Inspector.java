@@ -14,7 +14,7 @@ import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.recipes.ReleaseRequest;
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.contention.ReleaseRequests;
 import io.cornerstone.recipes.session.Session;
@@ -101,9 +101,7 @@ public final class Inspector {
   }
 
   static int requireLimit(int limit) {
-    if (limit < 1 || limit > LIMIT_MAX) {
-      throw new IllegalArgumentException("the limit must be from 1 to " + LIMIT_MAX + ": " + limit);
-    }
+    Arguments.requireInRange(limit, 1, LIMIT_MAX, "the limit");
     return limit;
   }
 
@@ -188,12 +186,12 @@ public final class Inspector {
    * The readable jobs with a name. There are several if it can be split into key prefix and name.
    */
   public List<RecipeId> jobs(String name) {
-    return readAll(Jobs.named(Names.requireName(name))).stream().map(Recipe::id).toList();
+    return readAll(Jobs.named(Arguments.requireName(name))).stream().map(Recipe::id).toList();
   }
 
   /** A recipe in detail, which adds since when it is held, or the history of a job. */
   public Optional<Recipe> show(RecipeId id) {
-    Names.requireName(id.name());
+    Arguments.requireName(id.name());
     if (id.shape().hasHandOvers()) {
       return timeline(id).current().map(Recipe.class::cast);
     }
@@ -261,7 +259,7 @@ public final class Inspector {
   public Optional<QueueRates.Rates> measure(String queue, Duration time) {
     QueueRates rates = new QueueRates(Instant.EPOCH);
     CompletableFuture<Boolean> isWhole = new CompletableFuture<>();
-    KeyRange keys = KeyRange.prefix(Names.requireName(queue) + "/");
+    KeyRange keys = KeyRange.prefix(Arguments.requireName(queue) + "/");
     long revision = await(client.kv().get(keys.key())).revision();
     WatchListener counter =
         new WatchListener() {
@@ -284,7 +282,7 @@ public final class Inspector {
   }
 
   public DeadItems deadLetters(String queue) {
-    return new DeadItems(client, Names.requireName(queue));
+    return new DeadItems(client, Arguments.requireName(queue));
   }
 
   /**

@@ -16,7 +16,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.internal.ChangeListeners;
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.internal.Slot;
 import java.io.IOException;
@@ -70,7 +70,7 @@ public final class LiveConfig<T> implements AutoCloseable {
 
   private LiveConfig(
       String name, Codec<T> codec, @Nullable Path lastGood, @Nullable T defaultValue) {
-    this.key = Bytes.of(Names.requireName(name));
+    this.key = Bytes.of(Arguments.requireName(name));
     this.codec = requireNonNull(codec, "codec");
     this.lastGood = lastGood;
     this.defaultValue = defaultValue;

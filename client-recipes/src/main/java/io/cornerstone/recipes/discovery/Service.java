@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.codec.Codec;
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.internal.contention.KeptKey;
@@ -42,7 +42,7 @@ public final class Service<T> {
    */
   public Service(Client client, String name, Codec<T> codec) {
     this.client = requireNonNull(client, "client");
-    this.prefix = Bytes.of(Names.requireName(name) + "/");
+    this.prefix = Bytes.of(Arguments.requireName(name) + "/");
     this.subject = new Subject(RecipeKind.SERVICE, name);
     this.codec = requireNonNull(codec, "codec");
   }

@@ -8,7 +8,7 @@ import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.internal.Failures;
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.contention.Acquirer;
@@ -58,7 +58,7 @@ public final class Election {
    */
   public Election(Client client, String name) {
     this.client = requireNonNull(client, "client");
-    this.name = Names.requireName(name);
+    this.name = Arguments.requireName(name);
   }
 
   /**

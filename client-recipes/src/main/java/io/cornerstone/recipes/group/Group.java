@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.Subject;
@@ -40,7 +40,7 @@ public final class Group {
    */
   public Group(Client client, String name) {
     this.client = requireNonNull(client, "client");
-    this.prefix = Bytes.of(Names.requireName(name) + "/");
+    this.prefix = Bytes.of(Arguments.requireName(name) + "/");
     this.subject = new Subject(RecipeKind.GROUP, name);
   }
 

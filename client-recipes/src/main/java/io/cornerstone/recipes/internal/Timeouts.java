@@ -18,18 +18,7 @@ public final class Timeouts {
 
   private Timeouts() {}
 
-  @CanIgnoreReturnValue
-  public static Duration requirePositive(Duration timeout) {
-    return requirePositive(timeout, "timeout");
-  }
-
-  @CanIgnoreReturnValue
-  public static Duration requirePositive(Duration duration, String parameter) {
-    if (requireNonNull(duration, parameter).isNegative() || duration.isZero()) {
-      throw new IllegalArgumentException(parameter + " must be positive: " + duration);
-    }
-    return duration;
-  }
+  
 
   /**
    * The failure of a wait for a hold.

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.recipes.Hold;
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.internal.contention.Acquirer;
@@ -64,8 +64,8 @@ public final class CohortMutex {
    */
   public CohortMutex(Session session, String name, Duration turn) {
     requireNonNull(session, "session");
-    Timeouts.requirePositive(turn, "turn");
-    QueueRule rule = QueueRule.exclusive(RecipeKind.LOCK, Names.requireName(name), Bytes.EMPTY);
+    Arguments.requirePositive(turn, "turn");
+    QueueRule rule = QueueRule.exclusive(RecipeKind.LOCK, Arguments.requireName(name), Bytes.EMPTY);
     this.cohort =
         new Cohort(session.client(), name, new Acquirer<>(session, rule, OwnedKey::new), turn);
   }

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.recipes.Hold;
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.contention.Contention;
 import io.cornerstone.recipes.internal.contention.JointAcquirer;
@@ -46,7 +46,7 @@ public final class MultiLock {
     List<QueueRule> rules =
         requireNonNull(names, "names").stream()
             .distinct()
-            .map(name -> QueueRule.exclusive(RecipeKind.LOCK, Names.requireName(name), Bytes.EMPTY))
+            .map(name -> QueueRule.exclusive(RecipeKind.LOCK, Arguments.requireName(name), Bytes.EMPTY))
             .toList();
     if (rules.isEmpty() || rules.size() > NAMES_MAX) {
       throw new IllegalArgumentException(

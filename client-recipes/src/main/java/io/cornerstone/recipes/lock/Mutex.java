@@ -6,7 +6,7 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.ReleaseRequest;
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.internal.contention.Acquirer;
@@ -80,7 +80,7 @@ public final class Mutex {
    */
   public Mutex(Session session, String name, String description) {
     this.session = requireNonNull(session, "session");
-    this.name = Names.requireName(name);
+    this.name = Arguments.requireName(name);
     this.rule =
         QueueRule.exclusive(
             RecipeKind.LOCK, name, Bytes.of(requireNonNull(description, "description")));
@@ -106,7 +106,7 @@ public final class Mutex {
    * @throws IllegalArgumentException if the time is not positive
    */
   public Mutex withMinimumHold(Duration minimum) {
-    Timeouts.requirePositive(minimum, "minimum");
+    Arguments.requirePositive(minimum, "minimum");
     return new Mutex(this, () -> AfterHold.minimum(session, rule, minimum));
   }
 
@@ -120,7 +120,7 @@ public final class Mutex {
    * @throws IllegalArgumentException if the delay is not positive
    */
   public Mutex withDelayAfterLoss(Duration delay) {
-    Timeouts.requirePositive(delay, "delay");
+    Arguments.requirePositive(delay, "delay");
     return new Mutex(this, () -> AfterHold.delay(session, rule, delay));
   }
 

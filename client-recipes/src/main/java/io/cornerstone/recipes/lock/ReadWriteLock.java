@@ -4,7 +4,7 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.KeyParts;
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.internal.contention.Acquirer;
@@ -50,7 +50,7 @@ public final class ReadWriteLock {
    */
   public ReadWriteLock(Session session, String name) {
     Objects.requireNonNull(session, "session");
-    Bytes prefix = Bytes.of(Names.requireName(name) + "/");
+    Bytes prefix = Bytes.of(Arguments.requireName(name) + "/");
     Bytes reads = prefix.concat(Bytes.of(KeyParts.READ));
     Bytes writes = prefix.concat(Bytes.of(KeyParts.WRITE));
     Optional<Subject> subject = Optional.of(new Subject(RecipeKind.READ_WRITE_LOCK, name));

@@ -5,7 +5,7 @@ import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.KeyParts;
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.internal.contention.Acquirer;
@@ -68,11 +68,8 @@ public final class Semaphore {
    */
   public Semaphore(Session session, String name, int permits) {
     this.session = Objects.requireNonNull(session, "session");
-    if (permits < 1 || permits > PERMITS_MAX) {
-      throw new IllegalArgumentException(
-          "permits must be from 1 to " + PERMITS_MAX + ": " + permits);
-    }
-    Bytes prefix = Bytes.of(Names.requireName(name) + "/");
+    Arguments.requireInRange(permits, 1, PERMITS_MAX, "permits");
+    Bytes prefix = Bytes.of(Arguments.requireName(name) + "/");
     Bytes value = KeyParts.PERMITS.concat(Bytes.of(permits + " " + name));
     Optional<Subject> subject = Optional.of(new Subject(RecipeKind.SEMAPHORE, name));
     this.rule = new Rule(prefix, value, permits, 1, subject);
@@ -138,10 +135,7 @@ public final class Semaphore {
 
   private Contention<Hold> contentionFor(int permits) {
     int max = Math.min(rule.permits(), PERMITS_AT_ONCE_MAX);
-    if (permits < 1 || permits > max) {
-      throw new IllegalArgumentException(
-          "the permits of one request must be from 1 to " + max + ": " + permits);
-    }
+    Arguments.requireInRange(permits, 1, max, "the permits of one request");
     if (permits == 1) {
       return acquirer;
     }

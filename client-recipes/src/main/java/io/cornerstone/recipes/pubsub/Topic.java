@@ -8,7 +8,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.PutResult;
 import io.cornerstone.client.watch.WatchEnd;
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -70,7 +70,7 @@ public final class Topic<T> {
    */
   public Topic(Client client, String name, Codec<T> codec) {
     this.client = requireNonNull(client, "client");
-    this.key = Bytes.of(Names.requireName(name));
+    this.key = Bytes.of(Arguments.requireName(name));
     this.codec = requireNonNull(codec, "codec");
   }
 

@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.queue;
 
+import io.cornerstone.recipes.internal.Arguments;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
@@ -47,7 +48,7 @@ public final class DeadLetters<T> {
    * @param count the maximum number of letters, from 1 to {@link #LIST_MAX}
    */
   public CompletableFuture<List<DeadLetter<T>>> first(int count) {
-    return page(spec.layout().allDead().key(), requireCount(count), List.of());
+    return page(spec.layout().allDead().key(), Arguments.requireInRange(count, 1, LIST_MAX, "count"), List.of());
   }
 
   /**
@@ -59,15 +60,10 @@ public final class DeadLetters<T> {
    */
   public CompletableFuture<List<DeadLetter<T>>> after(String itemId, int count) {
     Bytes last = spec.layout().dead(Layout.requireId(requireNonNull(itemId, "itemId")));
-    return page(Layout.after(last), requireCount(count), List.of());
+    return page(Layout.after(last), Arguments.requireInRange(count, 1, LIST_MAX, "count"), List.of());
   }
 
-  private static int requireCount(int count) {
-    if (count < 1 || count > LIST_MAX) {
-      throw new IllegalArgumentException("count must be from 1 to " + LIST_MAX + ": " + count);
-    }
-    return count;
-  }
+  
 
   /** Reads on until the page is full, since some keys may be no letters. */
   private CompletableFuture<List<DeadLetter<T>>> page(
@@ -151,9 +147,7 @@ public final class DeadLetters<T> {
    * @throws IllegalArgumentException if the count is not positive
    */
   public CompletableFuture<Long> replayFirst(long countMax) {
-    if (countMax < 1) {
-      throw new IllegalArgumentException("countMax must be positive: " + countMax);
-    }
+    Arguments.requirePositive(countMax, "countMax");
     return new Replay(client, spec.layout(), spec.options().capacity(), countMax).run();
   }
 

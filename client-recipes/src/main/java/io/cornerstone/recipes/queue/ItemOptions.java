@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.queue;
 
+import io.cornerstone.recipes.internal.Arguments;
 import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
@@ -32,7 +33,7 @@ public final class ItemOptions {
    * @throws IllegalArgumentException if the delay is negative
    */
   public ItemOptions withDelay(Duration delay) {
-    return new ItemOptions(priority, requireDelay(delay), deduplicationKey);
+    return new ItemOptions(priority, Arguments.requireNotNegative(delay, "delay"), deduplicationKey);
   }
 
   /**
@@ -64,10 +65,5 @@ public final class ItemOptions {
     return Optional.ofNullable(deduplicationKey);
   }
 
-  static Duration requireDelay(Duration delay) {
-    if (requireNonNull(delay, "delay").isNegative()) {
-      throw new IllegalArgumentException("delay must not be negative: " + delay);
-    }
-    return delay;
-  }
+  
 }

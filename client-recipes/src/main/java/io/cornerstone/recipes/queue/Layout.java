@@ -11,7 +11,7 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.internal.KeyParts;
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.internal.contention.QueueRule;
@@ -51,7 +51,7 @@ final class Layout {
   private final KeyRange allReady;
 
   Layout(String name) {
-    this.name = Names.requireName(name);
+    this.name = Arguments.requireName(name);
     this.prefix = Bytes.of(name + "/");
     this.allReady = all(READY);
   }

@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.queue;
 
+import io.cornerstone.recipes.internal.Arguments;
 import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
@@ -44,9 +45,7 @@ public final class QueueOptions {
    * @throws IllegalArgumentException if the number is negative
    */
   public QueueOptions withCapacity(long capacity) {
-    if (capacity < 0) {
-      throw new IllegalArgumentException("capacity must not be negative: " + capacity);
-    }
+    Arguments.requireNotNegative(capacity, "capacity");
     return new QueueOptions(capacity, deliveriesMax, visibilityTimeout, backoffFirst, backoffMax);
   }
 
@@ -56,9 +55,7 @@ public final class QueueOptions {
    * @throws IllegalArgumentException if the number is negative
    */
   public QueueOptions withDeliveriesMax(int deliveriesMax) {
-    if (deliveriesMax < 0) {
-      throw new IllegalArgumentException("deliveriesMax must not be negative: " + deliveriesMax);
-    }
+    Arguments.requireNotNegative(deliveriesMax, "deliveriesMax");
     return new QueueOptions(capacity, deliveriesMax, visibilityTimeout, backoffFirst, backoffMax);
   }
 
@@ -70,10 +67,7 @@ public final class QueueOptions {
    * @throws IllegalArgumentException if the time is negative
    */
   public QueueOptions withVisibilityTimeout(Duration visibilityTimeout) {
-    if (requireNonNull(visibilityTimeout, "visibilityTimeout").isNegative()) {
-      throw new IllegalArgumentException(
-          "visibilityTimeout must not be negative: " + visibilityTimeout);
-    }
+    Arguments.requireNotNegative(visibilityTimeout, "visibilityTimeout");
     return new QueueOptions(capacity, deliveriesMax, visibilityTimeout, backoffFirst, backoffMax);
   }
 

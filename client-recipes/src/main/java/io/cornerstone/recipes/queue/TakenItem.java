@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.queue;
 
+import io.cornerstone.recipes.internal.Arguments;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
@@ -207,7 +208,7 @@ final class TakenItem<T> extends AbstractHold implements Delivery<T> {
 
   @Override
   public void extend(Duration visibilityTimeout) {
-    Timeouts.requirePositive(visibilityTimeout, "visibilityTimeout");
+    Arguments.requirePositive(visibilityTimeout, "visibilityTimeout");
     visibility.limit(visibilityTimeout);
   }
 
@@ -276,7 +277,7 @@ final class TakenItem<T> extends AbstractHold implements Delivery<T> {
 
   @Override
   public CompletableFuture<Void> nack(Duration delay) {
-    return giveBack(after(ItemOptions.requireDelay(delay), null)).thenAccept(done -> {});
+    return giveBack(after(Arguments.requireNotNegative(delay, "delay"), null)).thenAccept(done -> {});
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.queue;
 
+import io.cornerstone.recipes.internal.Arguments;
 import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -146,7 +147,7 @@ public final class WorkQueue<T> implements AutoCloseable {
    * @throws IllegalStateException if the queue object is closed
    */
   public CompletableFuture<String> submit(T payload, ItemOptions options, Duration timeout) {
-    return put(payload, options, Timeouts.requirePositive(timeout), Optional::orElseThrow);
+    return put(payload, options, Arguments.requireTimeout(timeout), Optional::orElseThrow);
   }
 
   /**
@@ -242,7 +243,7 @@ public final class WorkQueue<T> implements AutoCloseable {
    * @throws IllegalStateException if the queue object is closed
    */
   public CompletableFuture<Delivery<T>> take(Duration timeout) {
-    Timeouts.requirePositive(timeout, "timeout");
+    Arguments.requireTimeout(timeout);
     beginUse();
     CompletableFuture<Void> foundNone = new CompletableFuture<>();
     CompletableFuture<Delivery<T>> taken = takers.during(open -> open.take(foundNone));
@@ -259,9 +260,7 @@ public final class WorkQueue<T> implements AutoCloseable {
    * @throws IllegalStateException if the queue object is closed
    */
   public CompletableFuture<List<Delivery<T>>> takeBatch(int countMax) {
-    if (countMax < 1) {
-      throw new IllegalArgumentException("countMax must be positive: " + countMax);
-    }
+    Arguments.requirePositive(countMax, "countMax");
     beginUse();
     return takers.during(open -> open.takeBatch(countMax));
   }

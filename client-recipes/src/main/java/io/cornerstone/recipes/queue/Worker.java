@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.queue;
 
+import io.cornerstone.recipes.internal.Arguments;
 import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -118,9 +119,7 @@ public final class Worker<T> implements AutoCloseable {
    */
   public static <T> Worker<T> start(
       WorkQueue<T> queue, int concurrency, Executor executor, Handler<T> handler) {
-    if (concurrency < 1) {
-      throw new IllegalArgumentException("concurrency must be positive: " + concurrency);
-    }
+    Arguments.requirePositive(concurrency, "concurrency");
     Worker<T> worker = new Worker<>(queue, concurrency, executor, handler);
     worker.steps.execute(worker::begin);
     return worker;

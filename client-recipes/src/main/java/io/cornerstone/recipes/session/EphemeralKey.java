@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.contention.KeptKey;
 import java.util.concurrent.CompletableFuture;
 
@@ -39,7 +39,7 @@ public final class EphemeralKey implements AutoCloseable {
     return new EphemeralKey(
         KeptKey.startExact(
             requireNonNull(sessions, "sessions"),
-            Bytes.of(Names.requireName(key)),
+            Bytes.of(Arguments.requireName(key)),
             requireNonNull(value, "value")));
   }
 

@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.session;
 
+import io.cornerstone.recipes.internal.Arguments;
 import static java.util.Objects.requireNonNullElseGet;
 import org.jspecify.annotations.Nullable;
 import java.util.concurrent.atomic.AtomicReference;
@@ -112,7 +113,7 @@ public final class Session implements AutoCloseable {
    */
   public static CompletableFuture<Session> open(Client client, Duration ttl) {
     return open(
-        requireNonNull(client, "client"), Timeouts.requirePositive(ttl, "ttl"), new Attachments());
+        requireNonNull(client, "client"), Arguments.requirePositive(ttl, "ttl"), new Attachments());
   }
 
   static CompletableFuture<Session> open(Client client, Duration ttl, Attachments attachments) {

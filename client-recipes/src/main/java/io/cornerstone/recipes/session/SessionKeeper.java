@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.session;
 
+import io.cornerstone.recipes.internal.Arguments;
 import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -91,7 +92,7 @@ public final class SessionKeeper implements AutoCloseable {
    */
   public static SessionKeeper start(Client client, Duration ttl) {
     requireNonNull(client, "client");
-    SessionKeeper keeper = new SessionKeeper(client, Timeouts.requirePositive(ttl, "ttl"));
+    SessionKeeper keeper = new SessionKeeper(client, Arguments.requirePositive(ttl, "ttl"));
     keeper.steps.execute(keeper::open);
     return keeper;
   }

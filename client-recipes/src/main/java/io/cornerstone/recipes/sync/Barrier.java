@@ -7,7 +7,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.lease.LeaseId;
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.session.Session;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +36,7 @@ public final class Barrier {
    */
   public Barrier(Client client, String name) {
     this.client = requireNonNull(client, "client");
-    this.key = Bytes.of(Names.requireName(name));
+    this.key = Bytes.of(Arguments.requireName(name));
   }
 
   /** Raises the barrier until it is lowered. Idempotent. */

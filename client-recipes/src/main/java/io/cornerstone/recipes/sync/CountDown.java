@@ -6,7 +6,7 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.codec.Codec;
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.RangeFollower;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -38,7 +38,7 @@ public final class CountDown {
    */
   public CountDown(Client client, String name) {
     this.client = requireNonNull(client, "client");
-    this.key = Bytes.of(Names.requireName(name));
+    this.key = Bytes.of(Arguments.requireName(name));
     this.value = new SharedValue<>(client, name, new StoredNumber(name));
   }
 
@@ -48,9 +48,7 @@ public final class CountDown {
    * @return the number of remaining events
    */
   public CompletableFuture<Long> start(long events) {
-    if (events < 1) {
-      throw new IllegalArgumentException("events must be positive: " + events);
-    }
+    Arguments.requirePositive(events, "events");
     return value.update(missing -> missing.orElse(events));
   }
 

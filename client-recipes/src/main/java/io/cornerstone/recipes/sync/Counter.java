@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.sync;
 
+import java.util.Optional;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
@@ -77,7 +78,7 @@ public final class Counter {
    * @return whether the number was replaced
    */
   public CompletableFuture<Boolean> compareAndSet(long expected, long number) {
-    return value.setIf(present -> present.orElse(0L) == expected, number);
+    return value.replace(present -> present.orElse(0L) == expected ? Optional.of(number) : Optional.empty()).thenApply(Optional::isPresent);
   }
 
   /** Adds 1. @return the new number */

@@ -3,7 +3,7 @@ package io.cornerstone.recipes.sync;
 import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.session.Session;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -42,10 +42,8 @@ public final class DoubleBarrier {
    */
   public DoubleBarrier(Session session, String name, int members) {
     this.session = requireNonNull(session, "session");
-    this.name = Names.requireName(name);
-    if (members < 1) {
-      throw new IllegalArgumentException("members must be positive: " + members);
-    }
+    this.name = Arguments.requireName(name);
+    Arguments.requirePositive(members, "members");
     this.members = members;
   }
 

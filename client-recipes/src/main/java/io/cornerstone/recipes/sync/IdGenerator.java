@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.sync;
 
+import io.cornerstone.recipes.internal.Arguments;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Client;
@@ -38,9 +39,7 @@ public final class IdGenerator {
    * @param blockSize the number of numbers that one request reserves; positive
    */
   public IdGenerator(Client client, String name, int blockSize) {
-    if (blockSize < 1) {
-      throw new IllegalArgumentException("blockSize must be positive: " + blockSize);
-    }
+    Arguments.requirePositive(blockSize, "blockSize");
     this.client = requireNonNull(client, "client");
     this.reserved = new Counter(client, name);
     this.blockSize = blockSize;

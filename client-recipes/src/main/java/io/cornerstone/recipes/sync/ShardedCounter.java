@@ -3,7 +3,7 @@ package io.cornerstone.recipes.sync;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Client;
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -38,12 +38,9 @@ public final class ShardedCounter {
    *     processes that add at the same time; each call reads all keys. Processes need not agree.
    */
   public ShardedCounter(Client client, String name, int shards) {
-    if (shards < 1 || shards > Shards.COUNT_MAX) {
-      throw new IllegalArgumentException(
-          "shards must be from 1 to " + Shards.COUNT_MAX + ": " + shards);
-    }
+    Arguments.requireInRange(shards, 1, Shards.COUNT_MAX, "shards");
     this.client = requireNonNull(client, "client");
-    this.shards = new Shards(Names.requireName(name), shards);
+    this.shards = new Shards(Arguments.requireName(name), shards);
     this.additions = new Additions(client, this.shards.range(), this.shards);
   }
 

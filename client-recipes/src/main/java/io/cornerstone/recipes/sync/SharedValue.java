@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.sync;
 
+import java.util.function.UnaryOperator;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
@@ -11,7 +12,7 @@ import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.TxnResult;
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -42,7 +43,7 @@ public final class SharedValue<T> {
    */
   public SharedValue(Client client, String name, Codec<T> codec) {
     this.client = requireNonNull(client, "client");
-    this.key = Bytes.of(Names.requireName(name));
+    this.key = Bytes.of(Arguments.requireName(name));
     this.codec = requireNonNull(codec, "codec");
   }
 
@@ -71,47 +72,27 @@ public final class SharedValue<T> {
    */
   public CompletableFuture<T> update(Function<? super Optional<T>, ? extends T> change) {
     requireNonNull(change, "change");
-    return client.kv().get(key).thenCompose(read -> update(read, change));
+    return replace(present -> Optional.of(change.apply(present))).thenApply(Optional::orElseThrow);
   }
 
-  private CompletableFuture<T> update(
-      GetResult read, Function<? super Optional<T>, ? extends T> change) {
-    T next = change.apply(decode(read));
-    return replace(read, next)
-        .thenCompose(
-            done ->
-                done.succeeded()
-                    ? CompletableFuture.completedFuture(next)
-                    : update(done.get(0), change));
+  /** As {@link #update}, but if the function returns empty, nothing is written and the result is empty. */
+  CompletableFuture<Optional<T>> replace(UnaryOperator<Optional<T>> change) {
+    return client.kv().get(key).thenCompose(read -> replace(read, change));
   }
 
-  /** Replaces the value if the current one satisfies a condition, and returns whether it did. */
-  CompletableFuture<Boolean> setIf(Predicate<Optional<T>> condition, T next) {
-    return client.kv().get(key).thenCompose(read -> setIf(read, condition, next));
-  }
-
-  private CompletableFuture<Boolean> setIf(
-      GetResult read, Predicate<Optional<T>> condition, T next) {
-    if (!condition.test(decode(read))) {
-      return CompletableFuture.completedFuture(false);
+  private CompletableFuture<Optional<T>> replace(GetResult read, UnaryOperator<Optional<T>> change) {
+    Optional<T> next = change.apply(decode(read));
+    if (next.isEmpty()) {
+      return CompletableFuture.completedFuture(next);
     }
-    return replace(read, next)
-        .thenCompose(
-            done ->
-                done.succeeded()
-                    ? CompletableFuture.completedFuture(true)
-                    : setIf(done.get(0), condition, next));
-  }
-
-  /** Writes a value if the key is unchanged since a read. Otherwise reads it again. */
-  private CompletableFuture<TxnResult> replace(GetResult read, T next) {
     long modRevision = read.first().map(KeyValue::modRevision).orElse(0L);
     return client
         .txn()
         .when(Compare.modRevision(key, Relation.EQUAL, modRevision))
-        .then(Op.put(key, codec.encode(next)))
+        .then(Op.put(key, codec.encode(next.get())))
         .otherwise(Op.get(key))
-        .commit();
+        .commit()
+        .thenCompose(done -> done.succeeded() ? CompletableFuture.completedFuture(next) : replace(done.get(0), change));
   }
 
   private Optional<T> decode(GetResult read) {

@@ -15,7 +15,7 @@ import io.cornerstone.cli.inspect.RecipeId;
 import io.cornerstone.cli.inspect.RecipeJson;
 import io.cornerstone.cli.inspect.Search;
 import io.cornerstone.client.lease.LeaseId;
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.RecipeKind;
 import java.time.Duration;
 import java.util.List;
@@ -103,7 +103,7 @@ final class RecipeCalls {
   }
 
   static boolean change(JobAction action, Viewer viewer, Request request) {
-    String name = Names.requireName(request.required("name"));
+    String name = Arguments.requireName(request.required("name"));
     return action.apply(
         viewer.client(), new RecipeId(RecipeId.Shape.JOB, name, request.text("keyPrefix")));
   }
@@ -119,6 +119,6 @@ final class RecipeCalls {
             .findFirst()
             .orElseThrow(() -> new IllegalArgumentException("This is not a shape of a recipe."));
     return new RecipeId(
-        shape, Names.requireName(request.required("name")), request.text("keyPrefix"));
+        shape, Arguments.requireName(request.required("name")), request.text("keyPrefix"));
   }
 }

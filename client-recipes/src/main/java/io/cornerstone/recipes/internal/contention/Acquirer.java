@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.internal.contention;
 
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
@@ -43,7 +44,7 @@ public final class Acquirer<T> implements Contention<T> {
 
   @Override
   public CompletableFuture<T> acquire(Duration timeout) {
-    Timeouts.requirePositive(timeout);
+    Arguments.requireTimeout(timeout);
     return contender(held -> held, null).start(timeout);
   }
 

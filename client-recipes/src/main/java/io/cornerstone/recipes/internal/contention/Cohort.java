@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.internal.contention;
 
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
@@ -101,7 +102,7 @@ public final class Cohort implements Contention<Hold> {
 
   @Override
   public CompletableFuture<Hold> acquire(Duration timeout) {
-    Timeouts.requirePositive(timeout);
+    Arguments.requireTimeout(timeout);
     Waiter<Hold> waiter = new Waiter<>(hold -> hold);
     CompletableFuture<Hold> result = enqueue(waiter);
     Timeouts.limitWait(

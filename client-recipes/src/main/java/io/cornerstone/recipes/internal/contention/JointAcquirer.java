@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.internal.contention;
 
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.client.Client;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.Hold;
@@ -58,7 +59,7 @@ public final class JointAcquirer implements Contention<Hold> {
 
   @Override
   public CompletableFuture<Hold> acquire(Duration timeout) {
-    Timeouts.requirePositive(timeout);
+    Arguments.requireTimeout(timeout);
     return new Request<Hold>(hold -> hold, null).start(timeout);
   }
 

@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.internal.contention;
 
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
@@ -112,7 +113,7 @@ public final class ReleaseRequests {
   /** As {@link #send}, to a holder that was read before. Has no effect on its successors. */
   public static CompletableFuture<Boolean> sendTo(
       Session session, KeyValue holder, ReleaseRequest request) {
-    Timeouts.requirePositive(request.grace());
+    Arguments.requireTimeout(request.grace());
     CompletableFuture<Boolean> released = new CompletableFuture<>();
     new ReleaseRequester(session, holder, request, released).start();
     return released;
@@ -130,7 +131,7 @@ public final class ReleaseRequests {
    */
   public static CompletableFuture<Boolean> send(
       Session session, Bytes prefix, ReleaseRequest request) {
-    Timeouts.requirePositive(request.grace());
+    Arguments.requireTimeout(request.grace());
     CompletableFuture<Boolean> released = new CompletableFuture<>();
     var unused =
         Retry.untilAnswered(

@@ -4,7 +4,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.Deadline;
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.thread.LockSource;
 import io.cornerstone.recipes.lock.CohortMutex;
 import io.cornerstone.recipes.lock.Mutex;
@@ -41,7 +41,7 @@ public final class ClusterLock implements LockSource<Acquisition> {
   private ClusterLock(Context context, String kind, String name, NameUse use, Request request) {
     this.context = context;
     this.kind = kind;
-    this.name = Names.requireName(name);
+    this.name = Arguments.requireName(name);
     this.use = use;
     this.request = request;
   }

@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.internal.coordinator;
 
+import io.cornerstone.recipes.internal.Arguments;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
 import io.cornerstone.recipes.internal.Blocking;
@@ -47,6 +48,6 @@ public record Context(
 
   /** A deadline after a timeout of the user, which must be positive. */
   public Deadline deadline(Duration timeout) {
-    return Deadline.after(Timeouts.requirePositive(timeout), client());
+    return Deadline.after(Arguments.requireTimeout(timeout), client());
   }
 }

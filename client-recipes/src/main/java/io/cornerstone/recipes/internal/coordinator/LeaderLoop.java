@@ -12,7 +12,7 @@ import io.cornerstone.recipes.election.Candidate;
 import io.cornerstone.recipes.election.Election;
 import io.cornerstone.recipes.election.Leadership;
 import io.cornerstone.recipes.internal.Deadline;
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.Slot;
 import io.cornerstone.recipes.internal.coordinator.RunningWork.Activity;
@@ -76,7 +76,7 @@ public final class LeaderLoop implements Registration {
   private LeaderLoop(Context context, String name, NameUse use, Task task) {
     Environment environment = Environment.of(context.client());
     this.context = context;
-    this.name = Names.requireName(name);
+    this.name = Arguments.requireName(name);
     this.use = use;
     this.task = task;
     this.threads = environment.threads("cornerstone-leader-" + name);

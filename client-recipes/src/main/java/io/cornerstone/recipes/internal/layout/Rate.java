@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.internal.layout;
 
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.Timeouts;
 import java.time.Duration;
 
@@ -14,7 +15,7 @@ public record Rate(int permits, Duration period, int burst) {
 
   /** Throws {@link IllegalArgumentException} for a limit that cannot be kept. */
   public Rate {
-    Timeouts.requirePositive(period, "period");
+    Arguments.requirePositive(period, "period");
     if (permits < 1 || burst < 1) {
       throw new IllegalArgumentException(
           "permits and burst must be positive: " + permits + ", " + burst);

@@ -3,7 +3,7 @@ package io.cornerstone.recipes.internal.partitions;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.recipes.internal.Blocking;
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.layout.PartitionKeys;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
@@ -19,7 +19,7 @@ public final class Owners {
    */
   public static Optional<String> read(Client client, String name, IntUnaryOperator partitionFor)
       throws InterruptedException {
-    PartitionKeys keys = new PartitionKeys(Names.requireName(name));
+    PartitionKeys keys = new PartitionKeys(Arguments.requireName(name));
     Optional<PartitionKeys.Owner> any =
         Blocking.get(client, client.kv().get(keys.owners(), GetOptions.DEFAULT.withLimit(1)))
             .first()

@@ -18,7 +18,7 @@ import io.cornerstone.recipes.JobRun;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.internal.Deadline;
 import io.cornerstone.recipes.internal.Failures;
-import io.cornerstone.recipes.internal.Names;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.Slot;
@@ -104,7 +104,7 @@ public final class Scheduler {
             context.instanceName());
     Job job =
         new Job(
-            shared, JobKeys.named(Names.requireName(name)), planner, requireNonNull(work, "work"));
+            shared, JobKeys.named(Arguments.requireName(name)), planner, requireNonNull(work, "work"));
     context.lifecycle().requireOpen();
     Registration claim = context.names().claim(name, NameUse.SCHEDULE);
     if (names.putIfAbsent(name, job) != null) {
