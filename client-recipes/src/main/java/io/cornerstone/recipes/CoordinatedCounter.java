@@ -1,23 +1,22 @@
 package io.cornerstone.recipes;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.Registration;
-import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.coordinator.Context;
 import io.cornerstone.recipes.internal.coordinator.NameUse;
 import io.cornerstone.recipes.internal.shared.SharedStates;
 import io.cornerstone.recipes.sync.Counter;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * A {@link Counter} of a {@link Coordinator}. A change that throws {@link IndeterminateException}
  * or is interrupted may have taken effect.
  */
-public final class CoordinatedCounter {
+public final class CoordinatedCounter extends CoordinatedSum {
   private final Context context;
-  private final String name;
+
   private final SharedStates.Handle<Claimed> shared;
 
   private record Claimed(Counter counter, Registration claim) {
@@ -27,37 +26,25 @@ public final class CoordinatedCounter {
     }
   }
 
-  /** All objects of one name share a recipe, so their concurrent additions share a request. */
-  CoordinatedCounter(Context context, String name) {
+  private CoordinatedCounter(Context context, String name, SharedStates.Handle<Claimed> shared) {
+    super(
+        context,
+        () -> new Counter(context.client(), name).get(),
+        delta -> shared.get().counter().add(delta));
     this.context = context;
-    this.name = Arguments.requireName(name);
-    this.shared =
-        context
-            .states()
-            .handle(
-                List.of(Counter.class, name),
-                () ->
-                    new Claimed(
-                        new Counter(context.client(), name),
-                        context.names().claim(name, NameUse.COUNTER)),
-                Claimed::close);
+    this.shared = shared;
   }
 
-  /** The current number; 0 at first. */
-  public long get() throws InterruptedException {
-    return context.get(new Counter(context.client(), name).get());
-  }
-
-  /** Adds a number, which may be negative, and returns the sum. */
-  @CanIgnoreReturnValue
-  public long add(long delta) throws InterruptedException {
-    return context.get(async().add(delta));
-  }
-
-  /** Adds 1, and returns the sum. */
-  @CanIgnoreReturnValue
-  public long increment() throws InterruptedException {
-    return add(1);
+  /** All objects of one name share a recipe, so their concurrent additions share a request. */
+  static CoordinatedCounter of(Context context, String name) {
+    Supplier<Claimed> opener =
+        () ->
+            new Claimed(
+                new Counter(context.client(), name), context.names().claim(name, NameUse.COUNTER));
+    return new CoordinatedCounter(
+        context,
+        name,
+        context.states().handle(List.of(Counter.class, name), opener, Claimed::close));
   }
 
   /** Replaces the number if it is the expected one, and returns whether it was. */

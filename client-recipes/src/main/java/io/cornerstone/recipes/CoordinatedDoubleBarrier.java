@@ -1,7 +1,7 @@
 package io.cornerstone.recipes;
 
-import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.client.Registration;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.Deadline;
 import io.cornerstone.recipes.internal.coordinator.Context;
 import io.cornerstone.recipes.internal.coordinator.NameUse;

@@ -1,10 +1,8 @@
 package io.cornerstone.recipes;
 
-import static java.util.Objects.requireNonNull;
-
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.Deadline;
 import io.cornerstone.recipes.internal.Meters;
-import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.internal.coordinator.Context;

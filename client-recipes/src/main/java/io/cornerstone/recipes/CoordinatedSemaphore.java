@@ -1,7 +1,6 @@
 package io.cornerstone.recipes;
 
 import io.cornerstone.recipes.internal.Arguments;
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.recipes.internal.coordinator.ClusterLock;
 import io.cornerstone.recipes.internal.coordinator.Context;
 import io.cornerstone.recipes.lock.Semaphore;
@@ -37,8 +36,6 @@ public final class CoordinatedSemaphore extends CoordinatedAccess {
     ClusterLock several = ClusterLock.semaphore(context, name, permits, count);
     return new CoordinatedAccess(context, several, several);
   }
-
-  
 
   /**
    * The asynchronous recipe for the current session. It ends with that session, so do not keep it.

@@ -10,12 +10,11 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.election.Election;
 import io.cornerstone.recipes.election.Leader;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.Deadline;
 import io.cornerstone.recipes.internal.Identity;
-import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.Note;
 import io.cornerstone.recipes.internal.RecipeKind;
-import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.internal.contention.HeldWork;
 import io.cornerstone.recipes.internal.coordinator.Acquisition;
 import io.cornerstone.recipes.internal.coordinator.ClusterLock;
@@ -37,7 +36,9 @@ import io.cornerstone.recipes.pubsub.Topic;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.session.EphemeralKey;
 import io.cornerstone.recipes.session.SessionKeeper;
+import io.cornerstone.recipes.sync.ShardedCounter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -318,7 +319,8 @@ public final class Coordinator implements AutoCloseable {
   public <E extends Exception> boolean once(String name, CoordinatedHold.Work<E> work)
       throws E, InterruptedException {
     requireNonNull(work, "work");
-    return new RunOnce(context, Arguments.requireName(name)).run(lock(OnceRecord.lockName(name)), work);
+    return new RunOnce(context, Arguments.requireName(name))
+        .run(lock(OnceRecord.lockName(name)), work);
   }
 
   /**
@@ -377,17 +379,19 @@ public final class Coordinator implements AutoCloseable {
 
   /** The counter in this key. Sends no request. */
   public CoordinatedCounter counter(String name) {
-    return new CoordinatedCounter(context, name);
+    return CoordinatedCounter.of(context, Arguments.requireName(name));
   }
 
   /**
-   * The sharded counter with this name, for many instances that add at the same time. Sends no
-   * request.
+   * The {@link ShardedCounter} with this name, for many instances that add at the same time. Sends
+   * no request.
    *
    * @param shards from 1 to 256; at least the number of those instances
    */
-  public CoordinatedShardedCounter shardedCounter(String name, int shards) {
-    return new CoordinatedShardedCounter(context, name, shards);
+  public CoordinatedSum shardedCounter(String name, int shards) {
+    ShardedCounter own = new ShardedCounter(client(), name, shards);
+    var shared = context.states().handle(List.of(ShardedCounter.class, name, shards), () -> own);
+    return new CoordinatedSum(context, own::get, delta -> shared.get().add(delta));
   }
 
   /** The barrier with this name. Sends no request. */

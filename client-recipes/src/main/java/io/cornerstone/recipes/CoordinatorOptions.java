@@ -1,7 +1,6 @@
 package io.cornerstone.recipes;
 
 import io.cornerstone.recipes.internal.Arguments;
-import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.internal.coordinator.ThisProcess;
 import java.time.Duration;
 import java.util.Optional;

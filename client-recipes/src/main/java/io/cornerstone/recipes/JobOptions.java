@@ -1,9 +1,8 @@
 package io.cornerstone.recipes;
 
-import io.cornerstone.recipes.internal.Arguments;
 import static java.util.Objects.requireNonNull;
 
-import io.cornerstone.recipes.internal.Timeouts;
+import io.cornerstone.recipes.internal.Arguments;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -49,7 +48,8 @@ public final class JobOptions {
     if (requireNonNull(delay, "delay").isNegative() || delay.compareTo(RETRY_DELAY_MAX) > 0) {
       throw new IllegalArgumentException("delay must be from zero to 365 days: " + delay);
     }
-    return new JobOptions(timeout, Arguments.requireNotNegative(retries, "retries"), delay, repeats, catchUp);
+    return new JobOptions(
+        timeout, Arguments.requireNotNegative(retries, "retries"), delay, repeats, catchUp);
   }
 
   /**
@@ -58,7 +58,8 @@ public final class JobOptions {
    * start twice.
    */
   public JobOptions withRepeats(int repeats) {
-    return new JobOptions(timeout, retries, retryDelay, Arguments.requireNotNegative(repeats, "repeats"), catchUp);
+    return new JobOptions(
+        timeout, retries, retryDelay, Arguments.requireNotNegative(repeats, "repeats"), catchUp);
   }
 
   /**
@@ -96,6 +97,4 @@ public final class JobOptions {
   public int catchUp() {
     return catchUp;
   }
-
-  
 }

@@ -1,12 +1,11 @@
 package io.cornerstone.recipes;
 
-import io.cornerstone.client.Registration;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.coordinator.Context;
-import io.cornerstone.recipes.internal.coordinator.Lifecycle;
 import io.cornerstone.recipes.internal.layout.PartitionKeys;
 import io.cornerstone.recipes.internal.partitions.PartitionMember;
 import io.cornerstone.recipes.internal.partitions.PartitionWork;
@@ -64,8 +63,9 @@ public final class Partitions implements AutoCloseable {
       String name,
       int count,
       PartitionWork work) {
-    this.member = new PartitionMember(context, Arguments.requireName(name), requireCount(count), work);
-    
+    this.member =
+        new PartitionMember(context, Arguments.requireName(name), requireCount(count), work);
+
     this.part = member.start(members);
   }
 

@@ -1,9 +1,8 @@
 package io.cornerstone.recipes;
 
-import io.cornerstone.recipes.internal.Arguments;
 import static java.util.Objects.requireNonNull;
 
-import io.cornerstone.recipes.internal.Timeouts;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.cron.Cron;
 import java.time.Duration;
 import java.time.Instant;

@@ -6,7 +6,9 @@ import static java.util.Objects.requireNonNull;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Duration;
 
-/** Checks what users pass. Each method returns its argument, or throws with the parameter's name. */
+/**
+ * Checks what users pass. Each method returns its argument, or throws with the parameter's name.
+ */
 public final class Arguments {
   private Arguments() {}
 
@@ -18,7 +20,13 @@ public final class Arguments {
 
   @CanIgnoreReturnValue
   public static int requireInRange(int number, int min, int max, String parameter) {
-    checkArgument(number >= min && number <= max, "%s must be from %s to %s: %s", parameter, min, max, number);
+    checkArgument(
+        number >= min && number <= max,
+        "%s must be from %s to %s: %s",
+        parameter,
+        min,
+        max,
+        number);
     return number;
   }
 

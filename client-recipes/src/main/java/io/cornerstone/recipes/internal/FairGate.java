@@ -7,8 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Admits a number of callers at a time, in the order of their arrival. Unlike a semaphore of the JDK,
- * it blocks no thread, and closing can cancel a wait. Thread-safe.
+ * Admits a number of callers at a time, in the order of their arrival. Unlike a semaphore of the
+ * JDK, it blocks no thread, and closing can cancel a wait. Thread-safe.
  */
 public final class FairGate {
   @GuardedBy("this")
@@ -51,7 +51,7 @@ public final class FairGate {
 
   private synchronized @Nullable CompletableFuture<Boolean> nextOrFree() {
     if (waiting.isEmpty()) {
- room++;
+      room++;
       return null;
     }
     CompletableFuture<Boolean> first = waiting.iterator().next();

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
  * A stored value with a line {@code field=text} for each field. Further lines of a text start with
  * a space, and an empty text has no line. Readers skip fields that they do not know.
  *
- * <p>A value that decides something is versioned: it starts with {@code version=1}, and ends with an
- * empty line, which shows that it is whole. A later version can add a field only if it can do
+ * <p>A value that decides something is versioned: it starts with {@code version=1}, and ends with
+ * an empty line, which shows that it is whole. A later version can add a field only if it can do
  * without it, since a reader drops it when it writes the key. Any other change raises the version.
  */
 public final class Fields {
@@ -45,7 +45,9 @@ public final class Fields {
   /** As {@link #decode}; also empty for another version, or a part of a value. */
   public static <T> Optional<T> decodeVersioned(Bytes value, Function<Fields, T> reader) {
     String text = value.utf8();
-    return text.startsWith(VERSION) && text.endsWith(END) ? decode(value, reader) : Optional.empty();
+    return text.startsWith(VERSION) && text.endsWith(END)
+        ? decode(value, reader)
+        : Optional.empty();
   }
 
   public Bytes encode() {

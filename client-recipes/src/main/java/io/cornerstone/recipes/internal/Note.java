@@ -3,7 +3,6 @@ package io.cornerstone.recipes.internal;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -58,9 +57,17 @@ public record Note(RecipeKind kind, Identity identity, Instant requested) {
 
   /** Empty for a value that is no note. */
   public static Optional<Note> decode(Bytes value) {
-    return Fields.decode(value, fields -> new Note(
-        RecipeKind.of(fields.text("kind")).orElseThrow(IllegalArgumentException::new),
-        new Identity(fields.text("application"), fields.text("instance"), fields.text("host"), fields.number("process"), fields.epochMillis("started")),
-        fields.epochMillis("requested")));
+    return Fields.decode(
+        value,
+        fields ->
+            new Note(
+                RecipeKind.of(fields.text("kind")).orElseThrow(IllegalArgumentException::new),
+                new Identity(
+                    fields.text("application"),
+                    fields.text("instance"),
+                    fields.text("host"),
+                    fields.number("process"),
+                    fields.epochMillis("started")),
+                fields.epochMillis("requested")));
   }
 }

@@ -1,7 +1,5 @@
 package io.cornerstone.recipes.internal;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
@@ -17,16 +15,13 @@ import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.protocol.StatusCode;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +32,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The watcher comes first for the reason that {@link KeyWatch} gives. One thread at a time owns
  * the copy: first that of the list, then that of the watcher. The listener runs on it, so a slow
- * one holds the watcher back, which the steps of a {@link SerialExecutor} could not. 
+ * one holds the watcher back, which the steps of a {@link SerialExecutor} could not.
  */
 public final class RangeFollower implements Registration {
   private static final Logger LOG = LoggerFactory.getLogger(RangeFollower.class);
@@ -261,7 +256,9 @@ public final class RangeFollower implements Registration {
       afterList(
           end instanceof WatchEnd.Closed
               ? () -> end(new EtcdException(StatusCode.CANCELLED, null, "the client is closed"))
-              : () -> KeyWatch.refusal(end).ifPresentOrElse(RangeFollower.this::end, RangeFollower.this::list));
+              : () ->
+                  KeyWatch.refusal(end)
+                      .ifPresentOrElse(RangeFollower.this::end, RangeFollower.this::list));
     }
   }
 }

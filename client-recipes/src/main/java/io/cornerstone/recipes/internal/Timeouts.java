@@ -1,8 +1,5 @@
 package io.cornerstone.recipes.internal;
 
-import static java.util.Objects.requireNonNull;
-
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
@@ -17,8 +14,6 @@ public final class Timeouts {
   public static final Duration ATTEMPT = Duration.ofSeconds(1);
 
   private Timeouts() {}
-
-  
 
   /**
    * The failure of a wait for a hold.

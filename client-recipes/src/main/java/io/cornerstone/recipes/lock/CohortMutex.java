@@ -6,7 +6,6 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.RecipeKind;
-import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.internal.contention.Acquirer;
 import io.cornerstone.recipes.internal.contention.Cohort;
 import io.cornerstone.recipes.internal.contention.OwnedKey;

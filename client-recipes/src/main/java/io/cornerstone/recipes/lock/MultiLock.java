@@ -46,7 +46,9 @@ public final class MultiLock {
     List<QueueRule> rules =
         requireNonNull(names, "names").stream()
             .distinct()
-            .map(name -> QueueRule.exclusive(RecipeKind.LOCK, Arguments.requireName(name), Bytes.EMPTY))
+            .map(
+                name ->
+                    QueueRule.exclusive(RecipeKind.LOCK, Arguments.requireName(name), Bytes.EMPTY))
             .toList();
     if (rules.isEmpty() || rules.size() > NAMES_MAX) {
       throw new IllegalArgumentException(

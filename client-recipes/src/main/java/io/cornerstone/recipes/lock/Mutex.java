@@ -8,7 +8,6 @@ import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.RecipeKind;
-import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.internal.contention.Acquirer;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.Contenders;

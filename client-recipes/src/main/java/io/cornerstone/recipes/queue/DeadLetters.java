@@ -1,6 +1,5 @@
 package io.cornerstone.recipes.queue;
 
-import io.cornerstone.recipes.internal.Arguments;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
@@ -14,6 +13,7 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.FailureFormat;
 import io.cornerstone.recipes.internal.Retry;
 import java.util.ArrayList;
@@ -48,7 +48,10 @@ public final class DeadLetters<T> {
    * @param count the maximum number of letters, from 1 to {@link #LIST_MAX}
    */
   public CompletableFuture<List<DeadLetter<T>>> first(int count) {
-    return page(spec.layout().allDead().key(), Arguments.requireInRange(count, 1, LIST_MAX, "count"), List.of());
+    return page(
+        spec.layout().allDead().key(),
+        Arguments.requireInRange(count, 1, LIST_MAX, "count"),
+        List.of());
   }
 
   /**
@@ -60,10 +63,9 @@ public final class DeadLetters<T> {
    */
   public CompletableFuture<List<DeadLetter<T>>> after(String itemId, int count) {
     Bytes last = spec.layout().dead(Layout.requireId(requireNonNull(itemId, "itemId")));
-    return page(Layout.after(last), Arguments.requireInRange(count, 1, LIST_MAX, "count"), List.of());
+    return page(
+        Layout.after(last), Arguments.requireInRange(count, 1, LIST_MAX, "count"), List.of());
   }
-
-  
 
   /** Reads on until the page is full, since some keys may be no letters. */
   private CompletableFuture<List<DeadLetter<T>>> page(

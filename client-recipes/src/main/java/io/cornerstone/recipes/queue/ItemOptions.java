@@ -1,8 +1,8 @@
 package io.cornerstone.recipes.queue;
 
-import io.cornerstone.recipes.internal.Arguments;
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.recipes.internal.Arguments;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,8 @@ public final class ItemOptions {
    * @throws IllegalArgumentException if the delay is negative
    */
   public ItemOptions withDelay(Duration delay) {
-    return new ItemOptions(priority, Arguments.requireNotNegative(delay, "delay"), deduplicationKey);
+    return new ItemOptions(
+        priority, Arguments.requireNotNegative(delay, "delay"), deduplicationKey);
   }
 
   /**
@@ -64,6 +65,4 @@ public final class ItemOptions {
   public Optional<String> deduplicationKey() {
     return Optional.ofNullable(deduplicationKey);
   }
-
-  
 }

@@ -1,8 +1,8 @@
 package io.cornerstone.recipes.queue;
 
-import io.cornerstone.recipes.internal.Arguments;
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.recipes.internal.Arguments;
 import java.time.Duration;
 
 /**

@@ -1,6 +1,5 @@
 package io.cornerstone.recipes.queue;
 
-import io.cornerstone.recipes.internal.Arguments;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
@@ -18,12 +17,12 @@ import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.ReleaseRequest;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.Outcome;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.StoppedException;
-import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.internal.contention.AbstractHold;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.HeldWork;
@@ -277,7 +276,8 @@ final class TakenItem<T> extends AbstractHold implements Delivery<T> {
 
   @Override
   public CompletableFuture<Void> nack(Duration delay) {
-    return giveBack(after(Arguments.requireNotNegative(delay, "delay"), null)).thenAccept(done -> {});
+    return giveBack(after(Arguments.requireNotNegative(delay, "delay"), null))
+        .thenAccept(done -> {});
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.cornerstone.recipes.queue;
 
-import io.cornerstone.recipes.internal.Arguments;
 import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -9,6 +8,7 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.Blocking;
 import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.internal.shared.SharedStates;

@@ -1,6 +1,5 @@
 package io.cornerstone.recipes.queue;
 
-import io.cornerstone.recipes.internal.Arguments;
 import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -9,6 +8,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.Backoff;
 import io.cornerstone.recipes.internal.Blocking;
 import io.cornerstone.recipes.internal.Meters;

@@ -1,11 +1,7 @@
 package io.cornerstone.recipes.session;
 
-import io.cornerstone.recipes.internal.Arguments;
-import static java.util.Objects.requireNonNullElseGet;
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.atomic.AtomicBoolean;
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElseGet;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
@@ -17,18 +13,21 @@ import io.cornerstone.client.lease.KeepAlive;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.Blocking;
 import io.cornerstone.recipes.internal.ChangeListeners;
 import io.cornerstone.recipes.internal.Deadline;
 import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.Listeners;
 import io.cornerstone.recipes.internal.Retry;
-import io.cornerstone.recipes.internal.Timeouts;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -230,7 +229,7 @@ public final class Session implements AutoCloseable {
 
   private void ended(LeaseState last) {
     boolean isLoss = !isClosed.get(); // First, since a listener may close the session.
- if (!finalState.compareAndSet(null, last)) {
+    if (!finalState.compareAndSet(null, last)) {
       return;
     }
     log.ended(last, lossDetail());
@@ -294,7 +293,7 @@ public final class Session implements AutoCloseable {
   /** Completes when the session is lost or closed. Uses memory as {@link #lost} does. */
   public CompletableFuture<LeaseState> ended() {
     LeaseState last = finalState.get();
- return last == null ? endReport.copy() : CompletableFuture.completedFuture(last);
+    return last == null ? endReport.copy() : CompletableFuture.completedFuture(last);
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.cornerstone.recipes.sync;
 
-import java.util.Optional;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
@@ -8,6 +7,7 @@ import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.TxnResult;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -78,7 +78,9 @@ public final class Counter {
    * @return whether the number was replaced
    */
   public CompletableFuture<Boolean> compareAndSet(long expected, long number) {
-    return value.replace(present -> present.orElse(0L) == expected ? Optional.of(number) : Optional.empty()).thenApply(Optional::isPresent);
+    return value
+        .replace(present -> present.orElse(0L) == expected ? Optional.of(number) : Optional.empty())
+        .thenApply(Optional::isPresent);
   }
 
   /** Adds 1. @return the new number */

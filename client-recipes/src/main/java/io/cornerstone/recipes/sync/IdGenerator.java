@@ -1,10 +1,10 @@
 package io.cornerstone.recipes.sync;
 
-import io.cornerstone.recipes.internal.Arguments;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.IndeterminateException;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.Retry;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

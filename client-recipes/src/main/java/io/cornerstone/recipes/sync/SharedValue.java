@@ -1,6 +1,5 @@
 package io.cornerstone.recipes.sync;
 
-import java.util.function.UnaryOperator;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
@@ -11,12 +10,11 @@ import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
-import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.recipes.internal.Arguments;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * One value that several processes read and change atomically.
@@ -75,12 +73,16 @@ public final class SharedValue<T> {
     return replace(present -> Optional.of(change.apply(present))).thenApply(Optional::orElseThrow);
   }
 
-  /** As {@link #update}, but if the function returns empty, nothing is written and the result is empty. */
+  /**
+   * As {@link #update}, but if the function returns empty, nothing is written and the result is
+   * empty.
+   */
   CompletableFuture<Optional<T>> replace(UnaryOperator<Optional<T>> change) {
     return client.kv().get(key).thenCompose(read -> replace(read, change));
   }
 
-  private CompletableFuture<Optional<T>> replace(GetResult read, UnaryOperator<Optional<T>> change) {
+  private CompletableFuture<Optional<T>> replace(
+      GetResult read, UnaryOperator<Optional<T>> change) {
     Optional<T> next = change.apply(decode(read));
     if (next.isEmpty()) {
       return CompletableFuture.completedFuture(next);
@@ -92,7 +94,11 @@ public final class SharedValue<T> {
         .then(Op.put(key, codec.encode(next.get())))
         .otherwise(Op.get(key))
         .commit()
-        .thenCompose(done -> done.succeeded() ? CompletableFuture.completedFuture(next) : replace(done.get(0), change));
+        .thenCompose(
+            done ->
+                done.succeeded()
+                    ? CompletableFuture.completedFuture(next)
+                    : replace(done.get(0), change));
   }
 
   private Optional<T> decode(GetResult read) {

@@ -24,6 +24,7 @@ class FieldsTest {
     Identity identity = new Identity("", "shop\\n1\nwest", "web-1", 7, Instant.ofEpochMilli(5));
 
     assertThat(new Note(RecipeKind.LOCK, identity, Instant.ofEpochMilli(9)).encode().utf8())
-        .isEqualTo("kind=lock\ninstance=shop\\n1 west\nhost=web-1\nprocess=7\nstarted=5\nrequested=9");
+        .isEqualTo(
+            "kind=lock\ninstance=shop\\n1 west\nhost=web-1\nprocess=7\nstarted=5\nrequested=9");
   }
 }

@@ -250,11 +250,13 @@ class RateLimiterSimulationTest {
         (world, cluster, app) -> {
           App large = new App(world, cluster, "bert");
           large.coordinator.rateLimiter("api", 60, MINUTE).acquire(60);
-          var unused = large.run(() -> large.coordinator.rateLimiter("api", 60, MINUTE).acquire(60));
+          var unused =
+              large.run(() -> large.coordinator.rateLimiter("api", 60, MINUTE).acquire(60));
           world.advance(Duration.ofSeconds(10));
           large.process.kill();
 
-          assertThat(app.coordinator.rateLimiter("api", 60, MINUTE).tryAcquire(9, Duration.ZERO)).isTrue();
+          assertThat(app.coordinator.rateLimiter("api", 60, MINUTE).tryAcquire(9, Duration.ZERO))
+              .isTrue();
         });
   }
 
@@ -264,7 +266,8 @@ class RateLimiterSimulationTest {
         (world, cluster, app) -> {
           CoordinatedRateLimiter large = app.coordinator.rateLimiter("api", 60, MINUTE);
           large.acquire(60);
-          assertThat(timeOf(world, () -> large.acquire(60))).isBetween(Duration.ofSeconds(59), Duration.ofSeconds(61));
+          assertThat(timeOf(world, () -> large.acquire(60)))
+              .isBetween(Duration.ofSeconds(59), Duration.ofSeconds(61));
 
           App busy = new App(world, cluster, "bert");
           var unused =

@@ -71,7 +71,9 @@ class RestoreMutationTest {
               "false"),
           new Mutation(
               "recipes stop following their keys",
-              RECIPES + "internal/RangeFollower.java", "RangeFollower.this::list", "() -> {}"),
+              RECIPES + "internal/RangeFollower.java",
+              "RangeFollower.this::list",
+              "() -> {}"),
           new Mutation(
               "a restored key acknowledges a put to a queue",
               RECIPES + "queue/PutBatch.java",

@@ -1,7 +1,6 @@
 package io.cornerstone.recipes.internal.contention;
 
 import io.cornerstone.recipes.internal.Arguments;
-import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.cornerstone.recipes.internal.contention;
 
-import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.ReleaseOutcome;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.Timeouts;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.cornerstone.recipes.internal.contention;
 
-import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.client.Client;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.session.SessionExpiredException;

@@ -1,6 +1,5 @@
 package io.cornerstone.recipes.internal.contention;
 
-import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
@@ -10,10 +9,10 @@ import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.ReleaseRequest;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.KeyParts;
 import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.internal.Retry;
-import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.Map;

@@ -1,11 +1,10 @@
 package io.cornerstone.recipes.internal.coordinator;
 
-import io.cornerstone.recipes.internal.Arguments;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.Blocking;
 import io.cornerstone.recipes.internal.Deadline;
-import io.cornerstone.recipes.internal.Timeouts;
 import io.cornerstone.recipes.internal.shared.SharedStates;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.time.Duration;

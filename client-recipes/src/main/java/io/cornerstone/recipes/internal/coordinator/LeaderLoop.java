@@ -11,11 +11,10 @@ import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.election.Candidate;
 import io.cornerstone.recipes.election.Election;
 import io.cornerstone.recipes.election.Leadership;
-import io.cornerstone.recipes.internal.Deadline;
 import io.cornerstone.recipes.internal.Arguments;
+import io.cornerstone.recipes.internal.Deadline;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.Slot;
-import io.cornerstone.recipes.internal.coordinator.RunningWork.Activity;
 import io.cornerstone.recipes.session.SessionExpiredException;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
@@ -48,16 +47,16 @@ public final class LeaderLoop implements Registration {
   private final Task task;
   private final Executor threads;
   private final Tasks tasks;
- private final SerialExecutor steps;
- 
+  private final SerialExecutor steps;
+
   private final Slot claim = new Slot();
   private final Slot timer = new Slot();
-  private final CompletableFuture<Void> stopped = new CompletableFuture<>(); 
+  private final CompletableFuture<Void> stopped = new CompletableFuture<>();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
   private State state = State.PAUSING;
   private volatile @Nullable Term term; // The current or the last one. Only steps write it.
-  
+
   private volatile Registration part = () -> {};
 
   private enum State {
@@ -81,7 +80,7 @@ public final class LeaderLoop implements Registration {
     this.task = task;
     this.threads = environment.threads("cornerstone-leader-" + name);
     this.tasks = new Tasks(context, "a task");
- this.steps = new SerialExecutor(environment);
+    this.steps = new SerialExecutor(environment);
   }
 
   /**
@@ -120,11 +119,11 @@ public final class LeaderLoop implements Registration {
   /** Stops for good, and waits for the resignation unless the task itself calls this. */
   @Override
   public void close() {
- part.close();
- }
+    part.close();
+  }
 
   private CompletableFuture<?> stop() {
-    
+
     stopped.complete(null);
     claim.close();
     Term current = term;
@@ -182,7 +181,7 @@ public final class LeaderLoop implements Registration {
   private final class Term implements Candidate.Listener {
     private @Nullable Candidate candidate;
     private volatile @Nullable Leadership leadership;
-    
+
     private volatile boolean mustEnd;
 
     @Override
@@ -212,8 +211,8 @@ public final class LeaderLoop implements Registration {
     private void interrupt() {
       mustEnd = true;
       if (term == this) {
- tasks.interrupt();
- }
+        tasks.interrupt();
+      }
     }
 
     void stop() {
@@ -230,7 +229,8 @@ public final class LeaderLoop implements Registration {
     }
 
     private void start(Leadership won) {
-      steps.whenDone(tasks.submit(threads, () -> lead(won)).exceptionally(this::logEnd), this::resign);
+      steps.whenDone(
+          tasks.submit(threads, () -> lead(won)).exceptionally(this::logEnd), this::resign);
     }
 
     private void lead(Leadership won) throws Exception {
@@ -253,8 +253,8 @@ public final class LeaderLoop implements Registration {
       } else if (!(isOver() && failure instanceof CancellationException)
           && !context.lifecycle().hasCaused(failure)) {
         LOG.error("the leader task of {} failed; this instance resigns", name, failure);
- }
- return null;
+      }
+      return null;
     }
   }
 }

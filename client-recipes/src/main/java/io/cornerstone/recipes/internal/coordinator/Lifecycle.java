@@ -1,6 +1,5 @@
 package io.cornerstone.recipes.internal.coordinator;
 
-import java.util.function.BooleanSupplier;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Client;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -98,7 +98,7 @@ public final class Lifecycle {
     }
 
     @CanIgnoreReturnValue
- private CompletableFuture<?> closeAsync() {
+    private CompletableFuture<?> closeAsync() {
       return closer.get().whenComplete((done, failure) -> forget());
     }
 
@@ -177,7 +177,8 @@ public final class Lifecycle {
   }
 
   /** Adds work to stop. The result waits for the stop, unless the work itself closes it. */
-  public Registration addWork(Supplier<? extends CompletableFuture<?>> closer, BooleanSupplier includesCaller) {
+  public Registration addWork(
+      Supplier<? extends CompletableFuture<?>> closer, BooleanSupplier includesCaller) {
     Part part = add(Phase.STOP, closer);
     return () -> {
       if (includesCaller.getAsBoolean()) {

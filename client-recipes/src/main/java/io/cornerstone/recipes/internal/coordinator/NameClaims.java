@@ -2,9 +2,6 @@ package io.cornerstone.recipes.internal.coordinator;
 
 import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.Multiset;
-import com.google.common.collect.LinkedListMultimap;
-import static java.util.Objects.requireNonNull;
-
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
@@ -16,7 +13,6 @@ import io.cornerstone.recipes.internal.Once;
 import io.cornerstone.recipes.internal.Slot;
 import io.cornerstone.recipes.internal.coordinator.NameUse.Relation;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -76,7 +72,8 @@ public final class NameClaims {
 
   /** Returns the other uses. */
   private synchronized List<NameUse> add(String name, NameUse use) {
-    Multiset<NameUse> uses = claims.computeIfAbsent(name, free -> EnumMultiset.create(NameUse.class));
+    Multiset<NameUse> uses =
+        claims.computeIfAbsent(name, free -> EnumMultiset.create(NameUse.class));
     List<NameUse> others = List.copyOf(uses.elementSet());
     for (NameUse other : others) {
       if (use.relationTo(other) == Relation.CONFLICT) {

@@ -1,37 +1,45 @@
 package io.cornerstone.recipes.internal.coordinator;
 
-import java.util.concurrent.Callable;
-import java.util.ArrayList;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.internal.StoppedException;
-import io.cornerstone.recipes.internal.coordinator.RunningWork.Activity;
-import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.queue.Worker;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 
-/** Starts a {@link Worker} of a coordinator. An item whose handler the closing stops has not failed. */
+/**
+ * Starts a {@link Worker} of a coordinator. An item whose handler the closing stops has not failed.
+ */
 public final class QueueWorker {
   private QueueWorker() {}
 
   /** The worker owns its queue object. Its own handlers close it without waiting. */
-  public static <T> Registration start(Context context, WorkQueue<T> queue, int concurrency, Worker.Handler<T> handler) {
+  public static <T> Registration start(
+      Context context, WorkQueue<T> queue, int concurrency, Worker.Handler<T> handler) {
     context.lifecycle().requireOpen();
     Tasks tasks = new Tasks(context, "a handler of a queue");
     Executor threads = Environment.of(context.client()).threads("cornerstone-queue-handler");
-    Worker<T> worker = Worker.start(queue, concurrency, threads, item -> handle(context.lifecycle(), tasks, () -> handler.handle(item)));
-    return context.lifecycle().addWork(() -> worker.closeAsync().thenRun(queue::closeAsync), tasks::includesCaller);
+    Worker<T> worker =
+        Worker.start(
+            queue,
+            concurrency,
+            threads,
+            item -> handle(context.lifecycle(), tasks, () -> handler.handle(item)));
+    return context
+        .lifecycle()
+        .addWork(() -> worker.closeAsync().thenRun(queue::closeAsync), tasks::includesCaller);
   }
 
-  private static List<Op> handle(Lifecycle lifecycle, Tasks tasks, Callable<List<Op>> handler) throws Exception {
+  private static List<Op> handle(Lifecycle lifecycle, Tasks tasks, Callable<List<Op>> handler)
+      throws Exception {
     List<List<Op>> results = new ArrayList<>(1);
     try {
-      if (!tasks.run(() -> {
+      if (!tasks.run(
+          () -> {
             lifecycle.requireAdmitted();
             results.add(handler.call());
           })) {

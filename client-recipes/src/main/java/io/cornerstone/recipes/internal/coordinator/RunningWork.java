@@ -1,7 +1,7 @@
 package io.cornerstone.recipes.internal.coordinator;
 
-import com.google.common.collect.ListMultimap;
 import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
 import io.cornerstone.internal.environment.Environment;
@@ -9,10 +9,7 @@ import io.cornerstone.recipes.internal.Deadline;
 import io.cornerstone.recipes.internal.Threads;
 import io.cornerstone.recipes.internal.contention.HeldWork;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +24,8 @@ public final class RunningWork {
 
   private final Client client;
   private final ReentrantLock lock = new ReentrantLock(); // So that no interrupt follows the end.
-  private final ListMultimap<Thread, Activity> byThread = LinkedListMultimap.create(); // Under the lock.
+  private final ListMultimap<Thread, Activity> byThread =
+      LinkedListMultimap.create(); // Under the lock.
   private final Set<CompletableFuture<?>> expected = ConcurrentHashMap.newKeySet();
 
   RunningWork(Client client) {
@@ -44,9 +42,7 @@ public final class RunningWork {
    */
   public Activity begin(String title) {
     Activity activity = new Activity(title);
-    locked(
-        () ->
-            byThread.put(activity.thread, activity));
+    locked(() -> byThread.put(activity.thread, activity));
     return activity;
   }
 
@@ -156,13 +152,9 @@ public final class RunningWork {
           });
     }
 
-    
-
     /** Reports that the work has ended. Idempotent. */
     public void end() {
-      locked(
-          () ->
-              byThread.remove(thread, this));
+      locked(() -> byThread.remove(thread, this));
       ended.complete(null);
     }
 

@@ -7,7 +7,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
-/** The part of the {@link RunningWork} that one leader, job, worker or set of partitions runs. Thread-safe. */
+/**
+ * The part of the {@link RunningWork} that one leader, job, worker or set of partitions runs.
+ * Thread-safe.
+ */
 public final class Tasks {
   private final RunningWork work;
   private final String title;
@@ -18,13 +21,18 @@ public final class Tasks {
     void run() throws E;
   }
 
-  /** @param title names the tasks in a warning */
+  /**
+   * @param title names the tasks in a warning
+   */
   public Tasks(Context context, String title) {
     this.work = context.work();
     this.title = title;
   }
 
-  /** Runs code on this thread, and clears its interrupt. Returns whether the coordinator has interrupted it. */
+  /**
+   * Runs code on this thread, and clears its interrupt. Returns whether the coordinator has
+   * interrupted it.
+   */
   @CanIgnoreReturnValue
   public <E extends Exception> boolean run(Code<E> code) throws E {
     Activity activity = work.begin(title);

@@ -1,8 +1,8 @@
 package io.cornerstone.recipes.internal.layout;
 
-import io.cornerstone.recipes.internal.KeyParts;
-import io.cornerstone.recipes.internal.Fields;
 import io.cornerstone.client.Bytes;
+import io.cornerstone.recipes.internal.Fields;
+import io.cornerstone.recipes.internal.KeyParts;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -63,7 +63,12 @@ public record LimiterState(long spentNanos, long writtenNanos, Rate rate) {
   }
 
   public Bytes encode() {
-    return start(spentNanos).with("written", writtenNanos).with("permits", rate.permits()).with("period", rate.period().toNanos()).with("burst", rate.burst()).encodeVersioned();
+    return start(spentNanos)
+        .with("written", writtenNanos)
+        .with("permits", rate.permits())
+        .with("period", rate.period().toNanos())
+        .with("burst", rate.burst())
+        .encodeVersioned();
   }
 
   /** How many permits are free at a time. A negative number of them is reserved ahead. */
@@ -72,6 +77,6 @@ public record LimiterState(long spentNanos, long writtenNanos, Rate rate) {
   }
 
   private static Fields start(long spentNanos) {
- return new Fields().with("spent", String.format(Locale.ROOT, "%019d", spentNanos));
- }
+    return new Fields().with("spent", String.format(Locale.ROOT, "%019d", spentNanos));
+  }
 }

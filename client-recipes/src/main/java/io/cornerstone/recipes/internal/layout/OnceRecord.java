@@ -1,8 +1,8 @@
 package io.cornerstone.recipes.internal.layout;
 
-import io.cornerstone.recipes.internal.KeyParts;
-import io.cornerstone.recipes.internal.Fields;
 import io.cornerstone.client.Bytes;
+import io.cornerstone.recipes.internal.Fields;
+import io.cornerstone.recipes.internal.KeyParts;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -31,13 +31,13 @@ public record OnceRecord(String instance, Instant completed) {
   /** Empty for a value of another version, or of something else. */
   public static Optional<OnceRecord> decode(Bytes value) {
     return Fields.decodeVersioned(
-        value,
-        fields ->
-            new OnceRecord(
-                fields.text("instance"), fields.epochMillis("completed")));
+        value, fields -> new OnceRecord(fields.text("instance"), fields.epochMillis("completed")));
   }
 
   public Bytes encode() {
-    return new Fields().with("instance", instance).with("completed", completed.toEpochMilli()).encodeVersioned();
+    return new Fields()
+        .with("instance", instance)
+        .with("completed", completed.toEpochMilli())
+        .encodeVersioned();
   }
 }

@@ -1,11 +1,11 @@
 package io.cornerstone.recipes.internal.layout;
 
 import com.google.common.base.Strings;
-import io.cornerstone.recipes.internal.Fields;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.lease.LeaseId;
+import io.cornerstone.recipes.internal.Fields;
 import io.cornerstone.recipes.internal.contention.ContenderNames;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,7 +1,6 @@
 package io.cornerstone.recipes.internal.layout;
 
 import io.cornerstone.recipes.internal.Arguments;
-import io.cornerstone.recipes.internal.Timeouts;
 import java.time.Duration;
 
 /**

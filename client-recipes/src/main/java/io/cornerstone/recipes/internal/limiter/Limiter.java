@@ -64,8 +64,9 @@ public final class Limiter {
   private long usedNanos; // Of the last span, unless the process has been idle since.
   private long lastGrantNanos;
   private boolean isReserving;
-  private long plannedEndNanos = Long.MAX_VALUE; // Of the span that the covered ones wait to reserve.
- private long permitsWanted; // Of all waiters.
+  private long plannedEndNanos =
+      Long.MAX_VALUE; // Of the span that the covered ones wait to reserve.
+  private long permitsWanted; // Of all waiters.
   private volatile boolean hasWaiters; // For the retries, which run outside of steps.
 
   private record Waiter(int permits, Deadline deadline, CompletableFuture<Boolean> result) {}
@@ -119,7 +120,7 @@ public final class Limiter {
   @CanIgnoreReturnValue
   private boolean remove(Waiter waiter) {
     boolean wasWaiting = waiters.remove(waiter);
- plannedEndNanos = covered.contains(waiter) ? Long.MAX_VALUE : plannedEndNanos;
+    plannedEndNanos = covered.contains(waiter) ? Long.MAX_VALUE : plannedEndNanos;
     permitsWanted -= wasWaiting ? waiter.permits() : 0;
     hasWaiters = !waiters.isEmpty();
     return wasWaiting;
@@ -192,7 +193,10 @@ public final class Limiter {
     }
     long end = start + permits * rate.intervalNanos();
     // The whole span must be near. If others have pushed it back meanwhile, it is our turn.
-    long early = Math.max(start + rate.intervalNanos(), Math.min(end, plannedEndNanos)) - now - horizonNanos();
+    long early =
+        Math.max(start + rate.intervalNanos(), Math.min(end, plannedEndNanos))
+            - now
+            - horizonNanos();
     if (end <= free) {
       serve(); // The stock was too small only for a caller that has been refused.
     } else if (early <= 0) {
@@ -203,7 +207,7 @@ public final class Limiter {
       reserve(now);
     } else {
       plannedEndNanos = Math.min(end, plannedEndNanos);
- long pause = early - early / (HORIZON_GROWTH_DIVISOR + 1); // The horizon grows meanwhile.
+      long pause = early - early / (HORIZON_GROWTH_DIVISOR + 1); // The horizon grows meanwhile.
       timer.put(steps.schedule(Duration.ofNanos(Math.min(pause, SLEEP_NANOS_MAX)), this::serve));
     }
   }

@@ -2,8 +2,8 @@ package io.cornerstone.recipes.internal.partitions;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.kv.GetOptions;
-import io.cornerstone.recipes.internal.Blocking;
 import io.cornerstone.recipes.internal.Arguments;
+import io.cornerstone.recipes.internal.Blocking;
 import io.cornerstone.recipes.internal.layout.PartitionKeys;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;

@@ -15,7 +15,6 @@ import io.cornerstone.recipes.internal.Slot;
 import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.internal.contention.KeptKey;
 import io.cornerstone.recipes.internal.coordinator.Context;
-import io.cornerstone.recipes.internal.coordinator.Lifecycle;
 import io.cornerstone.recipes.internal.layout.PartitionKeys;
 import io.cornerstone.recipes.internal.layout.PartitionKeys.Member;
 import io.cornerstone.recipes.internal.partitions.Assignment.Share;

@@ -1,6 +1,5 @@
 package io.cornerstone.recipes.internal.partitions;
 
-import io.cornerstone.recipes.internal.coordinator.Tasks;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.Backoff;
@@ -9,10 +8,9 @@ import io.cornerstone.recipes.internal.Meters;
 import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.Slot;
 import io.cornerstone.recipes.internal.coordinator.Context;
-import io.cornerstone.recipes.internal.coordinator.RunningWork.Activity;
+import io.cornerstone.recipes.internal.coordinator.Tasks;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -55,7 +53,7 @@ public final class PartitionWork {
     this.name = name;
     this.environment = Environment.of(context.client());
     this.run = run;
- this.tasks = new Tasks(context, "a task");
+    this.tasks = new Tasks(context, "a task");
     this.executor = environment.threads("cornerstone-partition");
   }
 
@@ -76,9 +74,9 @@ public final class PartitionWork {
   }
 
   /** Whether the calling thread runs a task or a callback of these partitions. */
- boolean includesCaller() {
- return tasks.includesCaller();
- }
+  boolean includesCaller() {
+    return tasks.includesCaller();
+  }
 
   void start(OwnedPartition partition) {
     Backoff before = pausesAfterRelease.remove(partition.partition());
@@ -113,8 +111,11 @@ public final class PartitionWork {
   }
 
   private CompletableFuture<Void> submit(OwnedPartition partition, Code code) {
-    return tasks.submit(executor, () -> {
-          Thread.currentThread().setName("cornerstone-partition-" + name + "-" + partition.partition());
+    return tasks.submit(
+        executor,
+        () -> {
+          Thread.currentThread()
+              .setName("cornerstone-partition-" + name + "-" + partition.partition());
           code.run(partition);
         });
   }

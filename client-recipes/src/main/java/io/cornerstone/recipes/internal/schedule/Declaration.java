@@ -1,7 +1,7 @@
 package io.cornerstone.recipes.internal.schedule;
 
-import io.cornerstone.recipes.internal.Fields;
 import io.cornerstone.client.Bytes;
+import io.cornerstone.recipes.internal.Fields;
 import java.time.Instant;
 import java.util.Optional;
 

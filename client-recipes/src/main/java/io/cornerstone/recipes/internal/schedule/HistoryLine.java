@@ -1,9 +1,9 @@
 package io.cornerstone.recipes.internal.schedule;
 
-import io.cornerstone.recipes.internal.Fields;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.JobRecord;
+import io.cornerstone.recipes.internal.Fields;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,11 +1,10 @@
 package io.cornerstone.recipes.internal.schedule;
 
-import java.util.Arrays;
-import com.google.common.base.Enums;
-import io.cornerstone.recipes.internal.Fields;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.recipes.JobRecord.Outcome;
+import io.cornerstone.recipes.internal.Fields;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**

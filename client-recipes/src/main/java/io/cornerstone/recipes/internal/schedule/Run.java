@@ -1,6 +1,5 @@
 package io.cornerstone.recipes.internal.schedule;
 
-import io.cornerstone.recipes.internal.coordinator.Tasks;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.txn.Compare;
@@ -20,7 +19,7 @@ import io.cornerstone.recipes.internal.Meters;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.Slot;
 import io.cornerstone.recipes.internal.coordinator.Context;
-import io.cornerstone.recipes.internal.coordinator.RunningWork.Activity;
+import io.cornerstone.recipes.internal.coordinator.Tasks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -47,7 +46,7 @@ final class Run implements JobRun {
   private final JobOptions options;
   private final RunHold hold;
   private final Change claim;
- private final Tasks task;
+  private final Tasks task;
   private final Slot timeout = new Slot();
   private final Slot stopTimer = new Slot();
   private final Slot overrun = new Slot();
@@ -55,10 +54,10 @@ final class Run implements JobRun {
   private final CompletableFuture<Void> released = new CompletableFuture<>();
   private final CompletableFuture<Void> returned = new CompletableFuture<>();
   private volatile Meters.Run meter = hasFailed -> {};
-  
+
   private volatile boolean isComplete;
   private volatile boolean isStopping;
-  
+
   private volatile boolean isRecording; // The release follows by itself.
   private volatile @Nullable Change ending;
   private boolean isOverdue; // Only steps use it.
@@ -70,7 +69,7 @@ final class Run implements JobRun {
     this.options = options;
     this.hold = hold;
     this.claim = Change.from(claimed);
- this.task = new Tasks(context, "a task");
+    this.task = new Tasks(context, "a task");
   }
 
   void start(Executor threads, Work work) {
@@ -79,10 +78,10 @@ final class Run implements JobRun {
           () -> {
             try {
               task.run(() -> perform(work));
- } finally {
- Thread.interrupted(); // It was meant for the work.
- returned.complete(null);
- }
+            } finally {
+              Thread.interrupted(); // It was meant for the work.
+              returned.complete(null);
+            }
           });
     } catch (Throwable noThread) {
       end(Outcome.FAILED, Failures.describe(noThread), noThread);
@@ -121,8 +120,6 @@ final class Run implements JobRun {
     isStopping = true;
   }
 
-  
-
   /**
    * Called every few seconds. An error such as {@link OutOfMemoryError} can break off the ending of
    * a run at any point, and its hold would then block the job. So the ending is done again; that
@@ -134,12 +131,12 @@ final class Run implements JobRun {
       String detail = "an error such as OutOfMemoryError has hidden the outcome of the run";
       recordAndRelease(
           known != null ? known : claim.end(Outcome.FAILED, detail, options, JobClock.now(client)));
- }
- isOverdue = returned.isDone();
+    }
+    isOverdue = returned.isDone();
   }
 
   private void perform(Work work) {
-    
+
     try {
       if (context.lifecycle().isClosing()) {
         withdraw();

@@ -1,10 +1,9 @@
 package io.cornerstone.recipes.internal.schedule;
 
-import com.google.common.collect.Table;
-import com.google.common.collect.HashBasedTable;
-import io.cornerstone.recipes.internal.FairGate;
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.HashBasedTable;
+import com.google.common.collect.Table;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
@@ -16,18 +15,17 @@ import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.JobOptions;
 import io.cornerstone.recipes.JobRun;
 import io.cornerstone.recipes.Schedule;
+import io.cornerstone.recipes.internal.Arguments;
 import io.cornerstone.recipes.internal.Deadline;
 import io.cornerstone.recipes.internal.Failures;
-import io.cornerstone.recipes.internal.Arguments;
+import io.cornerstone.recipes.internal.FairGate;
 import io.cornerstone.recipes.internal.RangeFollower;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.Slot;
 import io.cornerstone.recipes.internal.coordinator.Context;
-import io.cornerstone.recipes.internal.coordinator.Lifecycle;
 import io.cornerstone.recipes.internal.coordinator.NameUse;
 import io.cornerstone.recipes.internal.coordinator.ThisProcess;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -50,7 +48,7 @@ public final class Scheduler {
   private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
   private static final Duration TICK_INTERVAL = Duration.ofSeconds(10);
   private static final int CROWDED_TICKS_TO_WARN = 7;
- private static final Duration REFUSAL_LOG_INTERVAL = Duration.ofMinutes(1);
+  private static final Duration REFUSAL_LOG_INTERVAL = Duration.ofMinutes(1);
 
   private final Context context;
   private final Client client;
@@ -64,7 +62,7 @@ public final class Scheduler {
   private final Map<String, Job> jobs = new LinkedHashMap<>();
   private final Table<String, Bytes, KeyValue> keysByJob = HashBasedTable.create(); // Of all jobs.
   private boolean isStarted;
- private int crowdedTicks; // In a row, with due jobs that wait for the limit.
+  private int crowdedTicks; // In a row, with due jobs that wait for the limit.
   private @Nullable Deadline nextRefusalLog;
 
   /** What the jobs of a scheduler have in common. */
@@ -104,7 +102,10 @@ public final class Scheduler {
             context.instanceName());
     Job job =
         new Job(
-            shared, JobKeys.named(Arguments.requireName(name)), planner, requireNonNull(work, "work"));
+            shared,
+            JobKeys.named(Arguments.requireName(name)),
+            planner,
+            requireNonNull(work, "work"));
     context.lifecycle().requireOpen();
     Registration claim = context.names().claim(name, NameUse.SCHEDULE);
     if (names.putIfAbsent(name, job) != null) {
@@ -152,7 +153,10 @@ public final class Scheduler {
 
   private CompletableFuture<?> stop(String name, Job job, Registration claim) {
     claim.close();
-    Optional<Duration> patience = job.runsOnThisThread() ? Optional.empty() : Optional.of(options.closeTimeout().dividedBy(2));
+    Optional<Duration> patience =
+        job.runsOnThisThread()
+            ? Optional.empty()
+            : Optional.of(options.closeTimeout().dividedBy(2));
     steps.execute(
         () ->
             job.stop(
@@ -180,8 +184,6 @@ public final class Scheduler {
       }
     }
   }
-
-  
 
   private LiveKeys liveKeys(String name) {
     return LiveKeys.of(JobKeys.named(name), keysByJob.row(name).values());

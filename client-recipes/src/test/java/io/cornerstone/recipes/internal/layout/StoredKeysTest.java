@@ -86,7 +86,13 @@ class StoredKeysTest {
 
   @Test
   void foreignAndLaterValuesAreNotInterpreted() {
-    for (String value : List.of("", "17", "version=2\ncount=3\n\n", "version=1\ncount=3", "version=1\ncount=-1\nspent=x\n\n")) {
+    for (String value :
+        List.of(
+            "",
+            "17",
+            "version=2\ncount=3\n\n",
+            "version=1\ncount=3",
+            "version=1\ncount=-1\nspent=x\n\n")) {
       assertThat(LimiterState.decode(Bytes.of(value))).isEmpty();
       assertThat(OnceRecord.decode(Bytes.of(value))).isEmpty();
       assertThat(keys.member(kv("tenants!partitions/members/1f-0", "1f", 2, value)))
