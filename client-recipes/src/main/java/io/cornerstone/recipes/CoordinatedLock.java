@@ -5,6 +5,7 @@ import io.cornerstone.recipes.internal.coordinator.ClusterLock;
 import io.cornerstone.recipes.internal.coordinator.Context;
 import io.cornerstone.recipes.internal.thread.ThreadLock;
 import io.cornerstone.recipes.lock.Mutex;
+import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Lock;
 
@@ -22,6 +23,10 @@ public final class CoordinatedLock extends CoordinatedAccess {
     this.context = context;
     this.name = name;
     this.lock = lock;
+  }
+
+  boolean isHeldByCaller() {
+    return lock.localHolder().equals(Optional.of(Thread.currentThread()));
   }
 
   /**

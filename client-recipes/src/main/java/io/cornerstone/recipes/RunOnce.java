@@ -14,8 +14,6 @@ import io.cornerstone.recipes.internal.coordinator.Context;
 import io.cornerstone.recipes.internal.coordinator.RunningWork.Activity;
 import io.cornerstone.recipes.internal.layout.OnceRecord;
 import java.time.Duration;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -28,12 +26,6 @@ final class RunOnce {
   /** A waiter reads the record after this time, so one that has died delays no other for longer. */
   private static final Duration ROUND = Duration.ofSeconds(5);
 
-  /** The lock is reentrant, so it would admit a call from the work itself. */
-  private static final Set<Call> RUNNING = ConcurrentHashMap.newKeySet();
-
-  private record Call(Thread thread, Context context, String name) {}
-
-  private final Call call;
   private final Context context;
   private final Client client;
   private final String name;
@@ -43,7 +35,7 @@ final class RunOnce {
   private boolean isRecorded;
 
   RunOnce(Context context, String name) {
-    this.call = new Call(Thread.currentThread(), context, name);
+
     this.context = context;
     this.client = context.client();
     this.name = name;
@@ -53,7 +45,7 @@ final class RunOnce {
   <E extends Exception> boolean run(CoordinatedLock lock, CoordinatedHold.Work<E> work)
       throws E, InterruptedException {
     context.lifecycle().requireAdmitted();
-    if (RUNNING.contains(call)) {
+    if (lock.isHeldByCaller()) { // It is reentrant, so it would admit this call.
       throw new IllegalStateException("the work of once waits for itself: " + name);
     }
     boolean isLogged = false;
@@ -101,7 +93,7 @@ final class RunOnce {
       CoordinatedHold hold, CoordinatedHold.Work<E> work) throws E, InterruptedException {
     Meters.Run meter = Meters.handler(client, RecipeKind.ONCE.label(), name);
     Activity activity = context.work().begin();
-    RUNNING.add(call);
+
     try {
       hold.<Boolean, E>perform(
           same -> {
@@ -116,7 +108,7 @@ final class RunOnce {
       record(hold);
       return true;
     } finally {
-      RUNNING.remove(call);
+
       activity.end();
       meter.ended(!isRecorded);
     }

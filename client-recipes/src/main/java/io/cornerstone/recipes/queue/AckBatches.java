@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.queue;
 
+import com.google.common.collect.Lists;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.recipes.ReleaseOutcome;
@@ -39,16 +40,8 @@ final class AckBatches {
     endings.forEach(
         one -> bySession.computeIfAbsent(one.item().session(), key -> new ArrayList<>()).add(one));
     for (List<Ending> all : bySession.values()) {
-      for (int i = 0; i < all.size(); i += Claims.BATCH_MAX) {
-        List<Ending> batch = all.subList(i, Math.min(all.size(), i + Claims.BATCH_MAX));
-        Txn txn =
-            batch
-                .get(0)
-                .item()
-                .session()
-                .client()
-                .txn()
-                .then(batch.stream().map(Ending::op).toList());
+      for (List<Ending> batch : Lists.partition(all, Claims.BATCH_MAX)) {
+        Txn txn = batch.get(0).item().client().txn().then(batch.stream().map(Ending::op).toList());
         TakenItem.send(txn, batch, TxnResult::nested);
       }
     }

@@ -6,6 +6,7 @@ import static io.cornerstone.recipes.internal.KeyParts.LATER;
 import static io.cornerstone.recipes.internal.KeyParts.READY;
 import static io.cornerstone.recipes.internal.KeyParts.TAKEN;
 
+import com.google.common.hash.Hashing;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.KeyValue;
@@ -16,8 +17,6 @@ import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.internal.contention.QueueRule;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -103,12 +102,8 @@ final class Layout {
 
   /** The first 128 bits of the SHA-256 of a deduplication key. */
   static String hash(String deduplicationKey) {
-    try {
-      byte[] text = deduplicationKey.getBytes(StandardCharsets.UTF_8);
-      return HEX.formatHex(MessageDigest.getInstance("SHA-256").digest(text), 0, 16);
-    } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("every JVM has SHA-256", e);
-    }
+    return HEX.formatHex(
+        Hashing.sha256().hashString(deduplicationKey, StandardCharsets.UTF_8).asBytes(), 0, 16);
   }
 
   /** Returns the id, or throws if no item can have it. */
