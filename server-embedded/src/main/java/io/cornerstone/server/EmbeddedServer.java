@@ -136,7 +136,7 @@ public final class EmbeddedServer implements AutoCloseable {
     return LocalClients.of(run, Check.notNull("config", config));
   }
 
-  /** Returns the id of the leader as known to this member; 0 if it knows none. */
+  /** Returns the id of the leader as known to this member; 0 if it knows none, or has stopped. */
   public long leaderId() {
     return run.leaderId();
   }

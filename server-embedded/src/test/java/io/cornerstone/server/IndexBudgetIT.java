@@ -9,9 +9,11 @@ import io.cornerstone.protocol.AlarmType;
 import io.cornerstone.protocol.CompactionRequest;
 import io.cornerstone.protocol.DeleteRangeRequest;
 import io.cornerstone.server.env.MemoryBudget;
+import io.cornerstone.server.env.ServerLog;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -49,7 +51,12 @@ class IndexBudgetIT {
       put(cluster.client(0), 2 * FITTING);
       cluster.close(0);
       budget.set(SMALL);
+      List<String> lines = new ArrayList<>();
+      ServerLog.Sink before =
+          ServerLog.copyTo((level, line, cause) -> lines.add(level + " " + line));
       cluster.launch(0);
+      ServerLog.copyTo(before);
+      assertThat(lines).anyMatch(line -> line.matches("(?i)WARN .*NOSPACE.*disarm.*-Xmx76m.*"));
       cluster.awaitReady(0);
       ClientStub client = cluster.client(0);
       assertThat(client.countHere("k")).isEqualTo(2L * FITTING);

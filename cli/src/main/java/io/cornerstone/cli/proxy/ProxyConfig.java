@@ -53,7 +53,7 @@ public final class ProxyConfig {
     Optional<Credentials> credentials = Optional.empty();
 
     MemoryBudget memory() {
-      return MemoryBudget.of(clientLimits.memoryBudgetBytes());
+      return new MemoryBudget(clientLimits.memoryBudgetBytes());
     }
 
     Settings copy() {

@@ -99,7 +99,8 @@ final class ProxyServices {
     this.members = members;
     this.clients = memory.clients();
     this.calls = new CallBudget(memory);
-    this.requests = new RequestBudget(memory);
+    this.requests =
+        new RequestBudget(memory, settings.clientLimits.requestBytesMax() + MESSAGE_OVERHEAD_BYTES);
     this.responses = new LargeResponses(memory);
     this.metrics = new ProxyMetrics(clock);
     this.cache =

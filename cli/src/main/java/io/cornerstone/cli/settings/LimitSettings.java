@@ -8,9 +8,6 @@ import io.cornerstone.server.env.MemoryBudget;
 public final class LimitSettings {
   private static final long REQUEST_BYTES_LIMIT = (1 << 30) - 1;
 
-  /** The heap that the program needs without any data. */
-  private static final long OWN_HEAP_BYTES = 32L << 20;
-
   private LimitSettings() {}
 
   /** Caps a limit above the largest useful value, which is no limit in practice. */
@@ -31,8 +28,7 @@ public final class LimitSettings {
 
   /** The program has the heap to itself, so its default leaves only a quarter to the collector. */
   public static long memoryBudget(long flag) {
-    final long free = Runtime.getRuntime().maxMemory() - OWN_HEAP_BYTES;
-    return flag == 0 ? Math.max(MemoryBudget.BYTES_MIN, free / 4 * 3) : flag;
+    return flag == 0 ? MemoryBudget.ofProgram(Runtime.getRuntime().maxMemory()) : flag;
   }
 
   private static int capped(long value, long max) {

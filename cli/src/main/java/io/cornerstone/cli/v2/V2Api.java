@@ -66,7 +66,7 @@ public final class V2Api implements HttpExtension {
     this.member = host.member();
     MemberLimits limits = member.limits();
     long share =
-        Math.max(limits.memory().requestBytes(), REQUEST_BYTES + 2L * limits.requestBytesMax());
+        Math.max(limits.memory().pendingBytes(), REQUEST_BYTES + 2L * limits.requestBytesMax());
     int roomBytes = (int) Math.min(ADMITTED_BYTES_MAX, share);
     this.room = new Semaphore(roomBytes);
     this.noRoom =

@@ -45,6 +45,7 @@ record DialingNegotiator(ProtocolNegotiator next, UnaryOperator<ChannelHandler> 
   @Override
   public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
     FrameLog.turnOff(grpc);
+    grpc.setCumulator(ExactCumulator.INSTANCE);
     return decorator.apply(next.newHandler(grpc));
   }
 

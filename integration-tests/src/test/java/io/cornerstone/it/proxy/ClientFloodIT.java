@@ -4,12 +4,10 @@ import static io.cornerstone.it.proxy.RawClient.bytes;
 import static io.cornerstone.it.proxy.RawClient.create;
 import static io.cornerstone.it.proxy.RawClient.range;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import io.cornerstone.client.Client;
-import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.KVGrpc;
 import io.cornerstone.protocol.LockGrpc;
 import io.cornerstone.protocol.LockRequest;
@@ -84,14 +82,11 @@ class ClientFloodIT extends ProxyFixture {
   }
 
   @Test
-  void aClientWithoutASocketSharesTheRoomForLargeRequests() {
+  void aLargeRequestThatWaitsForALockHoldsUpNoOther() {
     TestCluster cluster = closing(TestCluster.start(SMALL_MEMBER));
     RawClient remote = client(cluster.endpoints().get(0));
     Client local = closing(cluster.member(0).server().newClient());
     String large = "v".repeat(1_200_000);
-    for (int i = 0; i < 3; i++) {
-      local.kv().put("k", large).join();
-    }
     LockRequest.Builder lock = LockRequest.newBuilder().setName(bytes("lock"));
     var unused =
         LockGrpc.newBlockingStub(remote.channel())
@@ -105,13 +100,9 @@ class ClientFloodIT extends ProxyFixture {
             .lock(lock.setLease(remote.grant(1000).getID()).build());
     until("the second candidate", () -> remote.read("lock/", "lock0").size() == 2);
 
-    assertThatThrownBy(() -> local.kv().put("refused", large).join())
-        .hasMessageContaining(EtcdError.REQUEST_TOO_MANY_REQUESTS.message());
+    local.kv().put("k", large).join();
 
-    local.kv().put("small", "fits").join();
-    assertThat(remote.read("refused", "")).isEmpty();
-    waiting.cancel(true);
-    until("room", () -> local.kv().put("k", large).handle((put, e) -> e == null).join());
+    assertThat(waiting).isNotDone();
   }
 
   /** Returns how many watchers fit. */

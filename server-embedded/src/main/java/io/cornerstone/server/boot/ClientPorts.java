@@ -93,7 +93,7 @@ final class ClientPorts {
     this.local =
         new LocalPort(
             clients::methodOrRefusal,
-            RequestBudget.TRACERS,
+            RequestBudget.LOCAL_TRACERS,
             RpcServices.messageBytesMax(config.limits().requestBytesMax()));
   }
 

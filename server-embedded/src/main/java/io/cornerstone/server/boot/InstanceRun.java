@@ -61,6 +61,7 @@ import org.jspecify.annotations.Nullable;
  * lends them to a {@link ServerRun} whenever it has a member.
  */
 public final class InstanceRun {
+  private static final String STOPPED = "the instance has stopped";
   private static final ServerLog log = ServerLog.of(InstanceRun.class);
 
   private final JoinConfig join;
@@ -76,7 +77,8 @@ public final class InstanceRun {
   private volatile String obstacle = "the instance is starting";
   private volatile List<String> clientUrls = List.of();
   private volatile @Nullable Served served;
-  private boolean hasEnded;
+  private final StopThread stopThread = new StopThread();
+  private volatile boolean hasEnded;
 
   private InstanceRun(JoinConfig join, InstancePlan plan) throws IOException {
     this.join = join;
@@ -87,10 +89,9 @@ public final class InstanceRun {
             ReportCalls.service(this::called), RecoveryCall.service(clusterName, this::recover));
     try {
       final InstanceFiles files = lock(plan.config().storage());
-      final Scheduler scheduler =
-          new ThreadScheduler((on, cause) -> log.error("a task of {} failed", on, cause));
+      final Scheduler scheduler = new ThreadScheduler(this::taskFailed);
       opened.push(scheduler::close);
-      final EventLoops plainLoops = EventLoops.start("instance");
+      final EventLoops plainLoops = EventLoops.start("instance", stopThread::failed);
       opened.push(plainLoops::close);
       peerLoop = plainLoops.onFirstThreadOf(plainLoops);
       peerPort = bindPeerPort(plan, files.dataDir(), peerLoop, scheduler);
@@ -121,6 +122,7 @@ public final class InstanceRun {
               new Sockets(plan.lookup(), calls, vacant),
               new AutopilotLoop.Seams(new SystemClock(), scheduler, random));
       keepHouse(snapshots, scheduler.serial("upkeep-" + config.name()));
+      stopThread.start(scheduler.serial("stop-instance-" + config.name()), this::stopAfter);
     } catch (IOException | RuntimeException e) {
       opened.close();
       throw e;
@@ -156,6 +158,22 @@ public final class InstanceRun {
     } catch (IOException e) {
       throw new ServerStartException(
           e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /** After an error, such as a lack of heap, a periodic task may never run again. */
+  private void taskFailed(String thread, Throwable cause) {
+    if (cause instanceof Error) {
+      stopThread.failed(cause);
+    } else {
+      log.error("a task of {} failed", thread, cause);
+    }
+  }
+
+  private void stopAfter(Throwable cause) {
+    if (!hasEnded) {
+      log.error("instance stops: name={} reason={}", config.name(), cause.toString(), cause);
+      kill();
     }
   }
 
@@ -234,7 +252,7 @@ public final class InstanceRun {
 
   /** Returns why the instance is not ready; empty if it is. */
   public String obstacle() {
-    return obstacle;
+    return stopThread.hasFailed() ? STOPPED : obstacle;
   }
 
   /** Returns a client that follows the voters. */
@@ -293,12 +311,13 @@ public final class InstanceRun {
 
   private void end(Runnable stopLoop) {
     hasEnded = true;
+    stopThread.dismiss();
     try (opened) {
       stopLoop.run();
     } finally {
       hook.remove();
       served = null;
-      obstacle = "the instance has stopped";
+      obstacle = STOPPED;
       ready.completeExceptionally(new RefusedException(EtcdError.STOPPED));
     }
   }

@@ -37,7 +37,7 @@ final class MemberSettings {
         config.limits().requestBytesMax(),
         config.limits().txnOpsMax(),
         config.storage().quotaBytes(),
-        MemoryBudget.of(config.limits().memoryBudgetBytes()));
+        new MemoryBudget(config.limits().memoryBudgetBytes()));
   }
 
   private static MemberTuning tuning(ServerConfig config) {

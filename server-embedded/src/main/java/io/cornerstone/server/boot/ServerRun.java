@@ -8,7 +8,7 @@ import io.cornerstone.server.MaintenanceConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;
 import io.cornerstone.server.env.Disk;
-import io.cornerstone.server.env.Invariant.InvariantViolation;
+import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.env.Scheduler;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.env.SystemClock;
@@ -64,7 +64,9 @@ public final class ServerRun {
   private final ServerSeams seams;
   private final Disk disk;
   private final SecureRandom random = new SecureRandom();
+  private final Scheduler threads = new ThreadScheduler((on, cause) -> failed(cause));
   private final Scheduler scheduler;
+  private final StopThread stopThread = new StopThread();
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
   private final AtomicBoolean isEnding = new AtomicBoolean();
@@ -74,22 +76,27 @@ public final class ServerRun {
   private final ClientPorts clientPorts;
   private final Port peerPort;
   private final RunningMember member;
+  private final Runnable leaveBudget;
+  private volatile boolean isFailureLogged;
+  private boolean stopsItself; // Used only by the stop thread.
   private boolean arePortsClosed; // Used only by the thread that ends the server.
 
   private ServerRun(ServerConfig config, ServerSeams seams) {
     this.config = config;
     this.seams = seams;
     this.disk = seams.disk();
-    this.scheduler = seams.scheduler(new ThreadScheduler((on, cause) -> failed(cause)));
+    this.scheduler = seams.scheduler(threads);
     this.metrics = new ServerMetrics(new SystemClock(), config.http().hasCallDurations());
     final CloseableStack opened = new CloseableStack();
     try {
       opened.push(scheduler::close);
+      leaveBudget = config.limits().memoryBudgetBytes() == 0 ? MemoryBudget.share() : () -> {};
+      opened.push(leaveBudget::run);
       dataDir = config.storage().dataDir().orElseGet(ServerRun::temporaryDirectory);
       if (config.storage().dataDir().isEmpty()) {
         opened.push(this::deleteData);
       }
-      final EventLoops plainLoops = EventLoops.start(config.name());
+      final EventLoops plainLoops = EventLoops.start(config.name(), this::socketThreadEnded);
       opened.push(plainLoops::close);
       seams.started(plainLoops);
       final TlsSetup tls = new TlsSetup(config, dataDir, new SystemClock(), scheduler);
@@ -106,8 +113,9 @@ public final class ServerRun {
       opened.push(peerPort::closeNow);
       member = openMember();
     } catch (RuntimeException e) {
+      isEnding.set(true);
       opened.close();
-      throw startException(e);
+      throw Failures.atStart(e);
     }
   }
 
@@ -136,9 +144,9 @@ public final class ServerRun {
     return member.clusterId();
   }
 
-  /** Returns the id of the leader, or 0 if none is known. */
+  /** Returns the id of the leader, or 0 if none is known or the member has stopped. */
   public long leaderId() {
-    return member.raftStatus().leader();
+    return stopThread.hasFailed() || stopped.isDone() ? 0 : member.raftStatus().leader();
   }
 
   public List<URI> clientUrls() {
@@ -193,8 +201,7 @@ public final class ServerRun {
           clientPorts.leave();
           awaitAnswers();
           member.close(); // Before the listeners, so that waiting callers get the reason.
-        },
-        () -> stopped.complete(null));
+        });
   }
 
   /** Transfers the leadership, which is faster than an election after a timeout. */
@@ -230,11 +237,11 @@ public final class ServerRun {
           clientPorts.local().close();
           closePorts();
           member.kill();
-        },
-        () -> stopped.complete(null));
+        });
   }
 
   private void begin() {
+    stopThread.start(threads.serial("stop-" + config.name()), this::stopAfter);
     member.start();
     final CompletableFuture<?> checked =
         config.maintenance().checksCorruptionAtStart()
@@ -310,45 +317,70 @@ public final class ServerRun {
 
   /** Called on any thread, also on those of the member; stops the server on another thread. */
   private void failed(Throwable cause) {
-    if (cause instanceof MemberRemovedException) {
-      log.warn("member stops: name={} reason={}", config.name(), cause.getMessage());
-      endInBackground(() -> member.close(), () -> stopped.complete(null)); // Not a failure.
-    } else {
-      log.error("member stops: name={} reason={}", config.name(), reason(cause), cause);
-      endInBackground(() -> member.kill(), () -> stopped.completeExceptionally(cause));
+    try {
+      logFailure(cause);
+    } catch (OutOfMemoryError e) {
+      // The stop thread tries again.
+    } finally {
+      stopThread.failed(cause);
     }
   }
 
-  /** Uses {@link #tryEnd} to avoid a deadlock: a concurrent shutdown waits for this task. */
-  private void endInBackground(Runnable stopMember, Runnable report) {
+  private void socketThreadEnded(Throwable cause) {
     if (!isEnding.get()) {
-      scheduler.serial("stop-" + config.name()).execute(() -> tryEnd(stopMember, report));
+      failed(cause);
     }
+  }
+
+  private void logFailure(Throwable cause) {
+    if (cause instanceof MemberRemovedException) {
+      log.warn("member stops: name={} reason={}", config.name(), cause.getMessage());
+    } else {
+      log.error("member stops: name={} reason={}", config.name(), Failures.reason(cause), cause);
+    }
+    isFailureLogged = true;
+  }
+
+  /** Does not wait for another thread that is ending the server, since that waits for this one. */
+  private void stopAfter(Throwable cause) {
+    stopsItself = stopsItself || isEnding.compareAndSet(false, true);
+    if (!stopsItself) {
+      return;
+    }
+    final boolean isRemoved = cause instanceof MemberRemovedException; // Not a failure.
+    try {
+      if (!isFailureLogged) {
+        logFailure(cause);
+      }
+      closeSocketsAfter(isRemoved ? member::close : member::kill);
+    } catch (RuntimeException | LinkageError e) {
+      log.error("the stop is incomplete: name={}", config.name(), e);
+    }
+    finish(isRemoved ? () -> stopped.complete(null) : () -> stopped.completeExceptionally(cause));
   }
 
   /** Ends the server, or waits for the end if another thread has begun it. */
-  private void end(Runnable actions, Runnable report) {
-    if (!tryEnd(actions, report)) {
-      stopped.handle((done, failure) -> done).join();
-    }
-  }
-
-  /** Ends the server; returns false at once if another thread is already ending it. */
-  private boolean tryEnd(Runnable actions, Runnable report) {
+  private void end(Runnable actions) {
     if (!isEnding.compareAndSet(false, true)) {
-      return false;
+      stopped.handle((done, failure) -> done).join();
+      return;
     }
+    stopThread.dismiss();
     try {
       closeSocketsAfter(actions);
     } finally {
-      scheduler.close();
-      if (config.storage().dataDir().isEmpty()) {
-        deleteData();
-      }
-      ready.completeExceptionally(new RefusedException(EtcdError.STOPPED));
-      report.run();
+      finish(() -> stopped.complete(null));
     }
-    return true;
+  }
+
+  private void finish(Runnable report) {
+    leaveBudget.run();
+    scheduler.close();
+    if (config.storage().dataDir().isEmpty()) {
+      deleteData();
+    }
+    ready.completeExceptionally(new RefusedException(EtcdError.STOPPED));
+    report.run();
   }
 
   private void closeSocketsAfter(Runnable actions) {
@@ -448,23 +480,5 @@ public final class ServerRun {
     } catch (IOException e) {
       log.warn("temporary data not deleted: {}", dataDir, e);
     }
-  }
-
-  private static ServerStartException startException(RuntimeException cause) {
-    if (cause instanceof ServerStartException already) {
-      return already;
-    }
-    return new ServerStartException(reason(cause), cause);
-  }
-
-  /** Describes a failure in one line, without the wrappers that add no information. */
-  private static String reason(Throwable failure) {
-    final Throwable cause =
-        failure instanceof UncheckedIOException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
-    final boolean isPlain =
-        cause.getClass() == IOException.class || cause instanceof InvariantViolation;
-    return isPlain && cause.getMessage() != null ? cause.getMessage() : cause.toString();
   }
 }

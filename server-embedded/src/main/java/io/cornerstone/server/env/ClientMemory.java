@@ -30,7 +30,6 @@ public final class ClientMemory {
   }
 
   private final MemoryBudget memory;
-  private final long shareBytes; // Clients may always hold this much.
   private final AtomicLong heldBytes = new AtomicLong();
   private final RefusalLog refusals;
 
@@ -40,9 +39,8 @@ public final class ClientMemory {
    */
   private final AtomicLong borrowedBytes = new AtomicLong();
 
-  ClientMemory(MemoryBudget memory, long shareBytes) {
+  ClientMemory(MemoryBudget memory) {
     this.memory = memory;
-    this.shareBytes = shareBytes;
     this.refusals = new RefusalLog(memory, "connections, open calls and watchers");
   }
 
@@ -85,11 +83,11 @@ public final class ClientMemory {
 
   /** What the index must leave to clients beyond their share. */
   long borrowedBytes() {
-    return Math.max(borrowedBytes.get(), heldBytes.get() - shareBytes);
+    return Math.max(borrowedBytes.get(), heldBytes.get() - memory.clientShareBytes());
   }
 
   private long level(Use use) {
-    return shareBytes / SIXTEENTHS * use.level;
+    return memory.clientShareBytes() / SIXTEENTHS * use.level;
   }
 
   /** The message for a client. Our client recognizes the part before the second colon. */

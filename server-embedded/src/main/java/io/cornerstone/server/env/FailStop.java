@@ -11,19 +11,32 @@ import java.util.function.Consumer;
  */
 public final class FailStop {
   private final AtomicBoolean failed = new AtomicBoolean();
+  private final Runnable refuseAll;
   private final Consumer<Throwable> onFailure;
 
   /**
    * @param onFailure called once, with the first failure, on the thread that failed
    */
   public FailStop(Consumer<Throwable> onFailure) {
+    this(() -> {}, onFailure);
+  }
+
+  /**
+   * @param refuseAll runs first, so that callers get their answers before the owner acts
+   */
+  public FailStop(Runnable refuseAll, Consumer<Throwable> onFailure) {
+    this.refuseAll = refuseAll;
     this.onFailure = onFailure;
   }
 
   /** Stops the member. Only the first call has an effect. */
   public void fail(Throwable cause) {
     if (failed.compareAndSet(false, true)) {
-      onFailure.accept(cause);
+      try {
+        refuseAll.run();
+      } finally {
+        onFailure.accept(cause); // Also without free heap.
+      }
     }
   }
 

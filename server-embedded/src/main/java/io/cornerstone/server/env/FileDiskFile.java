@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * first and the interrupt flag is restored afterwards.
  */
 final class FileDiskFile implements DiskFile {
+  /** The JDK copies a heap buffer into a direct one of its size, which each thread keeps. */
+  private static final int TRANSFER_BYTES_MAX = 256 << 10;
+
   private final @Nullable FileChannel writing; // null if opened for reading only.
   private final Consumer<FileDiskFile> onClose;
   private final Object lock = new Object();
@@ -59,7 +62,9 @@ final class FileDiskFile implements DiskFile {
     try {
       long at = position;
       while (source.hasRemaining()) {
-        at += channel.write(source, at);
+        int count = channel.write(piece(source), at);
+        source.position(source.position() + count);
+        at += count;
       }
     } catch (IOException e) {
       throw failed("write", e);
@@ -108,13 +113,19 @@ final class FileDiskFile implements DiskFile {
       throws IOException {
     int total = 0;
     while (target.hasRemaining()) {
-      int count = channel.read(target, position + total);
+      int count = channel.read(piece(target), position + total);
       if (count < 0) {
         break;
       }
+      target.position(target.position() + count);
       total += count;
     }
     return total;
+  }
+
+  private static ByteBuffer piece(ByteBuffer buffer) {
+    int bytesMax = buffer.isDirect() ? Integer.MAX_VALUE : TRANSFER_BYTES_MAX;
+    return buffer.slice(buffer.position(), Math.min(buffer.remaining(), bytesMax));
   }
 
   /** Returns the read channel, reopened if the current one is {@code dead}. */

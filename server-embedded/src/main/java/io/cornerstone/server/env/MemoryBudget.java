@@ -1,16 +1,12 @@
 package io.cornerstone.server.env;
 
-import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
 /**
- * The memory that one member may use, divided into shares. Each part of the member counts what it
- * holds against its own share, so the parts need no common counter, and none can starve another.
- *
- * <p>The key index gets the rest, and borrows beyond it: as it grows, the other shares shrink in
- * proportion, down to a reserve that they keep together. A part must therefore ask for its share
- * each time. Only the cache does not lend. The connections, calls and watchers of clients borrow
- * too: always up to a share of their own, and more while the index is small.
+ * The memory that one member may use. The key index and the clients take what they need, up to
+ * their limits. What they leave is for work in progress, of which each kind may use a fixed
+ * fraction. So the parts need no common counter, and a part must ask for its limit each time.
  *
  * <p>The budget is local: it never changes the result of a committed command. Thread-safe.
  */
@@ -22,71 +18,67 @@ public final class MemoryBudget {
   public static final String SETTING = "memory-budget-bytes";
 
   private static final long MIB = 1 << 20;
+  private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
-  /** The reserve is an eighth of the budget, and at least this. */
-  private static final long RESERVE_BYTES_MIN = 11 * MIB;
+  /** The heap that the program needs beside its budget and the room for the collector. */
+  private static final long PROGRAM_BYTES = 32 * MIB;
+
+  private static final long WORK_BYTES_MIN = 11 * MIB;
 
   /** Clients get a quarter of the budget; of a small one half, up to this. */
   private static final long CLIENT_BYTES_MIN = 32 * MIB;
 
-  private final long totalBytes;
-  private final long clientShareBytes;
-  private final ClientMemory clients;
-  private final long lendableBytes; // The sum of the shares that lend, at their full size.
+  /** The running members of this JVM that have the default budget. */
+  private static final AtomicInteger sharers = new AtomicInteger();
+
+  private final long settingBytes; // 0 for the default.
+  private final ClientMemory clients = new ClientMemory(this);
   private volatile LongSupplier indexUse = () -> 0;
 
   /**
-   * @param totalBytes at least {@link #BYTES_MIN}
+   * @param settingBytes at least {@link #BYTES_MIN}, or 0 for the default: half of the maximum
+   *     heap, divided among the members that {@link #share} it
    */
-  public MemoryBudget(long totalBytes) {
-    if (totalBytes < BYTES_MIN) {
+  public MemoryBudget(long settingBytes) {
+    if (settingBytes != 0 && settingBytes < BYTES_MIN) {
       throw new IllegalArgumentException(
-          "a memory budget must be at least " + BYTES_MIN + " bytes, not " + totalBytes);
+          "a memory budget must be at least " + BYTES_MIN + " bytes, not " + settingBytes);
     }
-    this.totalBytes = totalBytes;
-    this.clientShareBytes = Math.max(totalBytes / 4, Math.min(totalBytes / 2, CLIENT_BYTES_MIN));
-    this.clients = new ClientMemory(this, clientShareBytes);
-    this.lendableBytes = Arrays.stream(Share.values()).mapToLong(s -> s.of(totalBytes)).sum();
+    this.settingBytes = settingBytes;
   }
 
-  private enum Share {
-    RESPONSES(4, Long.MAX_VALUE),
-    REQUESTS(8, 256 * MIB),
-    WATCH(16, 256 * MIB),
-    LOG(8, 256 * MIB),
-    PENDING(8, 128 * MIB),
-    PEER(32, 128 * MIB);
-
-    private final int divisor;
-    private final long bytesMax;
-
-    Share(int divisor, long bytesMax) {
-      this.divisor = divisor;
-      this.bytesMax = bytesMax;
-    }
-
-    long of(long totalBytes) {
-      return Math.min(totalBytes / divisor, bytesMax);
-    }
-  }
-
-  /** Returns the budget for a setting, in which 0 stands for {@link #ofHeap}. */
-  public static MemoryBudget of(long settingBytes) {
-    return settingBytes == 0 ? ofHeap() : new MemoryBudget(settingBytes);
-  }
-
-  /** Returns half of the maximum heap; the other half is for the application and the collector. */
+  /** Returns a default budget. */
   public static MemoryBudget ofHeap() {
-    return new MemoryBudget(Math.max(BYTES_MIN, Runtime.getRuntime().maxMemory() / 2));
+    return new MemoryBudget(0);
   }
 
-  /** Makes the shares follow the size of the index. The budget then belongs to that member. */
+  /** The default of the program, which has the heap to itself. */
+  public static long ofProgram(long heapBytes) {
+    return Math.max(BYTES_MIN, (heapBytes - PROGRAM_BYTES) / 4 * 3);
+  }
+
+  /** Counts a member among those that divide the default budget, until the result has run once. */
+  public static Runnable share() {
+    final AtomicInteger own = new AtomicInteger(1);
+    final Runnable leave = () -> sharers.addAndGet(-own.getAndSet(0));
+    sharers.incrementAndGet();
+    return leave;
+  }
+
+  /** Returns a budget with the same setting, of which nothing is used. */
+  public MemoryBudget unused() {
+    return new MemoryBudget(settingBytes);
+  }
+
+  /** Makes the limits follow the size of the index. The budget then belongs to that member. */
   public void lendTo(LongSupplier indexBytes) {
     indexUse = indexBytes;
   }
 
   public long totalBytes() {
-    return totalBytes;
+    return settingBytes != 0
+        ? settingBytes
+        : Math.max(BYTES_MIN, HEAP_BYTES / 2 / Math.max(1, sharers.get()));
   }
 
   /** Connections, open calls and watchers. */
@@ -94,54 +86,56 @@ public final class MemoryBudget {
     return clients;
   }
 
+  /** Clients may always hold this much. */
+  long clientShareBytes() {
+    final long total = totalBytes();
+    return Math.max(total / 4, Math.min(total / 2, CLIENT_BYTES_MIN));
+  }
+
   /** The most that clients may take now. Beyond their share, they let the index double. */
   long clientBytes() {
-    final long spare = indexShareBytes() - 2 * indexUse.getAsLong();
-    return Math.max(
-        clientShareBytes, Math.min((totalBytes - BYTES_MIN) / 8 * 5, clientShareBytes + spare));
+    final long total = totalBytes();
+    final long share = clientShareBytes();
+    final long spare = indexBytesOf(total) - 2 * indexUse.getAsLong();
+    return Math.max(share, Math.min((total - BYTES_MIN) / 8 * 5, share + spare));
   }
 
-  /** Large requests, from their first bytes until they are answered. */
-  public long requestBytes() {
-    return share(Share.REQUESTS);
+  /** The memory for work in progress: what the index and the clients leave. */
+  public long workBytes() {
+    final long total = totalBytes();
+    final long besideIndex = total - cacheBytesOf(total) - indexUse.getAsLong();
+    final long left = Math.max(besideIndex, total / 8) - clients.heldBytes();
+    return Math.max(WORK_BYTES_MIN, Math.min(left, total / 4 * 3));
   }
 
-  /** Responses that are being built, or wait until their clients accept them. */
+  /** Responses and events that are being built, or wait until their clients accept them. */
   public long responseBytes() {
-    return share(Share.RESPONSES);
-  }
-
-  /** Events that are being built, or wait in the queues of watch streams. */
-  public long watchBytes() {
-    return share(Share.WATCH);
-  }
-
-  /**
-   * The decoded events of one revision. Small ones need many times their encoding, but only until
-   * they are sent, so they borrow half of what the index and the clients leave.
-   */
-  public long decodedEventBytes() {
-    return freeBytes() / 2;
+    return workBytes() / 3;
   }
 
   /** Entries of the log. */
   public long logBytes() {
-    return share(Share.LOG);
+    return Math.min(workBytes() / 6, 256 * MIB);
   }
 
   /** Commands that were proposed on this member and are not applied yet. */
   public long pendingBytes() {
-    return share(Share.PENDING);
+    return Math.min(workBytes() / 6, 128 * MIB);
+  }
+
+  /** Large requests in progress. Further ones wait, so that their commands are not refused. */
+  public long requestBytes() {
+    return pendingBytes() / 2;
   }
 
   /** Messages and parts of snapshots on their way to other members. */
   public long peerBytes() {
-    return share(Share.PEER);
+    return pendingBytes() / 4;
   }
 
   /**
-   * A queue of messages from or to other members. It has no share of its own, since its content is
-   * on the way from or to the log and the pending commands, of up to two members.
+   * A queue of messages from or to other members. Its content is on the way from or to the log and
+   * the pending commands, of up to two members.
    */
   public long queueBytes() {
     return Math.min(2 * pendingBytes() + peerBytes(), 128 * MIB);
@@ -149,52 +143,55 @@ public final class MemoryBudget {
 
   /** Blocks of the store that were read recently. */
   public long cacheBytes() {
-    return Math.min(totalBytes / 32, 32 * MIB);
+    return cacheBytesOf(totalBytes());
   }
 
   /** The most that the key index with its revisions, and the leases, may use now. */
   public long indexBytes() {
-    return indexShareBytes() - clients.borrowedBytes();
+    return indexBytesOf(totalBytes()) - clients.borrowedBytes();
   }
 
-  /** Names the limit that the index has reached, and the remedies, for a message. */
-  public String describeFullIndex() {
+  /** Names the limit that an index of this size has reached, and the remedies, for a message. */
+  public String describeFullIndex(long usedBytes) {
     final long lent = clients.borrowedBytes();
-    final String limit =
-        "keys, revisions and leases have reached " + describe(indexShareBytes() - lent, "them");
-    return lent == 0
-        ? limit + "; delete and compact, or raise the budget"
-        : limit
-            + ", since watchers, calls and connections have borrowed "
-            + lent
-            + " bytes; close some of those, delete and compact, or raise the budget";
-  }
-
-  private long indexShareBytes() {
-    return totalBytes - cacheBytes() - reserveBytes();
+    final String cause =
+        lent == 0
+            ? "; "
+            : ", since watchers, calls and connections have borrowed "
+                + lent
+                + " bytes; close some of those, ";
+    final long mib = budgetFor((usedBytes + lent) / 4 * 5) / MIB;
+    return "keys, revisions and leases have reached "
+        + describe(indexBytes(), "them")
+        + cause
+        + ("delete and compact, or raise the budget to %s MiB: the default with -Xmx%sm, or with"
+                + " -Xmx%sm for each embedded member")
+            .formatted(mib, (mib + 2) / 3 * 4 + PROGRAM_BYTES / MIB, 2 * mib);
   }
 
   /**
    * Names a limit for a message: "the 4194304 bytes that memory-budget-bytes=16777216 allows for
    * responses".
    */
-  public String describe(long shareBytes, String use) {
-    return "the " + shareBytes + " bytes that " + SETTING + "=" + totalBytes + " allows for " + use;
+  public String describe(long limitBytes, String use) {
+    return "the %s bytes that %s=%s allows for %s"
+        .formatted(limitBytes, SETTING, totalBytes(), use);
   }
 
-  private long reserveBytes() {
-    return Math.min(lendableBytes, Math.max(RESERVE_BYTES_MIN, totalBytes / 8));
+  /** The smallest multiple of the minimum budget in which an index fits. */
+  private static long budgetFor(long indexBytes) {
+    long total = BYTES_MIN;
+    while (indexBytesOf(total) < indexBytes) {
+      total += BYTES_MIN;
+    }
+    return total;
   }
 
-  private long share(Share share) {
-    final long full = share.of(totalBytes);
-    final long free = freeBytes();
-    return free >= lendableBytes ? full : (long) ((double) full * free / lendableBytes);
+  private static long indexBytesOf(long total) {
+    return total - cacheBytesOf(total) - Math.max(WORK_BYTES_MIN, total / 8);
   }
 
-  private long freeBytes() {
-    final long besideIndex =
-        Math.max(totalBytes - cacheBytes() - indexUse.getAsLong(), reserveBytes());
-    return Math.max(besideIndex - clients.heldBytes(), RESERVE_BYTES_MIN);
+  private static long cacheBytesOf(long total) {
+    return Math.min(total / 32, 32 * MIB);
   }
 }

@@ -151,11 +151,16 @@ final class ThreadExecutor implements SerialExecutor {
   }
 
   private void run() {
-    while (!closed) {
-      int ran = runQueued() + runDue();
-      if (ran == 0) {
-        awaitWork();
+    try {
+      while (!closed) {
+        int ran = runQueued() + runDue();
+        if (ran == 0) {
+          awaitWork();
+        }
       }
+    } catch (Throwable failure) { // Between tasks, for example without free heap.
+      closed = true;
+      report(failure);
     }
     queue.clear();
     delayed.clear();

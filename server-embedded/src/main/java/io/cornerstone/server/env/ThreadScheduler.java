@@ -23,7 +23,7 @@ public final class ThreadScheduler implements Scheduler {
   /**
    * @param onUncaught receives the executor's name and the exception when a task throws, on the
    *     executor's thread; the executor then continues with its next task. Also called if a thread
-   *     does not end in time on close.
+   *     fails between tasks and ends, or does not end in time on close.
    */
   public ThreadScheduler(BiConsumer<String, Throwable> onUncaught) {
     this.onUncaught = onUncaught;

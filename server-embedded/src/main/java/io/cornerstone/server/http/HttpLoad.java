@@ -50,9 +50,8 @@ public final class HttpLoad {
     return true;
   }
 
-  /** Half of the share, since the buffer of a body grows by doubling. */
   long bodyBytesMax() {
-    return Math.min(BODY_BYTES_MAX, memory.requestBytes() / 2);
+    return Math.min(BODY_BYTES_MAX, memory.requestBytes());
   }
 
   String describeLimit() {

@@ -1,8 +1,10 @@
 package io.cornerstone.server.http;
 
 import io.cornerstone.protocol.batch.BatchingHandler;
+import io.cornerstone.protocol.library.ExactCumulator;
 import io.cornerstone.protocol.library.FrameLog;
 import io.cornerstone.server.env.ClientMemory;
+import io.cornerstone.server.rpc.budget.RequestFrames;
 import io.cornerstone.server.tls.TlsAcceptor;
 import io.grpc.ServerCredentials;
 import io.grpc.internal.ObjectPool;
@@ -153,7 +155,8 @@ public final class SharedPort {
     @Override
     public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
       FrameLog.turnOff(grpc);
-      FrameCopier.install(grpc);
+      grpc.setCumulator(ExactCumulator.INSTANCE);
+      RequestFrames.install(grpc);
       return start.apply(grpc);
     }
 

@@ -8,6 +8,7 @@ import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.consensus.ReadDispatcher;
 import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.env.ServerLog;
+import io.cornerstone.server.mvcc.MvccStore;
 import io.cornerstone.server.replica.Replica;
 import io.cornerstone.server.request.PendingRead;
 import java.util.concurrent.CompletableFuture;
@@ -40,6 +41,23 @@ final class IndexGuard {
     this.memory = memory;
     measureFiles();
     this.lastBytes = replica.applier().indexBytes();
+  }
+
+  /** Logs what the budget allows, with a warning if the stored keys already exceed it. */
+  void logBudget(String name) {
+    log.info(
+        "memory budget allows about {} keys of 64 bytes: member={} {}={} index-bytes={} used={}",
+        memory.indexBytes() / MvccStore.indexBytesPerKey(64),
+        name,
+        MemoryBudget.SETTING,
+        memory.totalBytes(),
+        memory.indexBytes(),
+        bytes());
+    if (bytes() >= memory.indexBytes()) {
+      log.warn(
+          "the next write will raise NOSPACE, which lasts until `etcdctl alarm disarm`: {}",
+          memory.describeFullIndex(bytes()));
+    }
   }
 
   /** Cheap enough for each request. Any thread. */
@@ -85,7 +103,7 @@ final class IndexGuard {
   }
 
   private CompletableFuture<Void> raise() {
-    log.warn("raising NOSPACE: {}", memory.describeFullIndex());
+    log.warn("raising NOSPACE: {}", memory.describeFullIndex(bytes()));
     final AlarmRequest request =
         AlarmRequest.newBuilder()
             .setAction(AlarmRequest.AlarmAction.ACTIVATE)

@@ -69,7 +69,7 @@ public record MemberOptions(
 
   /** Returns these options with a copy of the budget, since a budget follows one member's index. */
   MemberOptions withOwnBudget() {
-    final MemoryBudget own = new MemoryBudget(limits.memory().totalBytes());
+    final MemoryBudget own = limits.memory().unused();
     return new MemberOptions(
         name,
         clientUrls,

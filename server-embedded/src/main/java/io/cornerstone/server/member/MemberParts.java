@@ -8,14 +8,12 @@ import io.cornerstone.server.datadir.SnapshotReceiver;
 import io.cornerstone.server.datadir.VersionMark;
 import io.cornerstone.server.env.Clock;
 import io.cornerstone.server.env.FailStop;
-import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.env.Meter;
 import io.cornerstone.server.env.Scheduler;
 import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.membership.AttributePublisher;
 import io.cornerstone.server.membership.MembershipUpdater;
-import io.cornerstone.server.mvcc.MvccStore;
 import io.cornerstone.server.peer.PeerHandler;
 import io.cornerstone.server.peer.PeerNetwork;
 import io.cornerstone.server.replica.ApplyLoop;
@@ -91,7 +89,6 @@ final class MemberParts {
     final Clock clock = seams.clock();
     final Meter meter = seams.meter();
     this.name = options.name();
-    logBudget(options, opened);
     this.files = files;
     this.peers = peers;
     this.background = seams.scheduler().serial("background-" + name);
@@ -135,18 +132,6 @@ final class MemberParts {
             raft::offer,
             meter.store(),
             clock);
-  }
-
-  private static void logBudget(MemberOptions options, DataDirectory.Opened opened) {
-    final MemoryBudget memory = options.limits().memory();
-    log.info(
-        "memory budget allows about {} keys of 64 bytes: member={} {}={} index-bytes={} used={}",
-        memory.indexBytes() / MvccStore.indexBytesPerKey(64),
-        options.name(),
-        MemoryBudget.SETTING,
-        memory.totalBytes(),
-        memory.indexBytes(),
-        opened.stateMachine().applier().indexBytes());
   }
 
   private ReplicaSeams replicaSeams(MemberSeams seams, StoreSync storeSync) {

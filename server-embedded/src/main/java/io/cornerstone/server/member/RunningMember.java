@@ -140,12 +140,7 @@ public final class RunningMember implements MemberApi {
       throws IOException {
     final MemberOptions options = given.withOwnBudget();
     final OpenRequests requests = OpenRequests.create(seams.random(), options.limits().memory());
-    final FailStop failStop =
-        new FailStop(
-            cause -> {
-              requests.close(); // First: callers get their answers before the owner acts.
-              onFailure.accept(cause);
-            });
+    final FailStop failStop = new FailStop(requests::close, onFailure);
     final MemberFiles files =
         MemberFiles.open(seams.disk(), start.within(options.limits().memory()), seams.program());
     final DataDirectory.Opened opened = files.opened();
@@ -167,6 +162,7 @@ public final class RunningMember implements MemberApi {
   /** Starts the member's work. */
   public void start() {
     options.limits().memory().lendTo(index::estimatedBytes);
+    index.logBudget(options.name());
     parts.apply().afterEntries(index::applied);
     parts.start(
         new PeerEvents(

@@ -1,6 +1,7 @@
 package io.cornerstone.server.mvcc;
 
 import com.google.protobuf.ByteString;
+import io.cornerstone.protocol.Event;
 import io.cornerstone.protocol.KeyValue;
 import io.cornerstone.server.raft.LogPosition;
 import java.io.IOException;
@@ -21,7 +22,11 @@ import java.util.SortedMap;
  */
 public interface Engine extends AutoCloseable {
   /** One change. A tombstone has only its key and mod revision set. */
-  record Change(Revision revision, boolean tombstone, KeyValue kv) {}
+  record Change(Revision revision, boolean tombstone, KeyValue kv) {
+    public Event event() {
+      return RevisionEvents.event(tombstone, kv);
+    }
+  }
 
   /** Receives changes in order; returns false to stop the scan. */
   interface ChangeVisitor {

@@ -80,11 +80,7 @@ final class HistoryScan implements Engine.ChangeVisitor {
     if (change.kv().getKey().isEmpty()) {
       return true; // Not a client's change: restoring a snapshot with a raised revision writes it.
     }
-    pending.add(
-        Event.newBuilder()
-            .setType(change.tombstone() ? Event.EventType.DELETE : Event.EventType.PUT)
-            .setKv(change.kv())
-            .build());
+    pending.add(change.event());
     hasBegun = true;
     pendingBytes += MvccStore.EVENT_BYTES + change.kv().getSerializedSize();
     if (pendingBytes > PENDING_BYTES_MAX) {

@@ -331,6 +331,22 @@ public final class MvccStore {
   }
 
   /**
+   * Visits the changes of one revision from {@code from} on. Any thread.
+   *
+   * @throws RefusedException COMPACTED; the visitor may then have missed some
+   */
+  public void changes(Revision from, Engine.ChangeVisitor visitor) {
+    try {
+      engine.scan(from, new Revision(from.main() + 1, 0), visitor);
+    } catch (RuntimeException e) {
+      rethrowUnlessOvertaken(e, from.main());
+    }
+    if (from.main() < compactRevision) {
+      throw new RefusedException(EtcdError.COMPACTED);
+    }
+  }
+
+  /**
    * The version of a key right before {@code revision}, for the {@code prev_kv} of an event. Empty
    * if the key did not exist or that version is compacted. Any thread.
    */

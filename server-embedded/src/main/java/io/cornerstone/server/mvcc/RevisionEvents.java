@@ -43,11 +43,10 @@ final class RevisionEvents extends AbstractList<Event> {
     if (index < kept.size() || index >= size) {
       return kept.get(index);
     }
-    final Engine.Change change = engine.get(new Revision(revision, index));
-    return event(change.tombstone(), change.kv());
+    return engine.get(new Revision(revision, index)).event();
   }
 
-  private static Event event(boolean isTombstone, KeyValue kv) {
+  static Event event(boolean isTombstone, KeyValue kv) {
     final Event.EventType type = isTombstone ? Event.EventType.DELETE : Event.EventType.PUT;
     return Event.newBuilder().setType(type).setKv(kv).build();
   }

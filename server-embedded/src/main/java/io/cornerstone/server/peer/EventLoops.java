@@ -41,6 +41,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -65,11 +66,30 @@ public final class EventLoops implements AutoCloseable {
     this.tls = tls;
   }
 
-  @SuppressWarnings("deprecation") // The successor of these groups is missing before gRPC 1.83.
   public static EventLoops start(String memberName) {
+    return start(memberName, cause -> {});
+  }
+
+  /**
+   * @param onEnd is told when a thread ends: after {@link #close}, or earlier after an {@link
+   *     Error}. It must work without free heap.
+   */
+  @SuppressWarnings("deprecation") // The successor of these groups is missing before gRPC 1.83.
+  public static EventLoops start(String memberName, Consumer<Throwable> onEnd) {
     final int threads =
         Math.max(1, Math.min(THREADS_MAX, Runtime.getRuntime().availableProcessors()));
-    final DefaultThreadFactory factory = new DefaultThreadFactory("socket-" + memberName, true);
+    final ThreadFactory named = new DefaultThreadFactory("socket-" + memberName, true);
+    final Throwable ended = new IllegalStateException("a network thread has ended");
+    final ThreadFactory factory =
+        loop ->
+            named.newThread(
+                () -> {
+                  try {
+                    loop.run();
+                  } finally {
+                    onEnd.accept(ended);
+                  }
+                });
     final boolean isNative = Epoll.isAvailable();
     return new EventLoops(
         isNative,

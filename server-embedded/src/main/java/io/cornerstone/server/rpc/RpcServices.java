@@ -8,6 +8,7 @@ import io.cornerstone.server.rpc.budget.CallBudget;
 import io.cornerstone.server.rpc.budget.LargeResponses;
 import io.cornerstone.server.rpc.budget.Reply;
 import io.cornerstone.server.rpc.budget.RequestBudget;
+import io.cornerstone.server.rpc.budget.RequestFrames;
 import io.cornerstone.server.rpc.caller.Callers;
 import io.cornerstone.server.rpc.check.AdmissionCheck;
 import io.cornerstone.server.rpc.lock.ElectionService;
@@ -61,7 +62,9 @@ public final class RpcServices {
     Callers callers = new Callers(member, logins.usesCertificates());
     RoleGuard roles = new RoleGuard(member);
     LargeResponses large = new LargeResponses(member.limits().memory());
-    RequestBudget requests = new RequestBudget(member.limits().memory());
+    RequestBudget requests =
+        new RequestBudget(
+            member.limits().memory(), messageBytesMax(member.limits().requestBytesMax()));
     CallBudget calls = new CallBudget(member.limits().memory());
     return services
         .map(service -> ServerInterceptors.intercept(service, large))
@@ -105,6 +108,7 @@ public final class RpcServices {
   public static NettyServerBuilder configure(NettyServerBuilder builder, int requestBytesMax) {
     return builder
         .directExecutor()
+        .flowControlWindow(RequestFrames.WINDOW_BYTES)
         .addStreamTracerFactory(RequestBudget.TRACERS)
         .maxInboundMessageSize(messageBytesMax(requestBytesMax));
   }

@@ -38,6 +38,7 @@ final class CatchUp {
 
   private final SerialExecutor executor;
   private final EventLimit limit;
+  private final int fragmentBytesMax;
   private final Listener listener;
   private final ArrayDeque<Watcher> queue = new ArrayDeque<>();
   private MvccStore store;
@@ -47,7 +48,13 @@ final class CatchUp {
   // Set when the store turns out to be closed, until it is replaced.
   private boolean waitsForStore;
 
-  CatchUp(SerialExecutor executor, MvccStore store, EventLimit limit, Listener listener) {
+  CatchUp(
+      SerialExecutor executor,
+      MvccStore store,
+      EventLimit limit,
+      int fragmentBytesMax,
+      Listener listener) {
+    this.fragmentBytesMax = fragmentBytesMax;
     this.limit = limit;
     this.executor = executor;
     this.store = store;
@@ -118,7 +125,7 @@ final class CatchUp {
       if (!isServable(watcher)) {
         continue;
       }
-      if (group.isEmpty() || inWindow(watcher.from, group.get(0).from, present)) {
+      if (group.isEmpty() || sharesRead(watcher, group.get(0), present)) {
         group.add(watcher);
       } else {
         others.add(watcher);
@@ -130,9 +137,12 @@ final class CatchUp {
     return group;
   }
 
-  private static boolean inWindow(long from, long first, long present) {
-    long afterWindow = Math.min(first + Replay.REVISIONS_MAX, present + 1);
-    return from >= first && from <= afterWindow;
+  private static boolean sharesRead(Watcher watcher, Watcher first, long present) {
+    long afterWindow = Math.min(first.from + Replay.REVISIONS_MAX, present + 1);
+    return watcher.fragments == null
+        && first.fragments == null
+        && watcher.from >= first.from
+        && watcher.from <= afterWindow;
   }
 
   /** Filters out watchers that have ended, are compacted or are blocked. */
@@ -150,7 +160,7 @@ final class CatchUp {
       stream.end(watcher, Responses.compacted(watcher.id, stream.header(0), compactRevision));
       return false;
     }
-    if (!stream.isWritable()) {
+    if (!stream.isWritable(watcher)) {
       stream.park(watcher);
       return false;
     }
@@ -158,10 +168,15 @@ final class CatchUp {
   }
 
   private void advance(List<Watcher> group, long present) {
-    long from = group.get(0).from;
+    Watcher first = group.get(0);
     Replay replay = new Replay(store, group, limit, listener::ending);
+    Offer fragment = null;
     try {
-      replay.read(from, Math.min(present, from + Replay.REVISIONS_MAX - 1));
+      if (first.fragments == null) {
+        replay.read(first.from, Math.min(present, first.from + Replay.REVISIONS_MAX - 1));
+      } else {
+        fragment = first.fragments.sendNext(store, fragmentBytesMax);
+      }
     } catch (RefusedException e) {
       if (e.error() != EtcdError.COMPACTED) {
         throw e;
@@ -173,13 +188,9 @@ final class CatchUp {
       queue.addAll(group);
       throw e;
     }
-    deliver(group, replay, present);
-  }
-
-  private void deliver(List<Watcher> group, Replay replay, long present) {
     List<Watcher> caughtUp = new ArrayList<>();
     for (Watcher watcher : group) {
-      Offer offer = replay.deliver(watcher, present);
+      Offer offer = fragment == null ? replay.deliver(watcher, present) : fragment;
       if (offer == Offer.BLOCKED) {
         watcher.stream.park(watcher);
       } else if (offer == Offer.SENT && watcher.from > present) {

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * time drains it, so the sink receives them in order and never concurrently. Events are accepted
  * only while the sink is ready and the queue is short. Answers to requests are always accepted,
  * since the RPC layer stops reading requests from a client that does not read responses.
+ *
+ * <p>etcd's clients expect nothing between the fragments of a response. So while one watcher gets
+ * {@link Fragments}, the others are blocked, and answers are held back.
  */
 final class ClientStream implements WatchStream {
   /** Events are accepted while the queue is smaller than this. */
@@ -88,6 +91,18 @@ final class ClientStream implements WatchStream {
   @GuardedBy("lock")
   private boolean closed;
 
+  /** The watcher that has got some but not all fragments of a response; else null. */
+  @GuardedBy("lock")
+  private @Nullable Watcher unfinished;
+
+  /** Answers that follow the last fragment. */
+  @GuardedBy("lock")
+  private List<Queued> heldAnswers = List.of();
+
+  /** Requests that are reported as done after the last fragment, which bounds those answers. */
+  @GuardedBy("lock")
+  private int heldRequests;
+
   ClientStream(WatchHub hub, WatchSink sink) {
     this.hub = hub;
     this.sink = sink;
@@ -119,6 +134,12 @@ final class ClientStream implements WatchStream {
 
   /** Reports to the sink that a request was handled. Apply executor only. */
   void requestDone() {
+    synchronized (lock) {
+      if (unfinished != null) {
+        heldRequests++;
+        return;
+      }
+    }
     sink.requestDone();
   }
 
@@ -147,15 +168,20 @@ final class ClientStream implements WatchStream {
     }
   }
 
-  /** Whether events would be accepted now. */
-  boolean isWritable() {
+  /** Whether events of this watcher would be accepted now. */
+  boolean isWritable(Watcher watcher) {
     synchronized (lock) {
-      if (queuedBytes >= QUEUE_BYTES_MAX) {
+      if (queuedBytes >= QUEUE_BYTES_MAX || waitsForOther(watcher)) {
         rejectedEvents = true;
         return false;
       }
     }
     return sink.isReady();
+  }
+
+  @GuardedBy("lock")
+  private boolean waitsForOther(Watcher watcher) {
+    return unfinished != null && unfinished != watcher;
   }
 
   /** Sends the answer to a request, even if the client is slow. */
@@ -164,9 +190,21 @@ final class ClientStream implements WatchStream {
       if (closed) {
         return;
       }
-      queue.add(Queued.of(response));
+      addAnswer(response);
     }
     drain();
+  }
+
+  @GuardedBy("lock")
+  private void addAnswer(WatchResponse response) {
+    if (unfinished == null) {
+      queue.add(Queued.of(response));
+      return;
+    }
+    if (heldAnswers.isEmpty()) {
+      heldAnswers = new ArrayList<>();
+    }
+    heldAnswers.add(Queued.of(response));
   }
 
   /**
@@ -175,6 +213,7 @@ final class ClientStream implements WatchStream {
    * @return false if the watcher had already ended; nothing is sent then
    */
   boolean end(Watcher watcher, WatchResponse last) {
+    int requests = 0;
     synchronized (lock) {
       if (watcher.ended) {
         return false;
@@ -183,9 +222,14 @@ final class ClientStream implements WatchStream {
       if (closed) {
         return true;
       }
-      queue.add(Queued.of(last));
+      if (unfinished == watcher) {
+        queue.add(Queued.of(last));
+        requests = finishFragments();
+      } else {
+        addAnswer(last);
+      }
     }
-    drain();
+    drainAndResume(requests);
     return true;
   }
 
@@ -194,31 +238,47 @@ final class ClientStream implements WatchStream {
    * call this.
    */
   Offer offerEvents(Watcher watcher, long revision, List<Event> events) {
-    if (!isWritable()) {
-      return isLive(watcher) ? Offer.BLOCKED : Offer.ENDED;
-    }
-    Queued whole = Queued.of(Responses.events(watcher.id, header(revision), events), events);
-    long bytes = whole.bytes();
-    if (!sink.reserve(bytes, this)) {
-      return isLive(watcher) ? Offer.BLOCKED : Offer.ENDED;
+    return isWritable(watcher)
+        ? offer(watcher, Queued.of(Responses.events(watcher.id, header(revision), events), events))
+        : refused(watcher);
+  }
+
+  /** Like {@link #offerEvents}, for a part of a response. The caller has checked for room. */
+  Offer offerFragment(Watcher watcher, ResponseHeader header, List<Event> events, boolean hasMore) {
+    WatchResponse response = Responses.events(watcher.id, header, events);
+    return offer(watcher, Queued.of(response.toBuilder().setFragment(hasMore).build()));
+  }
+
+  private Offer refused(Watcher watcher) {
+    return isLive(watcher) ? Offer.BLOCKED : Offer.ENDED;
+  }
+
+  private Offer offer(Watcher watcher, Queued whole) {
+    if (!sink.reserve(whole.bytes(), this)) {
+      return refused(watcher);
     }
     try {
       return enqueue(watcher, whole);
     } finally {
-      sink.queued(bytes);
+      sink.queued(whole.bytes());
     }
   }
 
   private Offer enqueue(Watcher watcher, Queued whole) {
     List<Queued> parts =
-        watcher.wantsFragments()
+        watcher.wantsFragments() && watcher.fragments == null
             ? Responses.fragments(whole.response(), hub.responseBytesMax()).stream()
                 .map(Queued::of)
                 .toList()
             : List.of(whole);
+    int requests = 0;
     synchronized (lock) {
       if (closed || watcher.ended) {
         return Offer.ENDED;
+      }
+      if (waitsForOther(watcher)) {
+        rejectedEvents = true;
+        return Offer.BLOCKED;
       }
       for (Queued part : parts) {
         queue.add(part);
@@ -226,9 +286,32 @@ final class ClientStream implements WatchStream {
       }
       hub.counts().waitingEvents.add(whole.events());
       hub.counts().sentEvents.add(whole.events());
+      if (whole.response().getFragment()) {
+        unfinished = watcher;
+      } else if (unfinished != null) {
+        requests = finishFragments();
+      }
     }
-    drain();
+    drainAndResume(requests);
     return Offer.SENT;
+  }
+
+  /** Returns the number of requests that the caller must report as done. */
+  @GuardedBy("lock")
+  private int finishFragments() {
+    int requests = heldRequests;
+    queue.addAll(heldAnswers);
+    unfinished = null;
+    heldAnswers = List.of();
+    heldRequests = 0;
+    return requests;
+  }
+
+  private void drainAndResume(int requests) {
+    drain();
+    for (int i = 0; i < requests; i++) {
+      sink.requestDone();
+    }
   }
 
   /** Parks a watcher until the client reads again. Catch-up executor only. */

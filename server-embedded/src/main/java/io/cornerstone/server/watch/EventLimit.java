@@ -3,7 +3,10 @@ package io.cornerstone.server.watch;
 import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.mvcc.MvccStore;
 
-/** Limits the size and the number of the events that one watcher gets for one revision. */
+/**
+ * Limits the size and the number of the events of one revision that are collected for a watcher. It
+ * gets a larger revision in fragments, or is cancelled if it has not asked for those.
+ */
 public record EventLimit(MemoryBudget memory, long bytesMin) {
   private static final String USE = "the events of a watcher";
 
@@ -13,12 +16,12 @@ public record EventLimit(MemoryBudget memory, long bytesMin) {
   }
 
   long bytesMax() {
-    return Math.max(memory.watchBytes(), bytesMin);
+    return Math.max(memory.responseBytes() / 4, bytesMin);
   }
 
-  /** An event with a previous version counts twice. */
+  /** Small events need many times their size. One with a previous version counts twice. */
   long eventsMax() {
-    return memory.decodedEventBytes() / MvccStore.EVENT_BYTES;
+    return memory.workBytes() / 2 / MvccStore.EVENT_BYTES;
   }
 
   /** Returns whether a watcher was cancelled for this limit. The header then has the revision. */

@@ -84,7 +84,8 @@ final class Replay {
 
   /**
    * Sends a watcher its collected events and advances it past the step. Does not advance it if the
-   * events were not accepted. Cancels it at a revision that exceeds the limit.
+   * events were not accepted. At a revision that exceeds the limit, it changes to fragments or is
+   * cancelled.
    *
    * @param revision the revision for the response header
    */
@@ -106,6 +107,10 @@ final class Replay {
       return Offer.SENT;
     }
     ClientStream stream = watcher.stream;
+    if (watcher.wantsFragments()) {
+      watcher.fragments = new Fragments(watcher, stream.header(revision));
+      return Offer.SENT;
+    }
     onEnd.accept(watcher); // First, so that the id is free when the client sees the cancellation.
     stream.end(watcher, Responses.tooLarge(watcher.id, stream.header(watcher.from), limit));
     return Offer.ENDED;

@@ -92,7 +92,7 @@ public final class WatchHub implements AutoCloseable {
     this.options = options;
     this.clients = options.memory().clients();
     this.limit = EventLimit.of(options.memory(), responseBytesMax());
-    this.catchUp = new CatchUp(catchUp, store, limit, new FromCatchUp());
+    this.catchUp = new CatchUp(catchUp, store, limit, responseBytesMax(), new FromCatchUp());
   }
 
   /**
@@ -144,7 +144,7 @@ public final class WatchHub implements AutoCloseable {
 
   /**
    * Sends the collected events. Returns false if the watcher must catch up instead, which also
-   * cancels it if the revision is too large.
+   * handles a revision that is too large.
    */
   private static boolean give(Watcher watcher, long revision) {
     Collected collected = watcher.collected;
@@ -410,7 +410,7 @@ public final class WatchHub implements AutoCloseable {
 
   private void notifyProgress() {
     for (Watcher watcher : progressWatchers) {
-      if (!watcher.active && isUpToDate(watcher) && watcher.stream.isWritable()) {
+      if (!watcher.active && isUpToDate(watcher) && watcher.stream.isWritable(watcher)) {
         WatchResponse response = Responses.progress(watcher.id, watcher.stream.header(published));
         watcher.stream.answer(response);
       }

@@ -44,7 +44,7 @@ public interface WatchSink {
   /**
    * Called after each request was handled, whether it was answered or not. Answers are queued
    * without a limit, so the RPC layer must read the next request only after this call to bound
-   * them. Apply thread.
+   * them. Any thread.
    */
   default void requestDone() {}
 }

@@ -60,6 +60,9 @@ final class Watcher {
   /** Events collected for the next response; null if there are none. */
   @Nullable Collected collected;
 
+  /** The rest of the revision {@link #from}, if that is too large to collect; else null. */
+  @Nullable Fragments fragments;
+
   Watcher(ClientStream stream, long id, WatchCreateRequest request) {
     this.stream = stream;
     this.id = id;
@@ -97,6 +100,13 @@ final class Watcher {
       options |= filter == FilterType.NODELETE ? NO_DELETE : 0;
     }
     return (byte) options;
+  }
+
+  boolean covers(ByteString other) {
+    return rangeEnd == null
+        ? key.equals(other)
+        : Keys.compare(key, other) <= 0
+            && (rangeEnd.isEmpty() || Keys.compare(other, rangeEnd) < 0);
   }
 
   boolean wants(SharedEvent event) {

@@ -12,6 +12,8 @@ import io.cornerstone.server.env.DiskFile;
 import io.cornerstone.server.env.FileDisk;
 import io.cornerstone.server.env.Scheduler;
 import io.cornerstone.server.env.SerialExecutor;
+import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
+import io.grpc.netty.shaded.io.netty.util.internal.ThreadExecutorMap;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,66 +67,44 @@ class ServerRunIT {
 
   @Test
   void killDoesNotDeadlockWithThePendingStopOfAFailedServer() {
-    CompletableFuture<LateStop> created = new CompletableFuture<>();
+    CompletableFuture<Scheduler> created = new CompletableFuture<>();
     ServerRun run =
         ServerRun.start(
             ServerConfig.DEFAULT,
             new ServerSeams() {
               @Override
               public Scheduler scheduler(Scheduler threads) {
-                created.complete(new LateStop(threads));
+                created.complete(threads);
                 return created.join();
               }
             });
     Waits.get(run.ready(), Duration.ofMinutes(1));
-    LateStop scheduler = created.join();
-    SerialExecutor failing = scheduler.serial("failing");
+    SerialExecutor failing = created.join().serial("failing");
     failing.execute(
         () -> {
           throw new IllegalStateException("on purpose");
         });
-    awaitTasks(failing);
+    Waits.until("the failure", () -> run.leaderId() == 0);
 
     run.kill();
 
     assertThat(run.stopped()).isDone();
   }
 
-  private static void awaitTasks(SerialExecutor executor) {
-    assertThat(CompletableFuture.runAsync(() -> {}, executor))
-        .succeedsWithin(Duration.ofSeconds(30));
-  }
+  @Test
+  void aServerThatLosesANetworkThreadReportsItsStop() {
+    ServerRun run = ServerRun.start(ServerConfig.DEFAULT, new ServerSeams() {});
+    Waits.get(run.ready(), Duration.ofMinutes(1));
+    CompletableFuture<EventExecutor> loop = new CompletableFuture<>();
+    run.loops().onEachThread(() -> () -> loop.complete(ThreadExecutorMap.currentExecutor()));
 
-  /** Delays the stop task of a failed server until {@link #close}, and asserts that it finishes. */
-  private static final class LateStop implements Scheduler {
-    private final Scheduler threads;
-    private final SerialExecutor stop;
-    private final CompletableFuture<Void> closing = new CompletableFuture<>();
-    private volatile boolean isUsed;
+    var unused = loop.join().shutdownGracefully(0, 0, TimeUnit.SECONDS);
 
-    LateStop(Scheduler threads) {
-      this.threads = threads;
-      this.stop = threads.serial("late-stop");
-      stop.execute(closing::join);
-    }
-
-    @Override
-    public SerialExecutor serial(String name) {
-      if (!name.startsWith("stop-")) {
-        return threads.serial(name);
-      }
-      isUsed = true;
-      return stop;
-    }
-
-    @Override
-    public void close() {
-      try (threads) {
-        closing.complete(null);
-        assertThat(isUsed).isTrue();
-        awaitTasks(stop);
-      }
-    }
+    assertThat(run.stopped())
+        .failsWithin(Duration.ofMinutes(1))
+        .withThrowableThat()
+        .withMessageContaining("a network thread has ended");
+    assertThat(run.leaderId()).isZero();
   }
 
   /** Tracks open files. Syncs and closes report a failure to the failing thread. */

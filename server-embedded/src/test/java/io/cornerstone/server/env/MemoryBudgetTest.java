@@ -8,8 +8,33 @@ import org.junit.jupiter.api.Test;
 
 class MemoryBudgetTest {
   @Test
-  void theDefaultIsHalfOfTheHeap() {
-    assertThat(MemoryBudget.of(0).totalBytes()).isEqualTo(Runtime.getRuntime().maxMemory() / 2);
+  void runningMembersDivideHalfOfTheHeap() {
+    final long half = Runtime.getRuntime().maxMemory() / 2;
+    final MemoryBudget memory = MemoryBudget.ofHeap();
+    assertThat(memory.totalBytes()).isEqualTo(half);
+
+    final Runnable first = MemoryBudget.share();
+    final Runnable second = MemoryBudget.share();
+    final long shared = memory.totalBytes();
+    first.run();
+    first.run();
+    final Runnable third = MemoryBudget.share();
+    final long sharedAgain = memory.totalBytes();
+    second.run();
+    third.run();
+
+    assertThat(shared).isEqualTo(half / 2).isEqualTo(sharedAgain);
+    assertThat(memory.totalBytes()).isEqualTo(half);
+  }
+
+  @Test
+  void theMessageOfAFullIndexNamesAHeapThatHoldsIt() {
+    final long used = 75L << 20;
+
+    assertThat(new MemoryBudget(MemoryBudget.ofProgram(128L << 20)).describeFullIndex(used))
+        .endsWith("112 MiB: the default with -Xmx184m, or with -Xmx224m for each embedded member");
+    assertThat(new MemoryBudget(MemoryBudget.ofProgram(184L << 20)).indexBytes())
+        .isGreaterThan(used / 4 * 5);
   }
 
   @Test
@@ -28,7 +53,7 @@ class MemoryBudgetTest {
       assertThat(index.get() + others(memory)).isLessThanOrEqualTo(memory.totalBytes());
     }
     index.set(2 * memory.totalBytes());
-    assertThat(others(memory)).isBetween((13L << 20) - 8, 13L << 20);
+    assertThat(others(memory)).isBetween(11L << 20, 13L << 20);
   }
 
   @Test
@@ -101,12 +126,12 @@ class MemoryBudgetTest {
   void theMessageOfAFullIndexNamesWhatClientsHaveBorrowed() {
     final MemoryBudget memory = new MemoryBudget(512L << 20);
     memory.clients().reserve(128L << 20);
-    assertThat(memory.describeFullIndex())
+    assertThat(memory.describeFullIndex(1))
         .contains(memory.indexBytes() + " bytes", "delete and compact")
         .doesNotContain("watchers");
 
     memory.clients().reserve(1000);
-    assertThat(memory.describeFullIndex())
+    assertThat(memory.describeFullIndex(1))
         .contains(
             memory.indexBytes() + " bytes", "watchers, calls and connections have borrowed 1000 ");
   }
@@ -114,7 +139,7 @@ class MemoryBudgetTest {
   private static long others(MemoryBudget memory) {
     return memory.responseBytes()
         + memory.requestBytes()
-        + memory.watchBytes()
+        + memory.responseBytes() / 4
         + memory.logBytes()
         + memory.pendingBytes()
         + memory.peerBytes()
@@ -124,7 +149,7 @@ class MemoryBudgetTest {
   @Test
   void aBudgetBelowTheMinimumIsRejected() {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> MemoryBudget.of(1000))
+        .isThrownBy(() -> new MemoryBudget(1000))
         .withMessage("a memory budget must be at least 16777216 bytes, not 1000");
   }
 }

@@ -7,6 +7,7 @@ import static io.cornerstone.server.watch.HubFixture.watchRange;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.protocol.Event;
 import io.cornerstone.protocol.WatchCreateRequest;
 import io.cornerstone.protocol.WatchResponse;
 import io.cornerstone.server.env.MemoryBudget;
@@ -16,6 +17,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Revisions whose events exceed the memory for watchers, which is 1 MiB here. */
 class EventLimitTest {
@@ -85,7 +88,7 @@ class EventLimitTest {
     for (RecordingSink sink : List.of(live, watch(watchRange("k", "l").setStartRevision(3)))) {
       assertThat(events(sink)).isZero();
       assertThat(last(sink).getCancelReason())
-          .containsPattern("revision 3 exceeds 42\\d{3} events");
+          .containsPattern("revision 3 exceeds 32\\d{3} events");
     }
   }
 
@@ -117,6 +120,106 @@ class EventLimitTest {
     assertThatThrownBy(() -> at.store.history(2, 2, 1, compacting))
         .hasMessageContaining("compacted");
     assertThat(visited.get()).isPositive().isLessThan(SMALL_KEYS);
+  }
+
+  @Test
+  void aWatcherThatAsksForFragmentsGetsTheWholeRevision() {
+    fillSmall();
+    RecordingSink live = watch(fragmented().setPrevKv(true));
+    deleteAll();
+    at.put("k", "next");
+
+    for (RecordingSink sink : List.of(live, watch(fragmented().setStartRevision(3)))) {
+      List<WatchResponse> parts = sink.all().subList(1, sink.all().size() - 1);
+      assertThat(parts).hasSizeGreaterThan(10);
+      assertThat(parts).allMatch(part -> part.getSerializedSize() < 524_288);
+      assertThat(parts).allMatch(part -> part.getHeader().equals(parts.get(0).getHeader()));
+      assertThat(parts.stream().takeWhile(WatchResponse::getFragment)).hasSize(parts.size() - 1);
+      List<Event> events = parts.stream().flatMap(part -> part.getEventsList().stream()).toList();
+      assertThat(events.stream().map(event -> event.getKv().getKey().toStringUtf8()).toList())
+          .isEqualTo(
+              IntStream.range(0, SMALL_KEYS).mapToObj(i -> "k" + i % 2 + i).sorted().toList());
+      assertThat(events).allMatch(event -> event.hasPrevKv() == (sink == live));
+      assertThat(RecordingSink.text(last(sink))).isEqualTo("#0@4 k=next/4");
+    }
+  }
+
+  @Test
+  void theLastFragmentHasEventsAlthoughTheRevisionGoesOn() {
+    fill();
+    RecordingSink sink = watch(watchRange("k1", "k7").setPrevKv(true).setFragment(true));
+
+    deleteAll();
+
+    assertThat(
+            sink.all().stream()
+                .skip(1)
+                .map(part -> part.getEventsCount() + " " + part.getFragment()))
+        .containsExactly("1 true", "1 true", "1 true", "1 true", "1 true", "1 false");
+  }
+
+  @Test
+  void nothingComesBetweenTheFragmentsOfASlowClient() {
+    RecordingSink sink = new RecordingSink();
+    WatchStream stream = stallAfterFirstFragment(sink);
+    int done = sink.requestsDone();
+
+    stream.request(create(watchKey("third")));
+    at.settle();
+    assertThat(sink.all()).isEmpty();
+    assertThat(sink.requestsDone()).isEqualTo(done);
+    sink.setReady(true);
+    at.put("other", "1");
+    stream.ready();
+    at.settle();
+
+    assertThat(sink.all().stream().map(WatchResponse::getWatchId))
+        .containsExactly(0L, 0L, 0L, 0L, 0L, 0L, 0L, 2L, 1L);
+    assertThat(sink.requestsDone()).isEqualTo(done + 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theOthersGoOnIfAWatcherEndsBetweenItsFragments(boolean isCompacted) {
+    RecordingSink sink = new RecordingSink();
+    WatchStream stream = stallAfterFirstFragment(sink);
+    at.put("other", "1");
+
+    if (isCompacted) {
+      at.store.compact(DELETE + 1);
+    } else {
+      stream.request(HubFixture.cancel(0));
+    }
+    at.settle();
+    sink.setReady(true);
+    stream.ready();
+    at.settle();
+
+    assertThat(sink.all().stream().map(RecordingSink::text))
+        .containsExactly(
+            isCompacted ? "#0@0 canceled compacted=11" : "#0@11 canceled", "#1@11 other=1/11");
+  }
+
+  /** Watcher 0 has got one of eight fragments, and watcher 1 is for the key "other". */
+  private WatchStream stallAfterFirstFragment(RecordingSink sink) {
+    fill();
+    WatchStream stream = at.hub.open(sink);
+    stream.request(create(fragmented().setPrevKv(true)));
+    stream.request(create(watchKey("other")));
+    at.settle();
+    at.change(txn -> txn.delete(bytes("k"), bytes("l")));
+    while (events(sink) == 0) {
+      at.catchUp.runOne();
+    }
+    sink.setReady(false);
+    at.settle();
+    assertThat(events(sink)).isEqualTo(1);
+    sink.all().clear();
+    return stream;
+  }
+
+  private static WatchCreateRequest.Builder fragmented() {
+    return watchRange("k", "l").setFragment(true);
   }
 
   private void fillSmall() {

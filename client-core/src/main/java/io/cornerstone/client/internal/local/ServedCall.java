@@ -93,6 +93,7 @@ final class ServedCall<Q, P> extends ServerCall<Q, P> {
       String text = "gRPC message exceeds maximum size " + port.messageBytesMax() + ": " + size;
       client.abort(Status.RESOURCE_EXHAUSTED.withDescription(text));
     } else {
+      tracer.inboundMessageRead(0, size, size); // The member asks for it when it has room.
       requests.add(request);
       inContext(this::handOver);
     }

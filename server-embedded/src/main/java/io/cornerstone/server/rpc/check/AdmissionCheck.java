@@ -111,7 +111,8 @@ public final class AdmissionCheck {
       throw new RefusedException(EtcdError.NO_SPACE);
     }
     if (isIndexFull()) {
-      log.warn("raising NOSPACE: {}", member.limits().memory().describeFullIndex());
+      log.warn(
+          "raising NOSPACE: {}", member.limits().memory().describeFullIndex(member.indexBytes()));
     }
     AlarmRequest request =
         AlarmRequest.newBuilder()

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class RecordedCall<Q, R> extends ServerCall<Q, R> {
   private final MethodDescriptor<Q, R> method;
   private final ClientSocket socket;
+  int requested;
   int responses;
   long unsentBytes;
   private int readyThreshold = 32 << 10;
@@ -23,7 +24,9 @@ final class RecordedCall<Q, R> extends ServerCall<Q, R> {
   }
 
   @Override
-  public void request(int messages) {}
+  public void request(int messages) {
+    requested += messages;
+  }
 
   @Override
   public void sendHeaders(Metadata headers) {}

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.KVGrpc;
+import io.cornerstone.protocol.LockGrpc;
+import io.cornerstone.protocol.LockRequest;
 import io.cornerstone.protocol.PutRequest;
 import io.cornerstone.protocol.WatchGrpc;
 import io.cornerstone.protocol.WatchRequest;
@@ -16,18 +18,20 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerStreamTracer;
 import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RequestBudgetTest {
   private static final PutRequest PUT = PutRequest.getDefaultInstance();
 
   private final MemoryBudget memory = new MemoryBudget(MemoryBudget.BYTES_MIN);
-  private final long all = memory.requestBytes();
-  private final RequestBudget budget = new RequestBudget(memory);
+  private final long all = 2 * memory.requestBytes(); // For requests that cannot wait.
+  private final RequestBudget budget = new RequestBudget(memory, Integer.MAX_VALUE);
   private final EmbeddedChannel client = connect();
 
   @Test
-  void aRequestThatDoesNotFitIsRefusedAndNeverHandled() {
+  void anUnannouncedRequestThatDoesNotFitIsRefusedAndNeverHandled() {
     Arriving<PutRequest, ?> first = put(all / 2);
     Arriving<PutRequest, ?> second = put(all / 2 + 1);
     second.complete(PUT);
@@ -43,7 +47,7 @@ class RequestBudgetTest {
   @Test
   void oneRequestAndSmallOnesAlwaysFit() {
     assertThat(put(2 * all).isRefused()).isFalse();
-    assertThat(put(RequestBudget.SMALL_BYTES_MAX).isRefused()).isFalse();
+    assertThat(put(RequestClaim.SMALL_BYTES_MAX).isRefused()).isFalse();
   }
 
   @Test
@@ -54,7 +58,7 @@ class RequestBudgetTest {
     assertThat(put(1000).call.status).asString().contains("too many requests: ");
     memory.clients().release(memory.totalBytes());
 
-    put(1000).tracer.inboundWireSize(RequestBudget.SMALL_BYTES_MAX);
+    put(1000).tracer.inboundWireSize(RequestClaim.SMALL_BYTES_MAX);
     small.listener.onCancel();
     assertThat(memory.clients().heldBytes()).isZero();
   }
@@ -122,6 +126,102 @@ class RequestBudgetTest {
     assertThat(client.isOpen()).isTrue();
   }
 
+  @Test
+  void anAnnouncedRequestIsNotReadBeforeItHasRoom() {
+    Arriving<PutRequest, ?> first = announce(client, all);
+    Arriving<PutRequest, ?> second = announce(client, all);
+    Arriving<PutRequest, ?> small = announce(client, RequestClaim.SMALL_BYTES_MAX);
+    assertThat(reading(first, second, small)).containsExactly(true, false, true);
+
+    first.listener.onComplete();
+
+    assertThat(reading(second)).containsExactly(true);
+    assertThat(second.isRefused()).isFalse();
+  }
+
+  @Test
+  void connectionsTakeTurns() {
+    Arriving<PutRequest, ?> first = announce(client, all);
+    Arriving<PutRequest, ?> second = announce(client, all);
+    Arriving<PutRequest, ?> other = announce(connect(), all);
+
+    first.listener.onComplete();
+    assertThat(reading(second, other)).containsExactly(false, true);
+    other.listener.onComplete();
+
+    assertThat(reading(second)).containsExactly(true);
+  }
+
+  @Test
+  void oneConnectionLeavesHalfOfTheRoomToTheOthers() {
+    long quarter = memory.requestBytes() / 4;
+
+    assertThat(
+            reading(
+                announce(client, quarter),
+                announce(client, quarter),
+                announce(client, quarter),
+                announce(connect(), quarter)))
+        .containsExactly(true, true, false, true);
+  }
+
+  @Test
+  void onlyAFullLineRefusesAndOnlyThoseWhoAreInIt() {
+    announce(client, all);
+    Arriving<PutRequest, ?> waiting = announce(client, all);
+    for (long i = 1; i < memory.totalBytes() / 3 / RequestFrames.WINDOW_BYTES; i++) {
+      assertThat(announce(client, all).isRefused()).isFalse();
+    }
+
+    assertThat(announce(client, all).isRefused()).isTrue();
+    waiting.listener.onCancel();
+    assertThat(announce(client, all).isRefused()).isFalse();
+    assertThat(announce(connect(), all).isRefused()).isFalse();
+  }
+
+  @Test
+  void aStalledConnectionLosesItsPlacesButASlowOneKeepsThem() {
+    Arriving<PutRequest, ?> first = announce(client, all);
+    Arriving<PutRequest, ?> second = announce(client, all);
+    Arriving<PutRequest, ?> other = announce(connect(), all);
+
+    first.tracer.inboundWireSize(1);
+    passChecks(1);
+    assertThat(first.isRefused()).isFalse();
+    passChecks(1);
+
+    assertThat(List.of(first, second)).allMatch(Arriving::isRefused);
+    assertThat(reading(second, other)).containsExactly(false, true);
+  }
+
+  @Test
+  void aCallThatWaitsForALockLeavesTheRoom() {
+    Arriving<LockRequest, ?> lock = new Arriving<>(LockGrpc.getLockMethod(), all);
+    Arriving<PutRequest, ?> put = announce(client, all);
+
+    lock.complete(LockRequest.getDefaultInstance());
+
+    assertThat(reading(put)).containsExactly(true);
+    assertThat(lock.handled).isEqualTo(1);
+    assertThat(memory.clients().heldBytes()).isEqualTo(all);
+  }
+
+  private Arriving<PutRequest, ?> announce(EmbeddedChannel from, long bytes) {
+    Arriving<PutRequest, ?> put =
+        new Arriving<>(KVGrpc.getPutMethod(), from, RequestBudget.LOCAL_TRACERS);
+    put.tracer.inboundMessageRead(0, bytes, bytes);
+    return put;
+  }
+
+  private static List<Boolean> reading(Arriving<?, ?>... calls) {
+    List<Boolean> reading = new ArrayList<>();
+    for (Arriving<?, ?> one : calls) {
+      ((EmbeddedChannel) one.socket.channel()).runPendingTasks();
+      reading.add(one.call.requested > 0);
+    }
+    return reading;
+  }
+
   private void passChecks(int count) {
     advanceSeconds(client, count * ResponseBudget.GRACE_SECONDS);
   }
@@ -132,14 +232,22 @@ class RequestBudgetTest {
 
   /** A call of which some bytes have arrived. */
   private final class Arriving<Q, R> {
-    final ServerStreamTracer tracer =
-        RequestBudget.TRACERS.newServerStreamTracer("", new Metadata());
+    final ServerStreamTracer tracer;
+    final ClientSocket socket;
     final RecordedCall<Q, R> call;
     final ServerCall.Listener<Q> listener;
     int handled;
 
     Arriving(MethodDescriptor<Q, R> method, long bytes) {
-      call = new RecordedCall<>(method, new ClientSocket(client, 1));
+      this(method, client, RequestBudget.TRACERS);
+      tracer.inboundWireSize(bytes);
+    }
+
+    Arriving(
+        MethodDescriptor<Q, R> method, EmbeddedChannel from, ServerStreamTracer.Factory tracers) {
+      tracer = tracers.newServerStreamTracer("", new Metadata());
+      socket = new ClientSocket(from, 1);
+      call = new RecordedCall<>(method, socket);
       ServerCall.Listener<Q> handler =
           new ServerCall.Listener<>() {
             @Override
@@ -149,9 +257,15 @@ class RequestBudgetTest {
           };
       Context context = tracer.filterContext(Context.ROOT);
       Context before = context.attach();
-      listener = budget.interceptCall(call, new Metadata(), (served, headers) -> handler);
+      listener =
+          budget.interceptCall(
+              call,
+              new Metadata(),
+              (served, headers) -> {
+                served.request(1);
+                return handler;
+              });
       context.detach(before);
-      tracer.inboundWireSize(bytes);
     }
 
     void complete(Q request) {

@@ -1,0 +1,63 @@
+package io.cornerstone.server.boot;
+
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stops a server after its first failure. That may be a lack of heap, which the application has
+ * caused and survives. So the thread waits from the start, reporting a failure allocates nothing,
+ * and the stop is repeated until there is enough heap for it. Thread-safe.
+ */
+final class StopThread {
+  private static final long RETRY_NANOS = Duration.ofMillis(200).toNanos();
+
+  private final CountDownLatch decided = new CountDownLatch(1);
+  private volatile @Nullable Throwable failure;
+
+  /**
+   * Occupies a thread until a failure is handled, or until {@link #dismiss}.
+   *
+   * @param stop must be idempotent
+   */
+  void start(Executor thread, Consumer<Throwable> stop) {
+    thread.execute(
+        () -> {
+          while (!awaitAndStop(stop)) {
+            LockSupport.parkNanos(RETRY_NANOS);
+          }
+        });
+  }
+
+  private boolean awaitAndStop(Consumer<Throwable> stop) {
+    try {
+      decided.await();
+      final Throwable cause = failure;
+      if (cause != null) {
+        stop.accept(cause);
+      }
+      return true;
+    } catch (OutOfMemoryError | InterruptedException e) {
+      return false; // Like the other threads of a member, this one ignores interrupts.
+    }
+  }
+
+  synchronized void failed(Throwable cause) {
+    if (failure == null) {
+      failure = cause;
+    }
+    decided.countDown();
+  }
+
+  boolean hasFailed() {
+    return failure != null;
+  }
+
+  /** Frees the thread, since the server ends in another way. */
+  void dismiss() {
+    decided.countDown();
+  }
+}
