@@ -54,6 +54,7 @@ class LargeRevisionIT {
       BlockingQueue<String> previous = watch(channel, range().setPrevKv(true));
       BlockingQueue<String> single =
           watch(channel, range().setKey(put("k1").getKey()).clearRangeEnd().setPrevKv(true));
+      BlockingQueue<String> fragmented = watch(channel, range().setPrevKv(true).setFragment(true));
 
       kv.deleteRange(DeleteRangeRequest.newBuilder().setKey(FROM).setRangeEnd(UNTIL).build());
 
@@ -61,6 +62,10 @@ class LargeRevisionIT {
       assertThat(next(plain)).isEqualTo("events: " + KEYS);
       assertThat(next(single)).isEqualTo("events: 1");
       kv.put(put("k1").build());
+      for (int i = 1; i < KEYS; i++) {
+        assertThat(next(fragmented)).isEqualTo("events: 1 and more");
+      }
+      assertThat(List.of(next(fragmented), next(fragmented))).containsOnly("events: 1");
       assertThat(next(plain)).isEqualTo("events: 1");
       assertThat(next(single)).isEqualTo("events: 1");
     } finally {
@@ -136,7 +141,9 @@ class LargeRevisionIT {
       seen.add(
           response.getCanceled()
               ? response.getCancelReason()
-              : "events: " + response.getEventsCount());
+              : "events: "
+                  + response.getEventsCount()
+                  + (response.getFragment() ? " and more" : ""));
     }
 
     @Override

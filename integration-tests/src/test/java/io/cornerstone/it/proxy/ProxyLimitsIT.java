@@ -14,13 +14,16 @@ import io.cornerstone.protocol.LeaseGrpc;
 import io.cornerstone.protocol.LeaseKeepAliveRequest;
 import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.protocol.TxnRequest;
+import io.cornerstone.protocol.WatchCreateRequest;
 import io.cornerstone.protocol.WatchGrpc;
+import io.cornerstone.protocol.WatchResponse;
 import io.cornerstone.server.LimitConfig;
 import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.testkit.cluster.TestPorts;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +99,49 @@ class ProxyLimitsIT extends ProxyFixture {
 
     assertThat(eventsUntil(plain, revision)).hasSize(4);
     assertThat(previous.awaitEnd().getDescription()).contains("memory-budget-bytes=16777216");
+  }
+
+  /** The limit of the member, or that of the proxy, is the smaller one. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLargeRevisionIsRelayedInFragmentsWithNothingInBetween(boolean isProxySmall) {
+    LimitConfig small = LimitConfig.DEFAULT.withMemoryBudgetBytes(MemoryBudget.BYTES_MIN);
+    Chain chain =
+        isProxySmall
+            ? chain(ONE, CACHING.withClientLimits(small))
+            : chain(ONE.withServer(server -> server.withLimits(small)), CACHING);
+    for (int i = 0; i < 4; i++) {
+      chain.direct().put("a" + i, "x".repeat(1_200_000));
+    }
+    var large = range("a", "b").setPrevKv(true).setFragment(true);
+    var stream = chain.client().watch(large);
+    stream.send(create(large.setWatchId(1))).take();
+    var puts = chain.client().watch(large.addFilters(WatchCreateRequest.FilterType.NODELETE));
+
+    chain
+        .direct()
+        .kv()
+        .deleteRange(
+            DeleteRangeRequest.newBuilder()
+                .setKey(RawClient.bytes("a"))
+                .setRangeEnd(RawClient.bytes("b"))
+                .build());
+    long next = chain.direct().put("a", "");
+
+    List<String> seen = new ArrayList<>(List.of("", ""));
+    for (int i = 0; i < 4; i++) {
+      WatchResponse part = stream.take();
+      int id = (int) part.getWatchId();
+      String keys = part.getEvents(0).getKv().getKey().toStringUtf8();
+      while (part.getFragment()) {
+        part = stream.take();
+        assertThat(part.getWatchId()).isEqualTo(id);
+        keys += part.getEvents(0).getPrevKv().getKey().toStringUtf8();
+      }
+      seen.set(id, seen.get(id) + keys + ";");
+    }
+    assertThat(seen).containsOnly("a0a1a2a3;a;");
+    assertThat(eventsUntil(puts, next)).hasSize(1);
   }
 
   /** The proxy adds 14 bytes to the key for its check, and 2 more with the start revision. */

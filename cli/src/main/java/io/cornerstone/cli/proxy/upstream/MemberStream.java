@@ -22,6 +22,7 @@ public final class MemberStream<R> {
   private final Parser<R> parser;
   private final Executor executor;
   private final AtomicLong waitingBytes = new AtomicLong();
+  private volatile boolean isPaced;
   private boolean hasEnded;
 
   public MemberStream(
@@ -60,6 +61,16 @@ public final class MemberStream<R> {
     call.request(1);
   }
 
+  /** Like {@link #start}, but each response after the first needs a call of {@link #readNext}. */
+  public void startPaced(Caller caller, Consumer<R> onResponse, Consumer<Status> onEnd) {
+    isPaced = true;
+    start(caller, onResponse, onEnd);
+  }
+
+  public void readNext() {
+    call.request(1);
+  }
+
   private void received(byte[] message, Consumer<R> onResponse) {
     R response = Wire.parse(parser, message);
     long bytes = (long) message.length + OVERHEAD_BYTES;
@@ -68,13 +79,13 @@ public final class MemberStream<R> {
         () -> {
           waitingBytes.addAndGet(-bytes);
           if (!hasEnded) {
-            if (isFull) {
+            if (isFull && !isPaced) {
               call.request(1);
             }
             onResponse.accept(response);
           }
         });
-    if (!isFull) {
+    if (!isFull && !isPaced) {
       call.request(1);
     }
   }

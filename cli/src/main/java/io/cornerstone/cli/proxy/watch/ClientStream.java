@@ -8,6 +8,7 @@ import io.cornerstone.server.rpc.budget.EventRoom;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -50,6 +51,10 @@ final class ClientStream {
   private final ServerCall<byte[], byte[]> call;
   private final @Nullable EventRoom room = EventRoom.KEY.get();
   private final Runnable onRoom;
+
+  /** Answers that wait for the last fragment of a relayed response; null if there is none. */
+  private @Nullable List<byte[]> held;
+
   private long nextId;
   private boolean wantsRequest;
   private boolean hasEnded;
@@ -71,7 +76,7 @@ final class ClientStream {
   }
 
   boolean isReady() {
-    return call.isReady();
+    return held == null && call.isReady();
   }
 
   boolean hasEnded() {
@@ -83,9 +88,36 @@ final class ClientStream {
   }
 
   void send(byte[] response) {
+    if (held != null) {
+      held.add(response);
+    } else {
+      write(response);
+    }
+  }
+
+  private void write(byte[] response) {
     if (!hasEnded) {
       call.sendMessage(response);
     }
+  }
+
+  /**
+   * Sends one fragment if the client can take it. etcd's clients expect nothing between fragments,
+   * so the stream is not ready for others until {@link #endFragments}.
+   */
+  boolean offerFragment(Watcher watcher, byte[] fragment) {
+    if (!call.isReady() || !offer(watcher, List.of(fragment))) {
+      return false;
+    }
+    held = held == null ? new ArrayList<>() : held;
+    return true;
+  }
+
+  void endFragments() {
+    List<byte[]> answers = held == null ? List.of() : held;
+    held = null;
+    answers.forEach(this::write);
+    onRoom.run();
   }
 
   /** Sends the fragments of a response, unless the memory for unsent responses is used up. */
@@ -98,7 +130,7 @@ final class ClientStream {
       return false;
     }
     try {
-      fragments.forEach(fragment -> send(watcher.addressed(fragment)));
+      fragments.forEach(fragment -> write(watcher.addressed(fragment)));
       return true;
     } finally {
       if (room != null) {

@@ -1,6 +1,7 @@
 package io.cornerstone.cli.proxy.watch;
 
 import io.cornerstone.cli.proxy.upstream.Span;
+import io.cornerstone.protocol.Event;
 import io.cornerstone.protocol.WatchCreateRequest;
 import io.cornerstone.protocol.WatchCreateRequest.FilterType;
 
@@ -18,5 +19,13 @@ record Selection(
         !request.getFiltersList().contains(FilterType.NODELETE),
         request.getPrevKv(),
         request.getFragment() ? fragmentBytes : Integer.MAX_VALUE);
+  }
+
+  boolean takesFragments() {
+    return responseBytesMax != Integer.MAX_VALUE;
+  }
+
+  boolean passes(Event event) {
+    return event.getType() == Event.EventType.PUT ? hasPuts : hasDeletes;
   }
 }

@@ -78,6 +78,7 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
   private final Feeds feeds;
   private final Delivery delivery;
   private final ProgressRequests progress;
+  private final LargeRevisions largeRevisions;
   private final Set<ClientStream> streams = new LinkedHashSet<>();
 
   // Work for the next tick: watchers and create requests of lost links, and feeds to review.
@@ -99,6 +100,7 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
     this.feeds = new Feeds(members, executor, fromMembers, counts);
     this.delivery = new Delivery(feeds, executor, counts, options.backlogBytesMax);
     this.progress = new ProgressRequests(delivery, this::header);
+    this.largeRevisions = new LargeRevisions(members, executor, new FromRelays());
   }
 
   /** Starts the timers. */
@@ -148,6 +150,7 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
   private void resume(ClientStream stream) {
     executor.execute(
         () -> {
+          largeRevisions.resume(stream);
           stream.resumeRequests();
           delivery.resume(stream);
         });
@@ -231,6 +234,7 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
   private void remove(Watcher watcher) {
     feeds.detach(watcher);
     orphans.remove(watcher);
+    largeRevisions.remove(watcher);
     watcher.stream.blocked.remove(watcher);
     if (watcher.stream.watchers.remove(watcher.id, watcher)) {
       counts.watchers.decrement();
@@ -275,6 +279,7 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
       }
     }
     reconnect();
+    largeRevisions.tick();
     delivery.flush(); // Before a merge, so that history is sent as the member has grouped it.
     changed.forEach(delivery::review);
     changed.removeIf(feed -> !feed.link.has(feed) || feed.isLive() || feed.link.lacksProgress());
@@ -314,6 +319,27 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
 
   private ResponseHeader header(long revision) {
     return lastHeader.toBuilder().setRevision(revision).build();
+  }
+
+  private final class FromRelays implements LargeRevisions.Listener {
+    @Override
+    public void onPassed(Watcher watcher) {
+      orphans.add(watcher);
+    }
+
+    @Override
+    public void onCancelled(Watcher watcher, WatchResponse response) {
+      if (response.getCompactRevision() != 0 || EventLimit.isReason(response.getCancelReason())) {
+        cancel(watcher, response.toBuilder());
+      } else {
+        end(watcher.stream, NOT_RESUMED);
+      }
+    }
+
+    @Override
+    public void onFailed(ClientStream stream, Status status) {
+      end(stream, status);
+    }
   }
 
   private final class FromMembers implements Link.Listener {
@@ -382,7 +408,10 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
         for (Watcher watcher : watchers) {
           watcher.needsOwnLink = isSuspect;
           watcher.needsExactFeed |= isCause;
-          if (isFinal || (isCause && feed.isExactly(watcher.selection))) {
+          boolean isTooLarge = isCause && feed.isExactly(watcher.selection);
+          if (isTooLarge && watcher.selection.takesFragments()) {
+            relay(watcher);
+          } else if (isFinal || isTooLarge) {
             end(watcher.stream, status);
           }
         }
@@ -404,8 +433,9 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
     }
 
     /**
-     * Cancels the watchers for which a member would refuse the revision too. The others get a feed
-     * that asks for less, or that starts after the revision.
+     * Relays the revision to the watchers for which a member would refuse it too, or cancels them
+     * if they allow no fragments. The others get a feed that asks for less, or that starts after
+     * the revision.
      */
     private void tooLarge(Feed feed, WatchResponse response) {
       long revision = response.getHeader().getRevision();
@@ -416,11 +446,26 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
           watcher.next = Math.max(watcher.next, revision + 1);
           watcher.floor = Math.max(watcher.floor, revision + 1);
         } else if (feed.isExactly(watcher.selection) && watcher.next >= feed.backlog.next()) {
-          cancel(watcher, response.toBuilder());
+          if (watcher.selection.takesFragments()) {
+            watcher.next = revision;
+            relay(watcher);
+          } else {
+            cancel(watcher, response.toBuilder());
+          }
           continue;
         }
         watcher.needsExactFeed = true;
         orphans.add(watcher);
+      }
+    }
+
+    private void relay(Watcher watcher) {
+      if (!watcher.stream.hasEnded()) {
+        orphans.remove(watcher);
+        watcher.stream.blocked.remove(watcher);
+        watcher.needsOwnLink = false;
+        watcher.needsExactFeed = false;
+        largeRevisions.add(watcher);
       }
     }
 
