@@ -27,8 +27,8 @@ import java.util.function.Supplier;
  *       fencing token}.
  * </ul>
  *
- * <p>Thread-safe. The client watches the key once the hold has lasted for 100 ms, or from the first
- * call of {@link #isHeld}, {@link #remaining}, {@link #lost} or {@link #onLost}.
+ * <p>Thread-safe. The client watches the key once the hold has lasted for 100 ms, or 10 ms after
+ * the first call of {@link #isHeld}, {@link #remaining}, {@link #lost} or {@link #onLost}.
  */
 public interface Hold extends Guard, AutoCloseable {
   /** The key that represents the hold. */

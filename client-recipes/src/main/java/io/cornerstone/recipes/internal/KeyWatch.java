@@ -11,9 +11,7 @@ import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
-import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.protocol.StatusCode;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -26,12 +24,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * the deletions of a compacted revision.
  */
 public final class KeyWatch implements Registration {
-  private static final Duration RECHECK_PAUSE = Duration.ofMillis(200);
-
   private final Client client;
   private final Listener listener;
   private final Slot watcher = new Slot();
-  private final Slot pause = new Slot();
   private final AtomicBoolean isOver = new AtomicBoolean(); // The listener gets no further call.
 
   /** Receives at most one call, on the callback executor. */
@@ -60,15 +55,6 @@ public final class KeyWatch implements Registration {
    * @param key exists at the revision before {@code from}
    */
   public void start(Bytes key, long from) {
-    start(key, from, 0);
-  }
-
-  /**
-   * As {@link #start(Bytes, long)}, for a key that is unlikely to change within some revisions. If
-   * the watcher misses no more than these, the read follows after a pause, and an event before then
-   * saves it.
-   */
-  public void start(Bytes key, long from, long calmRevisions) {
     Watcher started = client.watch().key(key).listen(new WatchRetry(client, new Events(from)));
     watcher.put(started::close);
     var unused =
@@ -76,11 +62,7 @@ public final class KeyWatch implements Registration {
             .created()
             .thenAccept(
                 revision -> {
-                  long missed = revision - (from - 1);
-                  if (missed > 0 && missed <= calmRevisions) {
-                    pause.put(
-                        Environment.of(client).after(RECHECK_PAUSE, () -> recheck(key, from)));
-                  } else if (missed != 0) {
+                  if (revision != from - 1) {
                     recheck(key, from);
                   }
                 });
@@ -126,7 +108,6 @@ public final class KeyWatch implements Registration {
   @Override
   public void close() {
     isOver.set(true);
-    pause.close();
     watcher.close();
   }
 

@@ -6,6 +6,7 @@ import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.internal.environment.Environment;
 import java.time.Duration;
+import java.util.function.Consumer;
 
 /**
  * Makes a recipe poll while a server has no room for its watcher. Other clients could otherwise end
@@ -18,10 +19,16 @@ public record WatchRetry(Client client, WatchListener recipe, Runnable poll)
     implements WatchListener {
   private static final String NO_ROOM = "etcdserver: too many watchers";
   private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final WatchEnd GAP = new WatchEnd.Compacted(0, 0);
 
   /** Reports the refusal as a gap in the events, after which the recipe reads and watches again. */
   public WatchRetry(Client client, WatchListener recipe) {
-    this(client, recipe, () -> recipe.onClosed(new WatchEnd.Compacted(0, 0)));
+    this(client, recipe, () -> recipe.onClosed(GAP));
+  }
+
+  /** The same for a listener that is not wrapped: passes on the end of its watcher. */
+  public static void report(Client client, WatchEnd end, Consumer<WatchEnd> recipe) {
+    route(client, end, recipe, () -> recipe.accept(GAP));
   }
 
   @Override
@@ -41,12 +48,16 @@ public record WatchRetry(Client client, WatchListener recipe, Runnable poll)
 
   @Override
   public void onClosed(WatchEnd end) {
+    route(client, end, recipe::onClosed, poll);
+  }
+
+  private static void route(Client client, WatchEnd end, Consumer<WatchEnd> recipe, Runnable poll) {
     if (end instanceof WatchEnd.Refused refused && refused.reason().startsWith(NO_ROOM)) {
       Environment.of(client).after(Backoff.about(PAUSE, client), poll);
     } else if (end instanceof WatchEnd.Refused refused && refused.isRevisionTooLarge()) {
-      recipe.onClosed(new WatchEnd.Compacted(0, 0));
+      recipe.accept(GAP);
     } else {
-      recipe.onClosed(end);
+      recipe.accept(end);
     }
   }
 }

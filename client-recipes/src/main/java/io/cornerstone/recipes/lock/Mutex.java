@@ -36,9 +36,9 @@ import java.util.stream.IntStream;
  * }</pre>
  *
  * <p>The lock is not reentrant: each call of {@code acquire} is a separate contender, even within
- * one session. {@link #asLock} returns a lock that is reentrant per thread. Each contender watches
- * only the one before it, so a release wakes one waiter. Without contention, acquiring the lock
- * takes one request and releasing it another.
+ * one session. {@link #asLock} returns a lock that is reentrant per thread. A release wakes at most
+ * a few waiters, however many there are. Without contention, acquiring the lock takes one request
+ * and releasing it another.
  *
  * <p><b>Names.</b> The contenders of lock {@code a} are the keys {@code a/<lease>-<number>}, with
  * the id of their session's lease in hexadecimal, in the order of their create revisions. etcd's

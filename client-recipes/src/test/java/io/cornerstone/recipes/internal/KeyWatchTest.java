@@ -70,43 +70,6 @@ class KeyWatchTest {
         });
   }
 
-  @Test
-  void aPostponedReadFindsADeletionBeforeTheWatcher() {
-    simulate(
-        run -> {
-          run.world.await(run.client.kv().delete(KEY));
-          run.watchBriefly(1);
-          assertThat(run.tapped.calls).isEmpty();
-
-          assertThat(run.reports()).containsExactly("changed");
-        });
-  }
-
-  @Test
-  void anEventSavesThePostponedRead() {
-    simulate(
-        run -> {
-          run.world.await(run.client.kv().put("other", ""));
-          run.watchBriefly(1);
-          run.world.await(run.client.kv().delete(KEY));
-
-          assertThat(run.reports()).containsExactly("deleted");
-          assertThat(run.tapped.calls).isEmpty();
-        });
-  }
-
-  @Test
-  void readsAtOnceAfterMoreRevisionsThanAreCalm() {
-    simulate(
-        run -> {
-          run.world.await(run.client.kv().put("other", ""));
-          run.world.await(run.client.kv().delete(KEY));
-          run.watchBriefly(1);
-
-          assertThat(run.tapped.calls).containsExactly("get");
-        });
-  }
-
   private static void simulate(Consumer<Run> scenario) {
     Simulation.run(1, world -> scenario.accept(new Run(world)));
   }
@@ -130,12 +93,6 @@ class KeyWatchTest {
     void watch() {
       new KeyWatch(tapped.client(), this).start(KEY, createdAt + 1);
       world.advance(Duration.ofSeconds(1));
-    }
-
-    /** Returns before a postponed read is due. */
-    void watchBriefly(long calmRevisions) {
-      new KeyWatch(tapped.client(), this).start(KEY, createdAt + 1, calmRevisions);
-      world.advance(Duration.ofMillis(100));
     }
 
     List<String> reports() {

@@ -48,6 +48,27 @@ class BlockedLocksIT {
   }
 
   @Test
+  void aStageThatBlocksDoesNotHoldUpTheWatcherThatWaitersShare() throws Exception {
+    Hold holder = get(new Mutex(other, "shared").acquire());
+    Mutex mutex = new Mutex(session, "shared");
+    CompletableFuture<Hold> first = mutex.acquire();
+    Queues.await(client, "shared", 2);
+    CompletableFuture<Hold> second = mutex.acquire();
+    Queues.await(client, "shared", 3);
+    CompletableFuture<String> thread =
+        first.thenApply(
+            hold -> {
+              hold.release();
+              second.join().release();
+              return Thread.currentThread().getName();
+            });
+
+    holder.release();
+
+    assertThat(get(thread)).startsWith("cornerstone-callback");
+  }
+
+  @Test
   void blocksOthersForTheMinimumHold() throws Exception {
     Hold hold = get(new Mutex(session, "job").withMinimumHold(LONG).acquire());
     get(hold.release());

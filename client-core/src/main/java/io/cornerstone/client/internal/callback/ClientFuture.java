@@ -1,8 +1,8 @@
 package io.cornerstone.client.internal.callback;
 
+import io.cornerstone.internal.environment.WaiterFuture;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -17,28 +17,15 @@ import org.jspecify.annotations.Nullable;
  * {@code orTimeout}, the work behind it is cancelled.
  *
  * <p>If a thread waits for the future and no stage depends on it, there is no user code to run. The
- * waiting thread then completes the future itself, which saves a switch to the callback executor.
- * The thread that received the answer never completes it: a stage added at that moment would run
- * there.
+ * waiting thread then completes the future itself.
  */
-public final class ClientFuture<T> extends CompletableFuture<T> {
-  private static final Runnable NOTHING = () -> {};
-
+public final class ClientFuture<T> extends WaiterFuture<T> {
   private final Executor callbacks;
-
-  /**
-   * Passes the completion to the first thread that waits. Done once that thread has stopped
-   * waiting.
-   */
-  private volatile @Nullable CompletableFuture<Runnable> waiter;
-
-  /** The completion that the callback executor has got. A thread that waits later may run it. */
-  private volatile @Nullable Runnable dispatched;
-
   private volatile @Nullable Runnable onAbandoned;
   private volatile @Nullable Mapping<T, ?> mapping;
 
   public ClientFuture(Executor callbacks) {
+    super(callbacks);
     this.callbacks = callbacks;
   }
 
@@ -109,79 +96,6 @@ public final class ClientFuture<T> extends CompletableFuture<T> {
       }
       result.succeed(mapped);
     }
-  }
-
-  private void dispatch(Runnable completion) {
-    CompletableFuture<Runnable> waiting = waiter;
-    // The waiter has added one stage of its own.
-    if (waiting == null || getNumberOfDependents() > 1 || !waiting.complete(completion)) {
-      dispatched = completion;
-      callbacks.execute(completion);
-    }
-  }
-
-  @Override
-  public T join() {
-    if (isFirstToWait()) {
-      beginWaiting().join().run();
-    }
-    return super.join();
-  }
-
-  @Override
-  public T get() throws InterruptedException, ExecutionException {
-    if (isFirstToWait()) {
-      CompletableFuture<Runnable> waiting = beginWaiting();
-      try {
-        Runnable unused = waiting.get();
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt(); // Thrown again below, unless there is a result.
-      } finally {
-        endWaiting(waiting);
-      }
-    }
-    return super.get();
-  }
-
-  @Override
-  public T get(long timeout, TimeUnit unit)
-      throws InterruptedException, ExecutionException, TimeoutException {
-    long left = timeout;
-    if (isFirstToWait()) {
-      CompletableFuture<Runnable> waiting = beginWaiting();
-      try {
-        Runnable unused = waiting.get(timeout, unit);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt(); // Thrown again below, unless there is a result.
-      } catch (TimeoutException e) {
-        left = 0; // There may be a result: a slow stage delays the one that wakes this thread.
-      } finally {
-        endWaiting(waiting);
-      }
-    }
-    return super.get(left, unit);
-  }
-
-  /** Two threads may both get true. That is safe: the stage that each adds wakes it in any case. */
-  private boolean isFirstToWait() {
-    return waiter == null && !isDone();
-  }
-
-  private CompletableFuture<Runnable> beginWaiting() {
-    CompletableFuture<Runnable> waiting = new CompletableFuture<>();
-    CompletableFuture<Boolean> unused = handle((value, failure) -> waiting.complete(NOTHING));
-    waiter = waiting;
-    Runnable completion = dispatched;
-    if (completion != null && getNumberOfDependents() == 1) {
-      waiting.complete(completion);
-    }
-    return waiting;
-  }
-
-  /** Runs the completion even if it arrived together with a timeout or an interrupt. */
-  private static void endWaiting(CompletableFuture<Runnable> waiting) {
-    waiting.complete(NOTHING);
-    waiting.join().run();
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
+import io.cornerstone.internal.environment.QuickListener;
 import io.cornerstone.protocol.Event;
 import io.cornerstone.protocol.ResponseHeader;
 import java.util.ArrayList;
@@ -173,6 +174,10 @@ final class WatcherHandle implements Watcher, HistoryBound {
   }
 
   void onEvents(ResponseHeader header, List<Event> events) {
+    if (listener instanceof QuickListener) {
+      listener.onEvents(batch(header, events));
+      return;
+    }
     int size = events.size();
     int waiting = PENDING.addAndGet(this, size);
     tasks.execute(() -> deliver(header, events, size));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.cornerstone.internal.environment.WaiterFuture;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.Callable;
@@ -141,16 +142,86 @@ class ClientFutureTest {
         waiter -> assertThatThrownBy(waiter::get).hasCauseInstanceOf(CancellationException.class));
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void aWaitingThreadCompletesTheCallsThatLeadToItsResult(int way) throws Exception {
+    WaiterFuture<String> result = new WaiterFuture<>(callbacks::add);
+    ClientFuture<String> second = new ClientFuture<>(callbacks::add);
+    CompletableFuture<Thread> first =
+        WaiterFuture.completeOn(result::dispatch, future).thenApply(any -> Thread.currentThread());
+    var unused = WaiterFuture.completeOn(result::dispatch, second).thenAccept(result::complete);
+    CompletableFuture<Integer> ownStage = result.thenApply(String::length);
+    result.markOwnStages();
+    List<Callable<String>> ways =
+        List.of(result::join, result::get, () -> result.get(1, TimeUnit.HOURS));
+    Future<String> waiter = waiting(ways.get(way));
+
+    future.succeed("entered");
+    while (!first.isDone()) { // A join could run the stage on this thread.
+      Thread.yield();
+    }
+    awaitBlocked(first.join(), waiter);
+    second.succeed("admitted");
+
+    assertThat(waiter.get()).isEqualTo("admitted");
+    assertThat(ownStage).isCompletedWithValue(8);
+    assertThat(callbacks).isEmpty();
+  }
+
+  @Test
+  void aStageOfTheUserKeepsAllTasksOnTheCallbackExecutor() throws Exception {
+    WaiterFuture<String> result = new WaiterFuture<>(callbacks::add);
+    var unused = WaiterFuture.completeOn(result::dispatch, future).thenAccept(result::complete);
+    result.markOwnStages();
+    CompletableFuture<Integer> stage = result.thenApply(String::length);
+    Future<String> waiter = waiting(result::join);
+
+    future.succeed("answer");
+
+    callbacks.remove().run();
+    assertThat(waiter.get()).isEqualTo("answer");
+    assertThat(stage.get()).isEqualTo(6);
+  }
+
+  @Test
+  void anObservedCallStaysOnTheCallbackExecutor() {
+    CompletableFuture<Integer> observer = future.thenApply(String::length);
+    var unused = WaiterFuture.completeOn(Runnable::run, future);
+
+    future.succeed("answer");
+
+    assertThat(observer).isNotDone();
+    callbacks.remove().run();
+    assertThat(observer).isCompletedWithValue(6);
+  }
+
+  @Test
+  void aWaitTimesOutAfterATaskThatDoesNotCompleteIt() {
+    future.dispatch(() -> {});
+    assertThatThrownBy(() -> future.get(1, TimeUnit.MILLISECONDS))
+        .isInstanceOf(TimeoutException.class);
+    callbacks.clear();
+
+    future.succeed("answer");
+
+    callbacks.remove().run();
+    assertThat(future).isCompletedWithValue("answer");
+  }
+
   /** Returns when the call blocks on its own thread. */
   private static Future<String> waiting(Callable<String> call) {
     FutureTask<String> task = new FutureTask<>(call);
     Thread thread = new Thread(task);
     thread.setDaemon(true);
     thread.start();
+    awaitBlocked(thread, task);
+    return task;
+  }
+
+  private static void awaitBlocked(Thread thread, Future<?> task) {
     while (!(LockSupport.getBlocker(thread) instanceof ForkJoinPool.ManagedBlocker)
         && !task.isDone()) {
       Thread.yield();
     }
-    return task;
   }
 }

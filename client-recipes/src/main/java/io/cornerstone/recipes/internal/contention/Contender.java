@@ -10,6 +10,7 @@ import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.WaiterFuture;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.Meters;
 import io.cornerstone.recipes.internal.Retry;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -54,7 +56,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The caller can complete the result at any time, for example by cancelling it. A contender that
  * fails first sends the requests that remove its keys, and then completes the result: the callbacks
- * of the caller could block, or contend for the same name.
+ * of the caller could block, or contend for the same name. A caller that only waits for the result
+ * runs the steps itself; see {@link WaiterFuture}.
  *
  * @param <T> what the caller gets
  */
@@ -81,7 +84,7 @@ final class Contender<T> {
   private final Map<QueueRule, ContenderKey> queues = new LinkedHashMap<>(); // With the first key.
   private final LongFunction<T> whenAdmitted;
   private final @Nullable T whenBlocked; // Null for a contender that waits.
-  private final CompletableFuture<T> result = new CompletableFuture<>();
+  private final WaiterFuture<T> result;
   private final CompletableFuture<Void> blocked = new CompletableFuture<>();
   private final List<Registration> sessionEnds = new ArrayList<>();
 
@@ -101,6 +104,7 @@ final class Contender<T> {
     this.sessions = keys.stream().map(ContenderKey::session).distinct().toList();
     this.client = sessions.get(0).client();
     this.steps = SerialExecutor.withoutHandOff(Environment.of(client));
+    this.result = new WaiterFuture<>(Environment.of(client));
     this.whenAdmitted = whenAdmitted;
     this.whenBlocked = whenBlocked;
     parts.forEach(part -> queues.putIfAbsent(part.rule(), part.key()));
@@ -115,6 +119,7 @@ final class Contender<T> {
     Meters.request(client, this::subjects, result, whenBlocked);
     steps.execute(this::begin);
     steps.whenDone(result, () -> withdraw());
+    result.markOwnStages();
     return result;
   }
 
@@ -123,6 +128,7 @@ final class Contender<T> {
     start();
     Timeouts.limitWait(
         client, result, timeout, blocked, () -> describeTimeout(timeout, this::fail));
+    result.markOwnStages();
     return result;
   }
 
@@ -174,7 +180,8 @@ final class Contender<T> {
     probes++;
     moveTo(State.PROBING);
     awaitWrite(
-        ContenderKey.enterIf(keys, conditions, firstPages(), this::shouldAbort), this::probed);
+        ContenderKey.enterIf(keys, conditions, firstPages(), this::shouldAbort, result::dispatch),
+        this::probed);
   }
 
   private void probed(TxnResult probed) {
@@ -195,7 +202,8 @@ final class Contender<T> {
     boolean hasPages = queues.size() + keys.size() <= ContenderKey.OPERATIONS_MAX;
     moveTo(State.ENTERING);
     awaitWrite(
-        ContenderKey.enter(keys, hasPages ? firstPages() : List.of(), this::shouldAbort),
+        ContenderKey.enter(
+            keys, hasPages ? firstPages() : List.of(), this::shouldAbort, result::dispatch),
         entered -> entered(entered, hasPages && entered.succeeded()));
   }
 
@@ -412,6 +420,11 @@ final class Contender<T> {
     @Override
     public boolean shouldAbort(Throwable failure) {
       return Contender.this.shouldAbort(failure);
+    }
+
+    @Override
+    public Executor answers() {
+      return result::dispatch;
     }
   }
 }

@@ -1,5 +1,7 @@
 package io.cornerstone.recipes.internal.contention;
 
+import static io.cornerstone.internal.environment.WaiterFuture.completeOn;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
@@ -12,6 +14,7 @@ import io.cornerstone.client.txn.OpResult;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.WaiterFuture;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.Outcome;
@@ -23,6 +26,7 @@ import io.cornerstone.recipes.session.Session;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -143,12 +147,19 @@ public final class ContenderKey {
    * already ended, no request is sent and the future fails.
    */
   public CompletableFuture<TxnResult> enter(List<Op> before, Predicate<Throwable> shouldAbort) {
-    return enter(List.of(this), before, shouldAbort);
+    return enter(List.of(this), before, shouldAbort, client.callbackExecutor());
   }
 
-  /** As {@link #enter(List, Predicate)}, for several keys at one revision: all or none. */
+  /**
+   * As {@link #enter(List, Predicate)}, for several keys at one revision: all or none.
+   *
+   * @param answers see {@link WaiterFuture#completeOn}
+   */
   static CompletableFuture<TxnResult> enter(
-      List<ContenderKey> keys, List<Op> before, Predicate<Throwable> shouldAbort) {
+      List<ContenderKey> keys,
+      List<Op> before,
+      Predicate<Throwable> shouldAbort,
+      Executor answers) {
     Txn entry =
         keys.get(0)
             .client
@@ -158,7 +169,7 @@ public final class ContenderKey {
             .then(keys.stream().map(ContenderKey::put).toList())
             .otherwise(keys.stream().map(own -> Op.get(own.key)).toList());
     return withNotes(
-        keys, entry, before.size(), txn -> send(keys, txn, result -> true, shouldAbort));
+        keys, entry, before.size(), txn -> send(keys, txn, result -> true, shouldAbort, answers));
   }
 
   /**
@@ -169,7 +180,8 @@ public final class ContenderKey {
       List<ContenderKey> keys,
       List<Compare> conditions,
       List<Op> otherwise,
-      Predicate<Throwable> shouldAbort) {
+      Predicate<Throwable> shouldAbort,
+      Executor answers) {
     ContenderKey first = keys.get(0);
     Txn entry =
         first
@@ -180,7 +192,8 @@ public final class ContenderKey {
             .then(keys.stream().map(ContenderKey::put).toList())
             .otherwise(Op.get(first.key))
             .otherwise(otherwise);
-    return withNotes(keys, entry, 0, txn -> send(keys, txn, TxnResult::succeeded, shouldAbort));
+    return withNotes(
+        keys, entry, 0, txn -> send(keys, txn, TxnResult::succeeded, shouldAbort, answers));
   }
 
   /**
@@ -192,7 +205,7 @@ public final class ContenderKey {
   public CompletableFuture<Optional<Long>> enterWith(
       List<Compare> conditions, List<Op> writes, Predicate<Throwable> shouldAbort) {
     Txn entry = client.txn().when(conditions).then(put()).then(writes).otherwise(Op.get(key));
-    return send(List.of(this), entry, TxnResult::succeeded, shouldAbort)
+    return send(List.of(this), entry, TxnResult::succeeded, shouldAbort, client.callbackExecutor())
         .thenApply(
             result ->
                 result.succeeded()
@@ -232,13 +245,14 @@ public final class ContenderKey {
       List<ContenderKey> keys,
       Txn entry,
       Predicate<TxnResult> showsKeys,
-      Predicate<Throwable> shouldAbort) {
+      Predicate<Throwable> shouldAbort,
+      Executor answers) {
     List<Session> sessions = keys.stream().map(ContenderKey::session).distinct().toList();
     Optional<Session> over = sessions.stream().filter(one -> one.state().isFinal()).findFirst();
     if (over.isPresent()) {
       return CompletableFuture.failedFuture(over.get().expired());
     }
-    return Retry.outcome(keys.get(0).client, entry::commit, shouldAbort)
+    return Retry.outcome(keys.get(0).client, () -> completeOn(answers, entry.commit()), shouldAbort)
         .thenCompose(
             outcome -> {
               boolean isInDoubt = outcome.doubt() != null;
@@ -310,21 +324,28 @@ public final class ContenderKey {
    *     may have deleted it
    */
   public CompletableFuture<Boolean> remove() {
+    return remove(client.callbackExecutor());
+  }
+
+  /**
+   * @param answers see {@link WaiterFuture#completeOn}
+   */
+  CompletableFuture<Boolean> remove(Executor answers) {
     CompletableFuture<Boolean> removed = new CompletableFuture<>();
-    steps.execute(() -> remove(removed));
+    steps.execute(() -> remove(removed, answers));
     return removed;
   }
 
-  private void remove(CompletableFuture<Boolean> removed) {
+  private void remove(CompletableFuture<Boolean> removed, Executor answers) {
     if (state != State.PRESENT || isSessionOver()) {
       gone(removed, false);
       return;
     }
     steps.whenDone(
-        Retry.outcome(client, this::deleteWithNote, failure -> isSessionOver()),
+        Retry.outcome(client, () -> deleteWithNote(answers), failure -> isSessionOver()),
         outcome -> deleted(outcome, removed));
     if (isPutInDoubt) {
-      LateDeletion.start(session, this::deleteWithNote);
+      LateDeletion.start(session, () -> deleteWithNote(client.callbackExecutor()));
     }
   }
 
@@ -342,14 +363,11 @@ public final class ContenderKey {
         });
   }
 
-  private CompletableFuture<DeleteResult> deleteWithNote() {
+  private CompletableFuture<DeleteResult> deleteWithNote(Executor answers) {
     if (note.isEmpty() || !note.get().isWanted()) {
-      return client.kv().delete(key);
+      return completeOn(answers, client.kv().delete(key));
     }
-    return client
-        .txn()
-        .then(Op.delete(key), note.get().delete())
-        .commit()
+    return completeOn(answers, client.txn().then(Op.delete(key), note.get().delete()).commit())
         .thenApply(deleted -> deleted.delete(0))
         .exceptionallyCompose(
             failure ->

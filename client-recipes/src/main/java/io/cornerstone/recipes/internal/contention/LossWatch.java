@@ -26,6 +26,9 @@ import java.util.concurrent.atomic.AtomicReference;
  * each change and each outage.
  */
 final class LossWatch implements Registration {
+  /** The watcher follows the start after this time, so a shorter hold costs no request. */
+  static final Duration WATCH_DELAY = Duration.ofMillis(10);
+
   /** Receives at most one call, in a step. */
   interface Listener {
     /**
@@ -70,7 +73,7 @@ final class LossWatch implements Registration {
             sessionEnd.put(
                 session.onEnded(last -> steps.execute(() -> lose(LossCause.SESSION_ENDED))));
             sessionStates.put(guarantee.follow(() -> steps.execute(this::readKey)));
-            watch(createRevision + 1);
+            keyWatch.put(steps.schedule(WATCH_DELAY, () -> watch(createRevision + 1)));
           });
     }
   }

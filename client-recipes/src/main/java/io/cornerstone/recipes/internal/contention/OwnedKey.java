@@ -10,6 +10,7 @@ import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.WaiterFuture;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.ReleaseRequest;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -45,8 +47,8 @@ import org.slf4j.LoggerFactory;
 public class OwnedKey extends AbstractHold {
   private static final Logger LOG = LoggerFactory.getLogger(OwnedKey.class);
 
-  /** A hold watches its key after this time at the latest. Shorter holds cost no watcher. */
-  private static final Duration WATCH_DELAY = Duration.ofMillis(100);
+  /** A hold watches its key after 100 ms, even if its user does not ask for a loss. */
+  private static final Duration WATCH_DELAY = Duration.ofMillis(100).minus(LossWatch.WATCH_DELAY);
 
   private sealed interface State {
     /** Null unless the hold was lost before its release began. */
@@ -223,7 +225,7 @@ public class OwnedKey extends AbstractHold {
       return CompletableFuture.completedFuture(released.outcome());
     }
     if (before instanceof Releasing releasing) {
-      return releasing.outcome().copy();
+      return releasing.outcome().whenCompleteAsync((outcome, refusal) -> {}, environment);
     }
     Releasing next = new Releasing(before.loss(), new CompletableFuture<>());
     if (!state.compareAndSet(before, next)) {
@@ -231,10 +233,12 @@ public class OwnedKey extends AbstractHold {
     }
     watchTimer.close();
     watch.close();
-    CompletableFuture<ReleaseOutcome> result = new CompletableFuture<>();
+    WaiterFuture<ReleaseOutcome> result = new WaiterFuture<>(environment);
+    // The stages of others do not belong on the thread of this caller.
+    Executor answers = over.getNumberOfDependents() == 0 ? result::dispatch : environment;
     var unused =
         work.stopOthers()
-            .thenCompose(stopped -> place.remove())
+            .thenCompose(stopped -> place.remove(answers))
             .whenComplete(
                 (existed, refusal) -> {
                   if (refusal == null) {

@@ -54,6 +54,9 @@ final class Predecessors {
   /** A watch of one key costs about as many messages as this number of events. */
   private static final int EVENTS_PER_WATCH = 4;
 
+  /** Behind at most so many rivals of a lock, their events cost less than one event and a read. */
+  private static final int NEAR = 3;
+
   private final QueueRule rule;
   private final @Nullable Bytes ownKey;
   private final int room; // The contender is admitted behind at most this many rivals.
@@ -107,7 +110,7 @@ final class Predecessors {
       }
       return search == null ? txn.then(requireNonNull(nextPage)) : txn.then(search.next());
     }
-    checks = Math.min(CHECKS_MAX, Math.max(needed() - found.size(), 8 * checks));
+    checks = Math.min(CHECKS_MAX, Math.max(wanted() - found.size(), 8 * checks));
     List<Bytes> keys = candidates.stream().limit(checks).map(KeyValue::key).toList();
     return txn.when(
             keys.stream().map(key -> Compare.lease(key, Relation.EQUAL, LeaseId.NONE)).toList())
@@ -131,6 +134,12 @@ final class Predecessors {
     return rule.permits() == 1 ? 1 : rule.permits() + 1;
   }
 
+  /** As {@link #needed}, but all rivals if they are so few that no further read is necessary. */
+  private int wanted() {
+    boolean isNear = nextPage == null && found.size() + candidates.size() <= NEAR;
+    return isNear && rule.permits() == 1 && !rule.readsValues() ? NEAR : needed();
+  }
+
   private static Op read(QueueRule rule, GetOptions filter, int limit) {
     GetOptions options =
         filter.withLimit(limit).withSort(SortTarget.CREATE_REVISION, SortOrder.DESCENDING);
@@ -147,9 +156,10 @@ final class Predecessors {
       add(seen.get(1), seen.revision());
       return;
     }
+    int wanted = wanted();
     for (int i = 1; i <= checks && !candidates.isEmpty(); i++) {
       long created = candidates.remove().createRevision();
-      if (!seen.succeeded() && found.size() < needed()) {
+      if (!seen.succeeded() && found.size() < wanted) {
         // A key that was created again is newer than the contender.
         seen.get(i)
             .first()
@@ -213,7 +223,7 @@ final class Predecessors {
   }
 
   private void takeCertainRivals() {
-    while (found.size() < needed() && !candidates.isEmpty() && rule.isRival(candidates.element())) {
+    while (found.size() < wanted() && !candidates.isEmpty() && rule.isRival(candidates.element())) {
       KeyValue rival = candidates.remove();
       found.put(rival.key(), rival);
     }
@@ -272,7 +282,7 @@ final class Predecessors {
    * needs one to leave.
    */
   long calmRevisions() {
-    return rule.permits() == 1 ? candidates.size() : 0;
+    return rule.permits() == 1 ? found.size() - 1 + candidates.size() : 0;
   }
 
   /** The revision of the first page. */
@@ -289,7 +299,7 @@ final class Predecessors {
   List<KeyValue> keysToWatch(Predicate<KeyValue> isOfSameProcess) {
     List<KeyValue> rivals = List.copyOf(found.values());
     if (rule.permits() == 1) { // A rival can also give way by changing its value.
-      return areAllKnown() && !rule.readsValues() ? List.of() : rivals;
+      return areAllKnown() && !rule.readsValues() ? List.of() : rivals.subList(0, 1);
     }
     if (rivals.size() > rule.permits() && isOfSameProcess.test(rivals.get(0))) {
       return rivals.subList(0, 1); // It waits, and writes its key again when it is admitted.

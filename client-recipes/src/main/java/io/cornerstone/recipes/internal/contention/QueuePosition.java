@@ -1,27 +1,31 @@
 package io.cornerstone.recipes.internal.contention;
 
+import static java.util.Objects.requireNonNull;
+
 import io.cornerstone.client.Client;
-import io.cornerstone.client.EtcdException;
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
-import io.cornerstone.client.watch.Watch;
-import io.cornerstone.client.watch.WatchBatch;
-import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
-import io.cornerstone.client.watch.WatchListener;
-import io.cornerstone.client.watch.Watcher;
+import io.cornerstone.internal.environment.WaiterFuture;
 import io.cornerstone.recipes.internal.KeyWatch;
 import io.cornerstone.recipes.internal.Once;
 import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.SerialExecutor;
 import io.cornerstone.recipes.internal.Subject;
-import io.cornerstone.recipes.internal.WatchRetry;
-import java.util.ArrayList;
+import io.cornerstone.recipes.internal.contention.KeptWatches.Scope;
+import io.cornerstone.recipes.internal.contention.KeptWatches.Subscription;
+import io.cornerstone.recipes.internal.contention.KeptWatches.Update;
+import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -49,6 +53,9 @@ final class QueuePosition {
   private static final Logger LOG = LoggerFactory.getLogger(QueuePosition.class);
   private static final int DATA_KEYS_TO_WARN = 1_000;
 
+  /** The delay of a read that an event is likely to save. */
+  private static final Duration RECHECK_PAUSE = Duration.ofMillis(200);
+
   /** Called in a step, and never after {@link #close}. Each method may close the position. */
   interface Owner {
     void onRoom();
@@ -62,6 +69,9 @@ final class QueuePosition {
 
     /** Whether a failed read must not be repeated. Called on any thread, at any time. */
     boolean shouldAbort(Throwable failure);
+
+    /** Runs the tasks that handle answers and events. They must be idempotent. */
+    Executor answers();
   }
 
   /** The names whose data was warned of. */
@@ -80,13 +90,14 @@ final class QueuePosition {
   private final ContenderKey own;
   private final long createRevision;
   private final Owner owner;
-  private final List<KeyWatch> keyWatches = new ArrayList<>();
+  private final Map<Scope, Subscription> watches = new LinkedHashMap<>(); // They outlast a read.
 
   private State state = State.READING;
   private Predecessors predecessors;
   private @Nullable PredecessorCount count; // If present, it replaces the predecessors.
   private boolean mayCount = true; // Until a count has met a key that may be no rival.
-  private @Nullable Deletions deletions;
+  private boolean isNear; // It watches all deletions.
+  private @Nullable Registration postponedRead;
   private boolean hasReadAgain;
   private boolean isRuleChecked;
 
@@ -114,7 +125,7 @@ final class QueuePosition {
 
   /** Reads the predecessors anew. */
   void recheck() {
-    closeKeyWatches();
+    cancelPostponedRead();
     if (count != null) {
       readCount();
     } else {
@@ -163,7 +174,10 @@ final class QueuePosition {
     state = State.READING;
     hasReadAgain = true;
     steps.whenDone(
-        Retry.untilAnswered(client, reads::commit, owner::shouldAbort),
+        Retry.untilAnswered(
+            client,
+            () -> WaiterFuture.completeOn(owner.answers(), reads.commit()),
+            owner::shouldAbort),
         seen -> onRead(seen, next),
         failure -> {
           if (state == State.READING) {
@@ -267,28 +281,67 @@ final class QueuePosition {
     hasReadAgain = true;
     List<KeyValue> watched =
         count != null ? List.of() : predecessors.keysToWatch(own::isOfSameProcess);
-    if (!watched.isEmpty()) {
-      closeDeletions();
-      for (KeyValue kv : watched) {
-        KeyWatch watch = new KeyWatch(client, new KeyEvents(predecessors));
-        keyWatches.add(watch);
-        watch.start(kv.key(), readAt() + 1, predecessors.calmRevisions());
+    isNear = watched.isEmpty();
+    boolean hasPuts = rule.permits() > 1 || rule.readsValues(); // Else a rival can only leave.
+    watch(
+        isNear
+            ? List.of(new Scope(own.session(), rule.rivals(), false, count != null))
+            : watched.stream()
+                .map(kv -> new Scope(own.session(), KeyRange.single(kv.key()), hasPuts, false))
+                .toList());
+    takeUpdates();
+  }
+
+  private void watch(List<Scope> scopes) {
+    for (Scope scope : List.copyOf(watches.keySet())) {
+      if (!scopes.contains(scope)) {
+        unwatch(scope);
       }
-    } else if (deletions == null || (count != null && !deletions.hasPrevKvs)) {
-      closeDeletions();
-      deletions = new Deletions();
-      deletions.start();
-    } else {
-      apply(deletions);
+    }
+    KeptWatches kept = KeptWatches.of(own.session());
+    for (Scope scope : scopes) {
+      watches.computeIfAbsent(scope, added -> kept.subscribe(added, this::onUpdate));
     }
   }
 
-  private void apply(Deletions watch) {
-    if (state != State.WAITING || watch != deletions || watch.startedAt == 0) {
-      return;
+  private void unwatch(Scope scope) {
+    requireNonNull(watches.remove(scope)).close();
+  }
+
+  private void onUpdate() {
+    owner.answers().execute(() -> steps.execute(this::takeUpdates));
+  }
+
+  private void takeUpdates() {
+    for (Scope scope : List.copyOf(watches.keySet())) {
+      if (state != State.WAITING) {
+        return;
+      }
+      Update update = requireNonNull(watches.get(scope)).take();
+      if (update.end() != null) {
+        unwatch(scope);
+        KeyWatch.refusal(update.end()).ifPresentOrElse(owner::onFailure, this::recheck);
+      } else if (isNear) {
+        applyDeletions(update);
+      } else {
+        applyChanges(update);
+      }
     }
-    boolean isUncertain = watch.startedAt > readAt(); // Events in between are missing.
-    for (WatchEvent deletion : watch.pending) {
+  }
+
+  private void applyChanges(Update update) {
+    long missed = update.after() - readAt();
+    if (missed > predecessors.calmRevisions()
+        || update.events().stream().anyMatch(change -> change.modRevision() > readAt())) {
+      recheck();
+    } else if (missed > 0 && postponedRead == null) {
+      postponedRead = steps.schedule(RECHECK_PAUSE, this::recheck);
+    }
+  }
+
+  private void applyDeletions(Update update) {
+    boolean isUncertain = update.after() > readAt(); // Events in between are missing.
+    for (WatchEvent deletion : update.events()) {
       if (deletion.modRevision() > readAt()) {
         isUncertain |= deletion.key().equals(own.key());
         if (count != null) {
@@ -298,7 +351,6 @@ final class QueuePosition {
         }
       }
     }
-    watch.pending.clear();
     if (isUncertain) {
       recheck();
     } else if (areFewEnough()) {
@@ -312,96 +364,15 @@ final class QueuePosition {
 
   private void stop(State next) {
     state = next;
-    closeKeyWatches();
-    closeDeletions();
+    cancelPostponedRead();
+    watches.values().forEach(Subscription::close);
+    watches.clear();
   }
 
-  private void closeKeyWatches() {
-    keyWatches.forEach(KeyWatch::close);
-    keyWatches.clear();
-  }
-
-  private void closeDeletions() {
-    if (deletions != null && deletions.watcher != null) {
-      deletions.watcher.close();
-    }
-    deletions = null;
-  }
-
-  /** Ends the wait for the predecessors of one read. */
-  private final class KeyEvents implements KeyWatch.Listener {
-    private final Predecessors awaited;
-
-    KeyEvents(Predecessors awaited) {
-      this.awaited = awaited;
-    }
-
-    @Override
-    public void onChange(boolean isDeleted) {
-      ifAwaited(QueuePosition.this::recheck);
-    }
-
-    @Override
-    public void onRefused(EtcdException reason) {
-      ifAwaited(() -> owner.onFailure(reason));
-    }
-
-    private void ifAwaited(Runnable step) {
-      steps.execute(
-          () -> {
-            if (state == State.WAITING && predecessors == awaited) {
-              step.run();
-            }
-          });
-    }
-  }
-
-  /** The deletions in the queue, from now on for the reason that {@link KeyWatch} gives. */
-  private final class Deletions implements WatchListener {
-    final List<WatchEvent> pending = new ArrayList<>(); // Those that arrived during a read.
-    final boolean hasPrevKvs = count != null;
-    long startedAt; // All later deletions arrive. 0 until the server has accepted the watcher.
-    @Nullable Watcher watcher;
-
-    void start() {
-      Watch watch = client.watch().range(rule.rivals()).withoutPuts();
-      watcher = (hasPrevKvs ? watch.withPrevKv() : watch).listen(new WatchRetry(client, this));
-      steps.whenDone(
-          watcher.created(),
-          revision -> {
-            startedAt = revision;
-            apply(this);
-          },
-          cancelled -> {}); // The end of the watcher follows.
-    }
-
-    @Override
-    public void onEvents(WatchBatch batch) {
-      steps.execute(
-          () -> {
-            pending.addAll(batch.events());
-            apply(this);
-          });
-    }
-
-    @Override
-    public void onClosed(WatchEnd end) {
-      if (!(end instanceof WatchEnd.Closed)) { // If the client is closed, the session ends.
-        steps.execute(() -> ended(end));
-      }
-    }
-
-    private void ended(WatchEnd end) {
-      if (deletions != this) {
-        return;
-      }
-      deletions = null;
-      Optional<EtcdException> refusal = KeyWatch.refusal(end);
-      if (refusal.isPresent()) {
-        owner.onFailure(refusal.get());
-      } else if (state == State.WAITING) {
-        recheck();
-      }
+  private void cancelPostponedRead() {
+    if (postponedRead != null) {
+      postponedRead.close();
+      postponedRead = null;
     }
   }
 }

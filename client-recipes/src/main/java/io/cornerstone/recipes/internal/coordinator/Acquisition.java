@@ -1,6 +1,5 @@
 package io.cornerstone.recipes.internal.coordinator;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.ReleaseOutcome;
@@ -53,21 +52,27 @@ public final class Acquisition {
   }
 
   /** Ends the work and starts the release. */
-  @CanIgnoreReturnValue
-  CompletableFuture<ReleaseOutcome> releaseAsync() {
+  void releaseAsync() {
+    forgetAfter(startRelease());
+  }
+
+  private CompletableFuture<ReleaseOutcome> startRelease() {
     activity.end();
     claim.close();
-    CompletableFuture<ReleaseOutcome> release = hold.release();
+    return hold.release();
+  }
+
+  private void forgetAfter(CompletableFuture<ReleaseOutcome> release) {
     var unused = release.whenComplete((outcome, failure) -> part.forget());
-    return release;
   }
 
   /** Returns false if the hold was lost. In an outage the release continues in the background. */
   boolean release() {
     boolean wasHeld = hold.isHeld(); // The release may stay unanswered, or in doubt.
-    CompletableFuture<ReleaseOutcome> release = releaseAsync();
-    if (!Deadline.ofCall(context.client()).awaitUninterruptibly(release)
-        || context.lifecycle().isClosing()) {
+    CompletableFuture<ReleaseOutcome> release = startRelease();
+    boolean isAnswered = Deadline.ofCall(context.client()).awaitUninterruptibly(release);
+    forgetAfter(release); // Only now: with a stage, the answer would pass the callback executor.
+    if (!isAnswered || context.lifecycle().isClosing()) {
       return wasHeld;
     }
     try {

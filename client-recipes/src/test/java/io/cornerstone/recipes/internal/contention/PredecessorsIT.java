@@ -40,13 +40,24 @@ class PredecessorsIT {
 
   @Test
   void aContenderIsReadInFullAndBlocks() {
-    contend(0);
-    Bytes newest = contend(1);
+    IntStream.range(0, 3).forEach(this::contend);
+    Bytes newest = contend(3);
 
     Predecessors rivals = decide(firstPage(1));
 
     assertThat(rivals.areFewEnough()).isFalse();
     assertThat(rivals.keysToWatch(kv -> false)).extracting(KeyValue::key).containsExactly(newest);
+    assertThat(requests).isEqualTo(1);
+  }
+
+  @Test
+  void aFewContendersAreAllReadAtOnce() {
+    IntStream.range(0, 3).forEach(this::contend);
+
+    Predecessors rivals = decide(firstPage(1));
+
+    assertThat(rivals.areAllKnown()).isTrue();
+    assertThat(rivals.keysToWatch(kv -> false)).isEmpty();
     assertThat(requests).isEqualTo(1);
   }
 

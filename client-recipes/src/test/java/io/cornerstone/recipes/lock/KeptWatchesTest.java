@@ -1,0 +1,256 @@
+package io.cornerstone.recipes.lock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.client.Client;
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.LossCause;
+import io.cornerstone.recipes.TappedClient;
+import io.cornerstone.recipes.session.Session;
+import io.cornerstone.testkit.simulation.SimulatedCluster;
+import io.cornerstone.testkit.simulation.Simulation;
+import io.cornerstone.testkit.simulation.World;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Waiters whose watcher is new, or is left from an earlier wait, in the simulation. */
+@SuppressWarnings("NullAway.Init") // Each run of the simulation sets the fields.
+class KeptWatchesTest {
+  /** Longer than a few requests, and shorter than the idle time of a watcher. */
+  private static final Duration MOMENT = Duration.ofMillis(60);
+
+  private World world;
+  private Client client;
+  private Client ownClient;
+  private TappedClient tapped;
+  private Session own;
+  private Session other;
+
+  private void simulate(Runnable scenario) {
+    Simulation.run(
+        2,
+        created -> {
+          world = created;
+          SimulatedCluster cluster = world.cluster(1);
+          cluster.awaitReady();
+          client = cluster.newClient();
+          other = world.await(Session.open(client));
+          ownClient = cluster.newClient();
+          tapped = new TappedClient(ownClient);
+          own = world.await(Session.open(tapped.client()));
+          scenario.run();
+        });
+  }
+
+  private Hold heldByOther(String name) {
+    return world.await(new Mutex(other, name).acquire());
+  }
+
+  private CompletableFuture<Hold> queue(Session session, String name) {
+    CompletableFuture<Hold> waiter = new Mutex(session, name).acquire();
+    world.advance(MOMENT);
+    return waiter;
+  }
+
+  /** Leaves a watcher of the lock behind. */
+  private void waitOnce() {
+    Hold first = heldByOther("lock");
+    CompletableFuture<Hold> waiter = queue(own, "lock");
+    first.release();
+    world.await(world.await(waiter).release());
+  }
+
+  private int watchers() {
+    return world.await(ownClient.diagnose()).watchers().running();
+  }
+
+  @Test
+  void anIdleWatcherEnds() {
+    simulate(
+        () -> {
+          waitOnce();
+          assertThat(watchers()).isOne();
+
+          world.advance(Duration.ofMillis(300));
+
+          assertThat(watchers()).isZero();
+        });
+  }
+
+  @Test
+  void aWatcherOutlastsItsIdleTimeWhileItIsUsedAgain() {
+    simulate(
+        () -> {
+          waitOnce();
+          Hold holder = heldByOther("lock");
+          CompletableFuture<Hold> waiter = queue(own, "lock");
+          world.advance(Duration.ofSeconds(1));
+
+          holder.release();
+
+          world.await(world.await(waiter).release());
+          world.advance(Duration.ofMillis(300));
+          assertThat(watchers()).isZero();
+        });
+  }
+
+  @Test
+  void aProcessThatHasLeftDoesNotFollowTheOthers() {
+    simulate(
+        () -> {
+          waitOnce();
+          long before = world.await(ownClient.diagnose()).watches().received();
+
+          for (int i = 0; i < 30; i++) {
+            world.await(heldByOther("lock").release());
+          }
+
+          assertThat(world.await(ownClient.diagnose()).watches().received() - before).isLessThan(8);
+        });
+  }
+
+  @Test
+  void manyNamesLeaveFewWatchers() {
+    simulate(
+        () -> {
+          List<String> names = IntStream.range(0, 100).mapToObj(i -> "lock" + i).toList();
+          names.forEach(this::heldByOther);
+          var waiters = names.stream().map(name -> new Mutex(own, name).acquire()).toList();
+          world.advance(Duration.ofSeconds(1));
+          assertThat(watchers()).isEqualTo(100);
+
+          waiters.forEach(waiter -> waiter.cancel(true));
+
+          world.advance(MOMENT);
+          assertThat(watchers()).isEqualTo(64);
+        });
+  }
+
+  @Test
+  void theEarlierDeletionOfTheSameKeyAdmitsNobody() {
+    simulate(
+        () -> {
+          waitOnce();
+          heldByOther("lock");
+
+          assertThat(queue(own, "lock")).isNotDone();
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1", "20, 2"})
+  void aReleaseCountsThatOvertakesTheAnswerToTheEntry(int laterDeletions, int requests) {
+    simulate(
+        () -> {
+          waitOnce();
+          var data = IntStream.range(0, laterDeletions).mapToObj(i -> Op.put("lock/f/" + i, ""));
+          Hold holder = heldByOther("lock");
+          tapped.calls.clear();
+          CompletableFuture<Void> answer = tapped.holdNextAnswer("commit");
+          CompletableFuture<Hold> waiter = queue(own, "lock");
+          world.await(holder.release());
+          world.await(client.txn().then(data.toList()).commit());
+          world.await(client.kv().delete(KeyRange.prefix("lock/f/")));
+          world.advance(MOMENT);
+
+          answer.complete(null);
+
+          world.await(waiter);
+          assertThat(tapped.calls).as("a read only if the event is forgotten").hasSize(requests);
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 5})
+  void aReleaseBeforeANewWatcherIsFoundByARead(int predecessors) {
+    simulate(
+        () -> {
+          var older = IntStream.range(0, predecessors).mapToObj(i -> queue(other, "lock")).toList();
+          CompletableFuture<Void> answer = tapped.holdNextAnswer("commit");
+          CompletableFuture<Hold> waiter = queue(own, "lock");
+          older.forEach(next -> world.await(world.await(next).release()));
+
+          answer.complete(null);
+
+          world.advance(MOMENT);
+          assertThat(waiter).isCompleted();
+        });
+  }
+
+  @Test
+  void aPostponedReadFindsThatThePredecessorHasGivenUp() {
+    simulate(
+        () -> {
+          var older = IntStream.range(0, 5).mapToObj(i -> queue(other, "lock")).toList();
+          CompletableFuture<Void> answer = tapped.holdNextAnswer("commit");
+          CompletableFuture<Hold> waiter = queue(own, "lock");
+          older.get(4).cancel(true);
+          world.advance(MOMENT);
+          tapped.calls.clear();
+          answer.complete(null);
+          world.advance(MOMENT);
+          assertThat(tapped.calls).isEmpty();
+
+          older.subList(0, 4).forEach(next -> world.await(world.await(next).release()));
+
+          world.await(waiter);
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3, 4})
+  void aPredecessorThatGivesUpAdmitsNobody(int predecessors) {
+    simulate(
+        () -> {
+          var older = IntStream.range(0, predecessors).mapToObj(i -> queue(other, "lock")).toList();
+          CompletableFuture<Hold> waiter = queue(own, "lock");
+
+          older.subList(1, predecessors).forEach(next -> next.cancel(true));
+
+          world.advance(Duration.ofSeconds(1));
+          assertThat(waiter).isNotDone();
+          world.await(older.get(0)).release();
+          world.await(waiter);
+        });
+  }
+
+  @Test
+  void aWaiterWhoseKeyIsDeletedQueuesAgain() {
+    simulate(
+        () -> {
+          waitOnce();
+          Hold holder = heldByOther("lock");
+          CompletableFuture<Hold> waiter = queue(own, "lock");
+          long deletedAt =
+              world
+                  .await(client.kv().delete(KeyRange.prefix("lock/" + own.leaseId().hex())))
+                  .revision();
+
+          holder.release();
+
+          assertThat(world.await(waiter).fencingToken()).isGreaterThan(deletedAt);
+        });
+  }
+
+  @Test
+  void aHoldLearnsOfADeletionBeforeItsWatcherHasStarted() {
+    simulate(
+        () -> {
+          Hold hold = world.await(new Mutex(own, "lock").acquire());
+          world.await(client.kv().delete(hold.key()));
+
+          CompletableFuture<LossCause> lost = hold.lost();
+
+          world.advance(MOMENT);
+          assertThat(lost).isCompletedWithValue(LossCause.KEY_DELETED);
+        });
+  }
+}
