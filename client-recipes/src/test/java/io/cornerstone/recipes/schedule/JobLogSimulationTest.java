@@ -38,6 +38,30 @@ class JobLogSimulationTest {
   }
 
   @Test
+  void jobsThatWaitAMinuteForTheLimitAreLoggedOnce() {
+    Stage.run(
+        stage -> {
+          CoordinatorOptions one =
+              CoordinatorOptions.DEFAULT.withInstanceName("a").withRunningJobsMax(1);
+          Instance only = Instance.start(stage.world, stage.cluster, one);
+          for (String name : List.of("first", "second")) {
+            only.coordinator()
+                .schedule(
+                    name,
+                    Schedule.every(Duration.ofSeconds(2)),
+                    run -> only.sleep(Duration.ofHours(1)));
+          }
+          stage.pass(55);
+          assertThat(log.lines("withRunningJobsMax")).isEmpty();
+          stage.pass(100);
+          assertThat(log.lines("withRunningJobsMax"))
+              .singleElement()
+              .asString()
+              .contains("WARN", "runs 1 jobs");
+        });
+  }
+
+  @Test
   void aWrongClockAndAnotherScheduleAreLoggedOnce() {
     Stage.run(
         stage -> {
