@@ -72,6 +72,7 @@ class AccessSimulationTest {
     assertThat(story.life(behind).probe().firstIndex())
         .as("received a snapshot")
         .isGreaterThan(100);
+    assertThat(identity(behind, "anna")).isEqualTo(identity(story.leader(), "anna"));
     assertThat(
             story.refusal(
                 story

@@ -27,6 +27,8 @@ record Mutation(String name, List<Tests> tests, List<Edit> edits) {
     WALK("walk", "io.cornerstone.server.raft.RaftSimulationTest"),
     /** Changes of users and permissions during faults. */
     ACCESS("access", "io.cornerstone.server.sim.AccessFaultTest"),
+    /** Scripted changes of users while a member is away. */
+    ABSENT_MEMBER("absent member", "io.cornerstone.server.sim.AccessSimulationTest"),
     /** Scripted reads at the only voter, in moments too short for random clients. */
     SOLE_VOTER("sole voter", "io.cornerstone.server.sim.SoleVoterReadTest"),
     /** Clusters that form and heal themselves, with the seeds of a build. */

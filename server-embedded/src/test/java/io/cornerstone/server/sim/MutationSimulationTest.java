@@ -93,7 +93,8 @@ class MutationSimulationTest {
       }
       final String last =
           Files.readString(output, StandardCharsets.UTF_8).lines().reduce("", (a, b) -> b);
-      return new Outcome(mutation.name(), hasEnded ? last : "does not end", seconds);
+      assertThat(hasEnded).as("%s ends within %d s", mutation.name(), SECONDS_MAX).isTrue();
+      return new Outcome(mutation.name(), last, seconds);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {

@@ -19,11 +19,12 @@ final class Mutations {
               "consensus/RaftLoop.java",
               "apply.whenApplied(state.index(), reads.confirmed(state));",
               "apply.whenApplied(0, reads.confirmed(state));"),
-          Mutation.of(
+          new Mutation(
               "a leader of several voters reads like the only voter",
-              "consensus/RaftLoop.java",
-              "config.voters().size() == 1",
-              "true"),
+              List.of(Mutation.Tests.SOLE_VOTER),
+              List.of(
+                  new Mutation.Edit(
+                      "consensus/RaftLoop.java", "config.voters().size() == 1", "true"))),
           new Mutation(
               "the only voter reads before a commit in its term",
               List.of(Mutation.Tests.SOLE_VOTER),
@@ -171,13 +172,16 @@ final class Mutations {
               "apply/Applier.java",
               "      check(sender).put(request);\n",
               ""),
-          Mutation.ofAccess(
+          new Mutation(
               "a snapshot lacks the auth revision",
-              "store/Restore.java",
-              "    engine.putState(entry.bucket(), entry.key(), entry.value());\n",
-              "    if (!entry.key().toStringUtf8().equals(\"authRevision\")) {\n"
-                  + "      engine.putState(entry.bucket(), entry.key(), entry.value());\n"
-                  + "    }\n"),
+              List.of(Mutation.Tests.ABSENT_MEMBER),
+              List.of(
+                  new Mutation.Edit(
+                      "store/Restore.java",
+                      "    engine.putState(entry.bucket(), entry.key(), entry.value());\n",
+                      "    if (!entry.key().toStringUtf8().equals(\"authRevision\")) {\n"
+                          + "      engine.putState(entry.bucket(), entry.key(), entry.value());\n"
+                          + "    }\n"))),
           Mutation.ofAccess(
               "an outdated login is accepted",
               "auth/AccessState.java",
