@@ -1,8 +1,11 @@
 package io.cornerstone.benchmarks;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * A command line of names, each followed by its value. Each {@link IllegalArgumentException} has a
@@ -29,6 +32,21 @@ public final class CommandLine {
   /** Returns the value of an argument, or its default. */
   public String text(String name, String otherwise) {
     return values.getOrDefault(name, otherwise);
+  }
+
+  /** Returns the choices that a list with commas names; all by default. */
+  public <T> List<T> select(String name, T[] all, Function<T, String> argument) {
+    String words = text(name, Arrays.stream(all).map(argument).collect(Collectors.joining(",")));
+    return Arrays.stream(words.split(",", -1))
+        .map(
+            word ->
+                Arrays.stream(all)
+                    .filter(one -> argument.apply(one).equals(word))
+                    .findAny()
+                    .orElseThrow(
+                        () -> new IllegalArgumentException(name + " does not know '" + word + "'")))
+        .distinct()
+        .toList();
   }
 
   /** Returns a positive number. */

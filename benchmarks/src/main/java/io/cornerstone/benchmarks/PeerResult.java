@@ -21,6 +21,8 @@ public record PeerResult(String title, Map<Metric, Double> values) {
     P50_MILLIS("p50, ms", "%.2f"),
     P99_MILLIS("p99, ms", "%.2f"),
     CPU_MICROS("client CPU, µs each", "%.1f"),
+    ALL_CPU_MICROS("CPU, µs each", "%,.0f"),
+    THREAD_SWITCHES("thread switches each", "%.0f"),
     SECONDS("seconds", "%.2f"),
     RESIDENT_MEGABYTES("resident, MB", "%,.0f"),
     HEAP_BYTES("heap, bytes each", "%,.0f");

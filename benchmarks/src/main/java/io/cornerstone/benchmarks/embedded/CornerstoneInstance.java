@@ -39,8 +39,13 @@ public final class CornerstoneInstance implements Instance {
   }
 
   @Override
-  public Lock lock() {
-    return lock;
+  public void lock() {
+    lock.lock();
+  }
+
+  @Override
+  public void unlock() {
+    lock.unlock();
   }
 
   @Override

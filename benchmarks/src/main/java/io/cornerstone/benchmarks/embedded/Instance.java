@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.concurrent.locks.Lock;
 
 /** One of three processes that are their own cluster. {@link InstanceComparison} commands it. */
 public interface Instance {
@@ -16,8 +15,10 @@ public interface Instance {
   /** Marks the lines of output that are answers. */
   String ANSWER = "answer ";
 
-  /** Returns the lock that all instances share. */
-  Lock lock();
+  /** Takes the lock that all instances share. */
+  void lock();
+
+  void unlock();
 
   /** Adds one to the shared counter; may throw while the cluster has no leader. */
   void increment() throws InterruptedException;
@@ -27,9 +28,9 @@ public interface Instance {
 
   /** Takes the lock once, and then answers each line of the input with a number. */
   default void serve() throws IOException, InterruptedException {
-    lock().lock();
+    lock();
     System.out.println(ANSWER + 1);
-    lock().unlock();
+    unlock();
     BufferedReader in =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line = in.readLine(); line != null; line = in.readLine()) {
@@ -43,7 +44,7 @@ public interface Instance {
       case "leader":
         return isLeader() ? 1 : 0;
       case "hold":
-        lock().lock();
+        lock();
         return 1;
       case "write":
         return attemptsOfAWrite();
@@ -56,8 +57,8 @@ public interface Instance {
     long count = 0;
     for (Stopwatch watch = Stopwatch.start(); watch.seconds() < seconds; count++) {
       if (isLock) {
-        lock().lock();
-        lock().unlock();
+        lock();
+        unlock();
       } else {
         increment();
       }

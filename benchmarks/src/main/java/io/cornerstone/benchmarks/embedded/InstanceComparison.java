@@ -1,7 +1,10 @@
 package io.cornerstone.benchmarks.embedded;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import io.cornerstone.benchmarks.CommandLine;
 import io.cornerstone.benchmarks.PeerResult;
 import io.cornerstone.benchmarks.PeerResult.Metric;
 import io.cornerstone.benchmarks.PeerTable;
@@ -12,76 +15,131 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
- * Compares three instances of a self-forming cluster with three members of Hazelcast's CP
- * subsystem. The systems take turns with new processes; the table shows medians.
- *
- * <pre>
- * mvn -q -ntp -Dquick -DskipTests -Pbaselines verify
- * java -cp benchmarks/target/cornerstone-benchmarks.jar \
- *     io.cornerstone.benchmarks.embedded.InstanceComparison [rounds] [seconds per line]
- * </pre>
+ * Compares three instances of a self-forming cluster with {@linkplain FloorInstance the floor}, and
+ * with three members of Hazelcast's CP subsystem. The contestants take turns with new processes;
+ * the tables show medians.
  */
 public final class InstanceComparison {
+  private static final String USAGE =
+      """
+      Usage, in the root of a checkout:
+        --contestants A,B  cornerstone, floor, hazelcast (all; Hazelcast needs -Pbaselines)
+        --rounds N         the tables show the medians (3)
+        --seconds N        of a measurement; the first takes twice as long (4)\
+      """;
+
   private static final int INSTANCES = 3;
 
-  /** Three JVMs that share two cores need more than a minute to compile their code. */
-  private static final int WARM_UP_FACTOR = 12;
+  enum Contestant {
+    CORNERSTONE("Cornerstone", CornerstoneInstance.class.getName()),
+    FLOOR("floor", FloorInstance.class.getName()),
+    HAZELCAST("Hazelcast", "io.cornerstone.benchmarks.hazelcast.HazelcastMember");
 
-  private record Contestant(String name, String jar, String mainClass) {}
+    private final String title;
+    private final String mainClass;
 
-  private static final List<Contestant> CONTESTANTS =
-      List.of(
-          new Contestant(
-              "Cornerstone",
-              "benchmarks/target/cornerstone-benchmarks.jar",
-              CornerstoneInstance.class.getName()),
-          new Contestant(
-              "Hazelcast",
-              "benchmarks/baselines/hazelcast/target/peer-hazelcast.jar",
-              "io.cornerstone.benchmarks.hazelcast.HazelcastMember"));
+    Contestant(String title, String mainClass) {
+      this.title = title;
+      this.mainClass = mainClass;
+    }
 
-  private final PeerTable table;
+    String classPath() {
+      return this == HAZELCAST
+          ? "benchmarks/baselines/hazelcast/target/peer-hazelcast.jar"
+          : System.getProperty("java.class.path");
+    }
+
+    /** In measurements. With the first one, that is a minute; the floor has little to compile. */
+    int warmUp() {
+      return this == FLOOR ? 0 : 13;
+    }
+  }
+
   private final Contestant contestant;
   private final List<InstanceProcess> instances = new ArrayList<>();
+  private final List<PeerResult> results = new ArrayList<>();
 
-  private InstanceComparison(PeerTable table, Contestant contestant) {
-    this.table = table;
+  private InstanceComparison(Contestant contestant) {
     this.contestant = contestant;
   }
 
-  /** Runs three rounds with 4 s per line, unless the arguments set other values. */
-  public static void main(String[] arguments) throws IOException {
-    int rounds = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 3;
-    int seconds = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 4;
-    PeerTable table = new PeerTable(CONTESTANTS.stream().map(Contestant::name).toList());
+  /** Runs the comparison; exits with code 2 if an argument is invalid. */
+  public static void main(String[] words) throws IOException {
+    List<Contestant> contestants;
+    int rounds;
+    int seconds;
+    try {
+      CommandLine arguments =
+          new CommandLine(List.of("--contestants", "--rounds", "--seconds"), words);
+      contestants =
+          arguments.select(
+              "--contestants", Contestant.values(), one -> one.name().toLowerCase(Locale.ROOT));
+      rounds = arguments.count("--rounds", 3);
+      seconds = arguments.count("--seconds", 4);
+      if (contestants.contains(Contestant.HAZELCAST)
+          && !Files.exists(Path.of(Contestant.HAZELCAST.classPath()))) {
+        throw new IllegalArgumentException("there is no " + Contestant.HAZELCAST.classPath());
+      }
+    } catch (IllegalArgumentException e) {
+      System.err.println(e.getMessage());
+      System.err.println(USAGE);
+      System.exit(2);
+      return;
+    }
+    ListMultimap<Contestant, PeerResult> results = ArrayListMultimap.create();
     for (int round = 0; round < rounds; round++) {
-      for (Contestant contestant : CONTESTANTS) {
-        new InstanceComparison(table, contestant).run(seconds);
+      for (Contestant contestant : contestants) {
+        // The TTL decides how long a fail-over takes, so one is enough.
+        results.putAll(
+            contestant, measure(contestant, seconds, round == 0 && contestant != Contestant.FLOOR));
       }
     }
+    for (Contestant other :
+        contestants.subList(contestants.size() > 1 ? 1 : 0, contestants.size())) {
+      print(Stream.of(contestants.get(0), other).distinct().toList(), results);
+    }
+  }
+
+  private static void print(
+      List<Contestant> columns, ListMultimap<Contestant, PeerResult> results) {
+    PeerTable table = new PeerTable(columns.stream().map(one -> one.title).toList());
+    columns.forEach(one -> results.get(one).forEach(result -> table.add(one.title, result)));
+    System.out.println();
     table.print(System.out);
   }
 
-  private void run(int seconds) throws IOException {
+  /** Runs one round. */
+  static List<PeerResult> measure(Contestant contestant, double seconds, boolean killsLeader)
+      throws IOException {
+    return new InstanceComparison(contestant).run(seconds, killsLeader);
+  }
+
+  private List<PeerResult> run(double seconds, boolean killsLeader) throws IOException {
     Path directory = Files.createTempDirectory("instances-");
     try {
       start(directory);
-      add("lock hand-overs, first seconds", Metric.PER_SECOND, rate("locks", 2 * seconds));
-      rate("locks", WARM_UP_FACTOR * seconds);
-      add("lock hand-overs, after the warm-up", Metric.PER_SECOND, rate("locks", seconds));
-      rate("increments", 2 * seconds);
-      add("counter increments", Metric.PER_SECOND, rate("increments", seconds));
+      measure("lock hand-overs, first seconds", "locks", 2 * seconds);
+      repeat("locks", contestant.warmUp() * seconds);
+      measure("lock hand-overs, after the warm-up", "locks", seconds);
+      repeat("increments", seconds);
+      measure("counter increments", "increments", seconds);
       double memory = 0;
       for (InstanceProcess instance : instances) {
         memory += instance.residentMegabytes() / INSTANCES;
       }
       add("memory of an instance", Metric.RESIDENT_MEGABYTES, memory);
-      failOver();
+      if (killsLeader) {
+        failOver();
+      }
+      return results;
     } finally {
       instances.forEach(InstanceProcess::close);
       MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
@@ -94,8 +152,7 @@ public final class InstanceComparison {
     for (String own : addresses) {
       Path data = directory.resolve("instance-" + instances.size());
       List<String> arguments = List.of(own, String.join(",", addresses), data.toString());
-      instances.add(
-          new InstanceProcess(Path.of(contestant.jar()), contestant.mainClass(), arguments));
+      instances.add(new InstanceProcess(contestant.classPath(), contestant.mainClass, arguments));
     }
     CompletableFuture<?>[] locked =
         instances.stream().map(InstanceProcess::nextAnswer).toArray(CompletableFuture<?>[]::new);
@@ -113,11 +170,35 @@ public final class InstanceComparison {
     }
   }
 
-  private double rate(String command, double seconds) {
+  private void measure(String title, String command, double seconds) throws IOException {
+    long switchesBefore = threadSwitches();
+    long cpuBefore = cpuNanos();
     Stopwatch watch = Stopwatch.start();
+    double count = repeat(command, seconds);
+    Map<Metric, Double> values = new EnumMap<>(Metric.class);
+    values.put(Metric.PER_SECOND, count / watch.seconds());
+    values.put(Metric.ALL_CPU_MICROS, (cpuNanos() - cpuBefore) / 1e3 / count);
+    values.put(Metric.THREAD_SWITCHES, (threadSwitches() - switchesBefore) / count);
+    add(new PeerResult(title, values));
+  }
+
+  private long cpuNanos() {
+    return instances.stream().mapToLong(instance -> instance.cpu().toNanos()).sum();
+  }
+
+  private long threadSwitches() throws IOException {
+    long sum = 0;
+    for (InstanceProcess instance : instances) {
+      sum += instance.threadSwitches();
+    }
+    return sum;
+  }
+
+  /** Returns how many operations the instances have completed together. */
+  private long repeat(String command, double seconds) {
     List<CompletableFuture<Long>> counts =
         instances.stream().map(instance -> instance.ask(command + " " + seconds)).toList();
-    return counts.stream().mapToLong(CompletableFuture::join).sum() / watch.seconds();
+    return counts.stream().mapToLong(CompletableFuture::join).sum();
   }
 
   /** Kills the Raft leader while it holds the lock. */
@@ -135,7 +216,11 @@ public final class InstanceComparison {
   }
 
   private void add(String title, Metric metric, double value) {
-    System.out.printf("%s, %s: %.2f%n", contestant.name(), title, value);
-    table.add(contestant.name(), new PeerResult(title, Map.of(metric, value)));
+    add(new PeerResult(title, Map.of(metric, value)));
+  }
+
+  private void add(PeerResult result) {
+    System.out.println(contestant.title + ": " + result.toLine());
+    results.add(result);
   }
 }

@@ -3,11 +3,8 @@ package io.cornerstone.benchmarks.recipes;
 import io.cornerstone.benchmarks.CommandLine;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * The arguments of {@link RecipeComparison}.
@@ -66,28 +63,12 @@ record RecipePlan(
             List.of("--lines", "--contestants", "--rounds", "--warm-up", "--seconds", "--etcd"),
             words);
     return new RecipePlan(
-        select(arguments, "--lines", RecipeLine.values(), RecipeLine::argument),
-        select(arguments, "--contestants", Contestant.values(), Contestant::argument),
+        arguments.select("--lines", RecipeLine.values(), RecipeLine::argument),
+        arguments.select("--contestants", Contestant.values(), Contestant::argument),
         arguments.count("--rounds", 3),
         seconds(arguments, "--warm-up", "10"),
         seconds(arguments, "--seconds", "2"),
         Path.of(arguments.text("--etcd", "target/etcd/etcd")).toAbsolutePath());
-  }
-
-  private static <T> List<T> select(
-      CommandLine arguments, String name, T[] all, Function<T, String> argument) {
-    String words =
-        arguments.text(name, Arrays.stream(all).map(argument).collect(Collectors.joining(",")));
-    return Arrays.stream(words.split(",", -1))
-        .map(
-            word ->
-                Arrays.stream(all)
-                    .filter(one -> argument.apply(one).equals(word))
-                    .findAny()
-                    .orElseThrow(
-                        () -> new IllegalArgumentException(name + " does not know '" + word + "'")))
-        .distinct()
-        .toList();
   }
 
   private static Duration seconds(CommandLine arguments, String name, String otherwise) {

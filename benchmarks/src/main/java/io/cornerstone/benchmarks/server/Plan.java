@@ -15,14 +15,17 @@ import java.util.regex.Pattern;
  * @param duration of one round of one load
  * @param loads selects loads by their names
  * @param etcd the program to compare with
+ * @param release the launcher of an earlier release, for the part of that name
  */
-record Plan(Set<Part> parts, int rounds, Duration duration, Pattern loads, Path etcd) {
+record Plan(
+    Set<Part> parts, int rounds, Duration duration, Pattern loads, Path etcd, Path release) {
   static final String USAGE =
       """
       Usage, in the root of a checkout:
         --parts NAME[,NAME...]  of load, cluster, security, client, start, memory, large (all these),
-                                and latency, which is a short run of the lines that locks and
-                                watchers feel
+                                latency (a short run of the lines that matter for locks and
+                                watchers), and release
+        --release PATH          bin/cornerstone of an earlier release, for the part release
         --rounds N              measurements of each line (3)
         --seconds N             duration of one measurement (2)
         --loads REGEX           only the loads whose names contain a match
@@ -38,7 +41,8 @@ record Plan(Set<Part> parts, int rounds, Duration duration, Pattern loads, Path 
     START,
     MEMORY,
     LARGE,
-    LATENCY
+    LATENCY,
+    RELEASE
   }
 
   /**
@@ -48,13 +52,15 @@ record Plan(Set<Part> parts, int rounds, Duration duration, Pattern loads, Path 
    */
   static Plan parse(String... words) {
     CommandLine arguments =
-        new CommandLine(List.of("--parts", "--rounds", "--seconds", "--loads", "--etcd"), words);
+        new CommandLine(
+            List.of("--parts", "--rounds", "--seconds", "--loads", "--etcd", "--release"), words);
     return new Plan(
         parts(arguments.text("--parts", "load,cluster,security,client,start,memory,large")),
         arguments.count("--rounds", 3),
         Duration.ofSeconds(arguments.count("--seconds", 2)),
         Pattern.compile(arguments.text("--loads", "")),
-        Path.of(arguments.text("--etcd", "target/etcd/etcd")).toAbsolutePath());
+        Path.of(arguments.text("--etcd", "target/etcd/etcd")).toAbsolutePath(),
+        Path.of(arguments.text("--release", "")).toAbsolutePath());
   }
 
   List<Load> select(List<Load> all) {

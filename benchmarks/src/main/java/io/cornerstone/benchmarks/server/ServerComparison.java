@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * Compares our server with a real etcd and prints the tables of {@code
@@ -48,7 +49,10 @@ public final class ServerComparison {
     Plan plan;
     try {
       plan = Plan.parse(arguments);
-      if (!Files.isExecutable(plan.etcd())) {
+      if (plan.parts().contains(Plan.Part.RELEASE) && !Files.isRegularFile(plan.release())) {
+        throw new IllegalArgumentException("--release must name the launcher of a release");
+      }
+      if (!plan.parts().equals(Set.of(Plan.Part.RELEASE)) && !Files.isExecutable(plan.etcd())) {
         throw new IllegalArgumentException("there is no etcd at " + plan.etcd());
       }
     } catch (IllegalArgumentException e) {
@@ -78,6 +82,7 @@ public final class ServerComparison {
                 1);
         case LARGE -> compare("1,000,000 keys", LifeCycle::largeStore, 1);
         case LATENCY -> latency();
+        case RELEASE -> release();
       }
     }
   }
@@ -117,7 +122,21 @@ public final class ServerComparison {
         Subject their = Subject.start(etcd, 3)) {
       prepare(our, their);
       tables.beginRates("three members", OURS, ETCD);
-      compare(our, their, List.of(Load.put(1000), Load.put(100), Load.get(1000), Load.get(100)));
+      compare(
+          our,
+          their,
+          List.of(Load.put(1000), Load.put(100), Load.put(1), Load.get(1000), Load.get(100)));
+    }
+  }
+
+  private void release() throws InterruptedException {
+    ServerBinary release = new ServerBinary("release", List.of(plan.release().toString()));
+    try (Subject our = Subject.start(ours, 1);
+        Subject earlier = Subject.start(release, 1)) {
+      warmUp(our);
+      warmUp(earlier);
+      tables.beginRates("one member", OURS, release.label());
+      compare(our, earlier, List.of(Load.put(1000), Load.put(100), Load.get(1000), Load.get(100)));
     }
   }
 

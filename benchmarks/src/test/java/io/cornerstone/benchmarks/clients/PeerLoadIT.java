@@ -14,6 +14,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PeerLoadIT {
@@ -25,6 +26,7 @@ class PeerLoadIT {
   private static final Set<Metric> MAY_BE_LOST = EnumSet.of(Metric.CPU_MICROS, Metric.HEAP_BYTES);
 
   @Test
+  @Tag("long")
   void measuresEveryLine() throws Exception {
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     try (TestCluster cluster = TestCluster.start(1)) {

@@ -7,10 +7,12 @@ import io.cornerstone.benchmarks.PeerResult;
 import io.cornerstone.benchmarks.recipes.RecipePlan.Contestant;
 import io.cornerstone.testkit.cluster.TestCluster;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RecipeLoadIT {
   @Test
+  @Tag("long")
   void measuresEveryLine() throws Exception {
     try (TestCluster cluster = TestCluster.start(1);
         RecipeLoad load = new RecipeLoad(CornerstoneRecipes::new, 3)) {

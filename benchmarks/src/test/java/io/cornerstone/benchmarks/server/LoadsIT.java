@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.cornerstone.testkit.cluster.ServerBinary;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LoadsIT {
   @Test
+  @Tag("long")
   void everyKindOfLoadCompletesStepsWithoutFailures() throws InterruptedException {
     ServerBinary binary = ServerBinary.ofCheckout(Path.of(System.getProperty("cornerstone.root")));
     try (Subject subject = Subject.start(binary, 1)) {

@@ -11,7 +11,6 @@ import com.hazelcast.cp.lock.FencedLock;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import io.cornerstone.benchmarks.embedded.Instance;
 import java.util.List;
-import java.util.concurrent.locks.Lock;
 
 /** A member of Hazelcast's CP subsystem, which keeps nothing on disk. */
 public final class HazelcastMember implements Instance {
@@ -48,8 +47,13 @@ public final class HazelcastMember implements Instance {
   }
 
   @Override
-  public Lock lock() {
-    return lock;
+  public void lock() {
+    lock.lock();
+  }
+
+  @Override
+  public void unlock() {
+    lock.unlock();
   }
 
   @Override
