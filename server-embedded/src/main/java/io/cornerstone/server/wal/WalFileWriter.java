@@ -18,7 +18,7 @@ final class WalFileWriter {
   private static final int FILL_MAX = 4 * 1024 * 1024;
   private static final int PAGE = 4096;
   private static final int SMALL = 16 * 1024;
-  private static final int KEPT_MAX = 8 * 1024 * 1024;
+  private static final int LARGE = 256 * 1024;
   private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
   private static final ByteBuffer ZEROS =
       ByteBuffer.allocateDirect(64 * 1024).asReadOnlyBuffer(); // Always duplicated before use.
@@ -27,8 +27,10 @@ final class WalFileWriter {
   private final WalFileName name;
   private final long segmentBytes;
   private final Frame.Sums sums = new Frame.Sums();
-  private ByteBuffer buffer = NOTHING; // Allocated at the first write.
-  private long position; // End of the last batch.
+  // Small at the first write, and large from the first batch that needs it. It never grows further,
+  // since only a collection frees direct memory.
+  private ByteBuffer buffer = NOTHING;
+  private long position; // End of the last frame.
   private long filled; // Zeros are durable in [position, filled).
   private long nextBatch;
   private int chain;
@@ -86,50 +88,61 @@ final class WalFileWriter {
 
   /** Writes header, first batch and the first zeros, and makes them durable. */
   void begin(WalFileHeader header, RecordWriter records) throws IOException {
-    reserve(WalFileHeader.BYTES);
-    header.putInto(buffer);
+    ByteBuffer payload = records.payload(chain);
     position = WalFileHeader.BYTES;
-    long end = frame(records);
-    flush(0);
-    position = end;
+    long end = endOf(payload);
+    reserve(end);
+    header.putInto(buffer);
+    writeFrames(payload);
     fill(fillTarget(end));
     file.sync();
   }
 
-  /** Writes one batch with one write, and makes it durable with one sync. */
+  /** Writes one batch, and makes it durable with one sync. */
   void write(RecordWriter records) throws IOException {
-    buffer = buffer.capacity() > KEPT_MAX ? NOTHING : buffer.clear();
-    long from = position;
-    long end = frame(records);
+    ByteBuffer payload = records.payload(chain);
+    long end = endOf(payload);
     if (end > filled) { // The batch was larger than the zeros ahead.
       fill(fillTarget(end));
       file.sync();
     }
-    flush(from);
+    reserve(end - position);
+    writeFrames(payload);
     if (filled - end < ahead(end) / 2) {
       fill(fillTarget(end));
     }
     file.sync();
-    position = end;
   }
 
-  /** Appends the frames of a batch to the buffer. Returns their end position in the file. */
-  private long frame(RecordWriter records) {
-    ByteBuffer payload = records.payload(chain);
-    reserve(payload.remaining());
+  /** The position in the file at which the frames of the next batch will end. */
+  private long endOf(ByteBuffer payload) {
     long at = position;
-    while (payload.hasRemaining()) {
+    for (int left = payload.remaining(); left > 0; ) {
       long start = Frame.startAt(at);
-      skip((int) (start - at));
+      int count = Math.min(left, Frame.roomAt(start) - Frame.OVERHEAD_BYTES);
+      left -= count;
+      at = start + count + Frame.OVERHEAD_BYTES;
+    }
+    return at;
+  }
+
+  /** Writes what the buffer holds and then the frames of a batch, with one write if they fit. */
+  private void writeFrames(ByteBuffer payload) throws IOException {
+    while (payload.hasRemaining()) {
+      if (buffer.remaining() < Frame.ROOM_MIN + Frame.SECTOR) {
+        flush();
+      }
+      long start = Frame.startAt(position);
+      skip((int) (start - position));
       int count = Math.min(payload.remaining(), Frame.roomAt(start) - Frame.OVERHEAD_BYTES);
       boolean isLast = count == payload.remaining();
       ByteBuffer piece = payload.slice(payload.position(), count);
       payload.position(payload.position() + count);
       frame(start, piece, isLast);
-      at = start + count + Frame.OVERHEAD_BYTES;
+      position = start + count + Frame.OVERHEAD_BYTES;
     }
+    flush();
     nextBatch++;
-    return at;
   }
 
   private void frame(long start, ByteBuffer piece, boolean isLast) {
@@ -150,17 +163,18 @@ final class WalFileWriter {
     }
   }
 
-  private void reserve(int payloadBytes) {
-    int perFrame = Frame.SECTOR - Frame.OVERHEAD_BYTES;
-    long frames = payloadBytes / perFrame + 2L; // The first and the last may be partial.
-    int needed = Math.toIntExact(buffer.position() + (frames + 1) * Frame.SECTOR);
-    if (needed > buffer.capacity()) {
-      buffer = allocate(Math.max(SMALL, needed + needed / 2)).put(buffer.flip());
+  private void reserve(long bytes) {
+    int capacity = bytes > SMALL ? LARGE : SMALL;
+    if (capacity > buffer.capacity()) {
+      buffer = allocate(capacity);
     }
   }
 
-  private void flush(long at) throws IOException {
-    file.write(buffer.flip(), at);
+  /** Writes the buffer, whose content ends at {@link #position}, and empties it. */
+  private void flush() throws IOException {
+    buffer.flip();
+    file.write(buffer, position - buffer.remaining());
+    buffer.clear();
   }
 
   /**

@@ -1,5 +1,8 @@
 package io.cornerstone.server.sim;
 
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -10,21 +13,25 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Test;
 
 /** With the smallest memory budget, the log holds only a few large entries. */
 class SlowFollowerTest {
   private static final int VALUE_BYTES = 300_000;
 
-  private final Scenario story = withSmallestBudget();
-  private final SimMember follower = story.follower();
   private int values;
 
+  static List<Long> seeds() {
+    return SimSeeds.chosenOr(1, 20);
+  }
+
   /** A snapshot has no results of commands, so the puts that it contains would time out. */
-  @Test
-  void aFollowerThatIsBehindByItsOwnWritesGetsEntries() {
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aFollowerThatIsBehindByItsOwnWritesGetsEntries(long seed) {
+    final Scenario story = withSmallestBudget(seed);
+    final SimMember follower = story.follower();
     for (int round = 0; round < 2; round++) {
-      stallDisk(SimWorld.SECOND);
+      stallDisk(story, follower, SimWorld.SECOND);
       final List<CompletableFuture<Outcome>> puts = new ArrayList<>();
       for (int i = 0; i < 6; i++) {
         puts.add(story.beginPutOf(follower, "k", newValue()));
@@ -33,10 +40,12 @@ class SlowFollowerTest {
     }
   }
 
-  @Test
-  void aFollowerThatStaysBehindDoesNotMakeTheLogGrow() {
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aFollowerThatStaysBehindDoesNotMakeTheLogGrow(long seed) {
+    final Scenario story = withSmallestBudget(seed);
     final SimMember leader = story.leader();
-    stallDisk(20 * SimWorld.SECOND);
+    stallDisk(story, story.follower(), 20 * SimWorld.SECOND);
     for (int i = 0; i < 14; i++) {
       story.await(story.beginPutOf(leader, "k", newValue()));
     }
@@ -50,16 +59,19 @@ class SlowFollowerTest {
     return ByteString.copyFrom(ByteBuffer.allocate(VALUE_BYTES).putInt(values++).array());
   }
 
-  private void stallDisk(long nanos) {
+  private static void stallDisk(Scenario story, SimMember follower, long nanos) {
     story.life(follower).scheduler().stall("disk", story.world().events().now() + nanos);
   }
 
-  private static Scenario withSmallestBudget() {
-    final SimWorld world = new SimWorld(1, 3);
+  private static Scenario withSmallestBudget(long seed) {
+    final SimWorld world = new SimWorld(seed, 3);
     for (SimMember member : world.members()) {
       member.setBudget(MemoryBudget.BYTES_MIN);
       member.start();
     }
-    return Scenario.in(world);
+    final Scenario story = Scenario.in(world);
+    story.awaitLeader();
+    world.run(SimWorld.SECOND); // Until both followers have answered the leader.
+    return story;
   }
 }

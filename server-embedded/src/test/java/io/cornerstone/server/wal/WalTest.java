@@ -14,6 +14,8 @@ import io.cornerstone.server.raft.SnapshotMeta;
 import io.cornerstone.testkit.simulation.internal.env.SimDisk;
 import io.cornerstone.testkit.simulation.internal.env.SimFaults;
 import java.io.IOException;
+import java.lang.management.BufferPoolMXBean;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
@@ -56,6 +58,25 @@ final class WalTest {
       append(wal, entry(1, i, "entry " + i));
     }
     return wal;
+  }
+
+  /** A buffer for the whole batch would be direct memory that no budget counts. */
+  @Test
+  void aLargeBatchIsWrittenInPieces() throws IOException {
+    Wal wal = create(new Wal.Options(8 << 20));
+    append(wal, entry(1, 1, "x".repeat(1 << 20)));
+    long before = directBytes();
+    Entry large = entry(1, 2, "y".repeat(4 << 20));
+    append(wal, large);
+    assertThat(directBytes() - before).isLessThan(2 << 20);
+    assertThat(open().entries()).hasSize(2).endsWith(large);
+  }
+
+  private static long directBytes() {
+    return ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
+        .filter(pool -> pool.getName().equals("direct"))
+        .mapToLong(BufferPoolMXBean::getMemoryUsed)
+        .sum();
   }
 
   @Test
