@@ -82,7 +82,8 @@ class ArchitectureTest {
               "auth",
               "mvcc",
               "raft"),
-          Layer.of("http", "metrics", "rpc", "member", "tls", "apply", "auth", "mvcc", "raft"),
+          Layer.of(
+              "http", "metrics", "rpc", "member", "peer", "tls", "apply", "auth", "mvcc", "raft"),
           Layer.of("metrics", "rpc", "member", "watch", "auth", "raft"),
           Layer.of(
               "rpc",

@@ -4,7 +4,8 @@ import io.cornerstone.protocol.batch.BatchingHandler;
 import io.grpc.ChannelCredentials;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.UnaryOperator;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -18,16 +19,29 @@ public final class DialingCredentials {
 
   /** Returns credentials whose connections have no {@link FrameLog}. */
   public static ChannelCredentials unlogged(ChannelCredentials credentials) {
-    return extend(credentials, UnaryOperator.identity());
+    return unlogged(credentials, http2 -> {});
+  }
+
+  /**
+   * Like {@link #unlogged(ChannelCredentials)}, and reports the HTTP/2 handler of each connection.
+   */
+  public static ChannelCredentials unlogged(
+      ChannelCredentials credentials, Consumer<ChannelHandler> onConnection) {
+    return extend(
+        credentials,
+        (http2, first) -> {
+          onConnection.accept(http2);
+          return first;
+        });
   }
 
   /** Like {@link #unlogged}, and adds a {@link BatchingHandler} to each connection. */
   public static ChannelCredentials batching(ChannelCredentials credentials) {
-    return extend(credentials, BatchingHandler::new);
+    return extend(credentials, (http2, first) -> new BatchingHandler(first));
   }
 
   private static ChannelCredentials extend(
-      ChannelCredentials credentials, UnaryOperator<ChannelHandler> decorator) {
+      ChannelCredentials credentials, BinaryOperator<ChannelHandler> decorator) {
     try {
       return DialingNegotiator.addTo(credentials, decorator);
     } catch (LinkageError e) {

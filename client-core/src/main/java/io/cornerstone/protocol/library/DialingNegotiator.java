@@ -9,19 +9,22 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import io.grpc.netty.shaded.io.netty.util.AsciiString;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.function.UnaryOperator;
+import java.util.function.BinaryOperator;
 
 /**
  * Prepares each outgoing connection. Uses {@code Internal} classes of gRPC, since it has no public
  * API for adding handlers.
+ *
+ * @param decorator takes the HTTP/2 handler and the first handler of a connection, and returns what
+ *     replaces the first handler
  */
-record DialingNegotiator(ProtocolNegotiator next, UnaryOperator<ChannelHandler> decorator)
+record DialingNegotiator(ProtocolNegotiator next, BinaryOperator<ChannelHandler> decorator)
     implements ProtocolNegotiator {
   /**
    * @throws LinkageError if the internal classes of this gRPC version differ
    */
   static ChannelCredentials addTo(
-      ChannelCredentials credentials, UnaryOperator<ChannelHandler> decorator) {
+      ChannelCredentials credentials, BinaryOperator<ChannelHandler> decorator) {
     checkComplete(Factory.class);
     checkComplete(DialingNegotiator.class);
     return InternalNettyChannelCredentials.create(
@@ -46,7 +49,7 @@ record DialingNegotiator(ProtocolNegotiator next, UnaryOperator<ChannelHandler> 
   public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
     FrameLog.turnOff(grpc);
     grpc.setCumulator(ExactCumulator.INSTANCE);
-    return decorator.apply(next.newHandler(grpc));
+    return decorator.apply(grpc, next.newHandler(grpc));
   }
 
   @Override
@@ -55,7 +58,7 @@ record DialingNegotiator(ProtocolNegotiator next, UnaryOperator<ChannelHandler> 
   }
 
   private record Factory(
-      InternalProtocolNegotiator.ClientFactory original, UnaryOperator<ChannelHandler> decorator)
+      InternalProtocolNegotiator.ClientFactory original, BinaryOperator<ChannelHandler> decorator)
       implements InternalProtocolNegotiator.ClientFactory {
     @Override
     public ProtocolNegotiator newNegotiator() {

@@ -1,5 +1,6 @@
 package io.cornerstone.server.http;
 
+import io.cornerstone.server.peer.FrameReceiver;
 import io.cornerstone.server.rpc.budget.BatchUnwrapper;
 import io.cornerstone.server.rpc.budget.CallBudget;
 import io.cornerstone.server.rpc.budget.ClientSocket;
@@ -34,7 +35,8 @@ final class SocketAttribute extends ChannelInboundHandlerAdapter {
     }
     final Attributes.Builder attributes =
         InternalProtocolNegotiationEvent.getAttributes(start).toBuilder()
-            .set(ClientSocket.KEY, new ClientSocket(context.channel(), 1));
+            .set(ClientSocket.KEY, new ClientSocket(context.channel(), 1))
+            .set(FrameReceiver.CONNECTION, context.channel());
     final String refusal = ConnectionBudget.refusal(context.channel());
     if (refusal != null) {
       attributes.set(CallBudget.REFUSAL, refusal);

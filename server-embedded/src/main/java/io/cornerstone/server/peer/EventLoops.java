@@ -31,6 +31,7 @@ import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.netty.shaded.io.netty.channel.unix.DomainSocketAddress;
 import io.grpc.netty.shaded.io.netty.channel.unix.UnixChannelOption;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
 import java.net.SocketAddress;
@@ -169,8 +170,22 @@ public final class EventLoops implements AutoCloseable {
    * block.
    */
   public NettyChannelBuilder channel(URI url, Duration connectTimeout) {
+    return channel(url, connectTimeout, http2 -> {});
+  }
+
+  /**
+   * @param onConnection receives the HTTP/2 handler of each new connection
+   */
+  NettyChannelBuilder channel(
+      URI url, Duration connectTimeout, Consumer<Http2ConnectionHandler> onConnection) {
     LibraryCheck.requireServiceFiles();
-    return (SocketFiles.isSocketFile(url) ? channel(SocketFiles.file(url)) : channel(url))
+    final ChannelCredentials credentials =
+        DialingCredentials.unlogged(
+            "https".equals(url.getScheme()) ? tls : InsecureChannelCredentials.create(),
+            http2 -> onConnection.accept((Http2ConnectionHandler) http2));
+    return (SocketFiles.isSocketFile(url)
+            ? channel(SocketFiles.file(url), credentials)
+            : channel(url, credentials))
         .eventLoopGroup(group)
         .withOption(ChannelOption.ALLOCATOR, SocketBuffers.POOL)
         .withOption(
@@ -178,18 +193,13 @@ public final class EventLoops implements AutoCloseable {
         .directExecutor();
   }
 
-  private NettyChannelBuilder channel(URI url) {
-    return HostChannels.builder(
-            Endpoints.requireHost(url),
-            Endpoints.port(url),
-            DialingCredentials.unlogged(
-                "https".equals(url.getScheme()) ? tls : InsecureChannelCredentials.create()))
+  private NettyChannelBuilder channel(URI url, ChannelCredentials credentials) {
+    return HostChannels.builder(Endpoints.requireHost(url), Endpoints.port(url), credentials)
         .channelType(isNative ? EpollSocketChannel.class : NioSocketChannel.class);
   }
 
-  private NettyChannelBuilder channel(Path socket) {
-    return NettyChannelBuilder.forAddress(
-            address(socket), DialingCredentials.unlogged(InsecureChannelCredentials.create()))
+  private NettyChannelBuilder channel(Path socket, ChannelCredentials credentials) {
+    return NettyChannelBuilder.forAddress(address(socket), credentials)
         .channelType(
             isNative ? EpollDomainSocketChannel.class : NioUnixSockets.channelType(),
             isNative ? DomainSocketAddress.class : UnixDomainSocketAddress.class)

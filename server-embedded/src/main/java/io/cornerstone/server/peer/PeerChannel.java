@@ -41,6 +41,7 @@ final class PeerChannel {
   private final Surroundings surroundings;
   private final List<URI> urls;
   private final Supplier<Metadata> headers;
+  private final FrameOffers offers = new FrameOffers();
   private final Object lock = new Object();
 
   @GuardedBy("lock")
@@ -67,6 +68,10 @@ final class PeerChannel {
       return ClientInterceptors.intercept(
           channel, MetadataUtils.newAttachHeadersInterceptor(headers.get()));
     }
+  }
+
+  FrameOffers offers() {
+    return offers;
   }
 
   /**
@@ -126,7 +131,7 @@ final class PeerChannel {
   private ManagedChannel open(URI url) {
     return surroundings
         .loops()
-        .channel(url, CONNECT_TIMEOUT)
+        .channel(url, CONNECT_TIMEOUT, offers::listenTo)
         .offloadExecutor(surroundings.timer())
         .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
         .keepAliveTimeout(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS)

@@ -30,6 +30,9 @@ final class PeerHeaders implements ServerInterceptor {
   static final Context.Key<Integer> VERSION =
       Context.keyWithDefault("cornerstone-version", Program.FIRST);
 
+  /** Context key for the caller's request for {@link PeerFrames}; unset if it has made none. */
+  static final Context.Key<FrameReceiver.Request> FRAMES = Context.key("cornerstone-frames");
+
   private static final Metadata.Key<String> CLUSTER = key("cornerstone-cluster");
 
   /** Replaces {@link #CLUSTER} in a raised cluster, so that programs without versions refuse. */
@@ -89,8 +92,12 @@ final class PeerHeaders implements ServerInterceptor {
     final int version = VersionHeaders.program(headers);
     self.versions().peerRuns(from, version);
     self.versions().clusterHas(VersionHeaders.cluster(headers));
+    final FrameReceiver.Request frames = FrameReceiver.Request.of(call.getAttributes(), headers);
     return Contexts.interceptCall(
-        Context.current().withValues(FROM, from, VERSION, version), call, headers, next);
+        Context.current().withValues(FROM, from, VERSION, version, FRAMES, frames),
+        call,
+        headers,
+        next);
   }
 
   private @Nullable Status refusal(Metadata headers) {

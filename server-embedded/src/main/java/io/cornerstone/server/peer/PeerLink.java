@@ -8,16 +8,19 @@ import io.cornerstone.server.peer.wire.PeerGrpc;
 import io.cornerstone.server.peer.wire.PeerWelcome;
 import io.cornerstone.server.raft.Message;
 import io.grpc.Context;
+import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.SynchronizationContext;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
+import io.grpc.stub.MetadataUtils;
 import java.util.ArrayDeque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends messages to one peer over a long-lived gRPC stream, which is reopened whenever it breaks.
+ * If the peer offers {@link PeerFrames}, these carry the messages of the stream.
  *
  * <p>Without a stream, messages are dropped rather than queued, since Raft resends its state and
  * old messages would be stale. While the stream is congested, messages are queued up to a limit.
@@ -162,7 +165,10 @@ final class PeerLink {
     final Exchange attempt = new Exchange();
     exchange = attempt;
     // Wait for a connection, so that the call does not fail while the channel is reconnecting.
-    final PeerGrpc.PeerStub peer = PeerGrpc.newStub(channel.current()).withWaitForReady();
+    final PeerGrpc.PeerStub peer =
+        PeerGrpc.newStub(channel.current())
+            .withWaitForReady()
+            .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(attempt.headers()));
     // This thread may be handling a call, and gRPC would cancel the stream when that call ends.
     Context.ROOT.run(() -> peer.exchange(attempt));
     nudgeLater(attempt);
@@ -194,10 +200,12 @@ final class PeerLink {
 
   private void opened(Exchange opened) {
     if (exchange == opened && !isClosed) {
+      opened.frames = channel.offers().accept(opened.number, () -> turns.execute(this::flush));
       isOpen = true;
       lastRefusal = null;
       meter.connected(member, true);
-      log.info("peer connected: peer={}", Long.toHexString(member));
+      log.info(
+          "peer connected: peer={} frames={}", Long.toHexString(member), opened.frames != null);
       if (isCalled) {
         handler.connected(member);
       }
@@ -295,7 +303,15 @@ final class PeerLink {
 
   /** A single stream. */
   private final class Exchange implements ClientResponseObserver<PeerBatch, PeerWelcome> {
+    private final int number = channel.offers().nextCall();
     private volatile @Nullable ClientCallStreamObserver<PeerBatch> stream;
+    private @Nullable FrameSender frames; // null if gRPC carries the batches.
+
+    Metadata headers() {
+      final Metadata headers = new Metadata();
+      headers.put(PeerFrames.HEADER, Integer.toString(number));
+      return headers;
+    }
 
     @Override
     public void beforeStart(ClientCallStreamObserver<PeerBatch> requests) {
@@ -320,21 +336,28 @@ final class PeerLink {
 
     boolean isReady() {
       final ClientCallStreamObserver<PeerBatch> requests = stream;
-      return requests != null && requests.isReady();
+      return frames != null ? frames.isReady() : requests != null && requests.isReady();
     }
 
     void write(PeerBatch batch) {
       final ClientCallStreamObserver<PeerBatch> requests = stream;
-      if (requests != null) {
-        meter.sent(member, batch.getSerializedSize());
+      meter.sent(member, batch.getSerializedSize());
+      if (frames != null) {
+        frames.write(batch);
+      } else if (requests != null) {
         requests.onNext(batch);
       }
     }
 
     void complete() {
       final ClientCallStreamObserver<PeerBatch> requests = stream;
-      if (requests != null) {
+      if (requests == null) {
+        return;
+      }
+      if (frames == null) {
         requests.onCompleted();
+      } else {
+        frames.afterWrites(() -> turns.execute(requests::onCompleted));
       }
     }
 

@@ -1,6 +1,7 @@
 package io.cornerstone.server.peer;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.cornerstone.protocol.LeaseTimeToLiveResponse;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.env.ServerLog;
@@ -56,8 +57,12 @@ final class PeerService extends PeerGrpc.PeerImplBase {
 
   @Override
   public StreamObserver<PeerBatch> exchange(StreamObserver<PeerWelcome> answers) {
-    answers.onNext(PeerWelcome.getDefaultInstance());
     final Inbound stream = new Inbound(PeerHeaders.FROM.get(), PeerHeaders.VERSION.get(), answers);
+    final FrameReceiver.Request frames = PeerHeaders.FRAMES.get();
+    if (frames != null) {
+      FrameReceiver.offer(frames, stream);
+    }
+    answers.onNext(PeerWelcome.getDefaultInstance());
     inbound.add(stream);
     if (removed.contains(stream.from)) { // Since its headers were checked.
       stream.endRemoved();
@@ -185,7 +190,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   }
 
   /** An incoming message stream of one peer. */
-  private final class Inbound implements StreamObserver<PeerBatch> {
+  private final class Inbound implements StreamObserver<PeerBatch>, FrameReceiver.Sink {
     private final long from;
     private final int version;
     private final StreamObserver<PeerWelcome> answers;
@@ -198,6 +203,20 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     }
 
     @Override
+    public boolean hasEnded() {
+      return hasEnded.get();
+    }
+
+    @Override
+    public void onBatch(ByteString batch) {
+      try {
+        onNext(PeerBatch.parseFrom(batch));
+      } catch (InvalidProtocolBufferException e) {
+        endMalformed(e);
+      }
+    }
+
+    @Override
     public void onNext(PeerBatch batch) {
       seams.meter().received(from, batch.getSerializedSize());
       final List<Message> messages = new ArrayList<>(batch.getMessagesCount());
@@ -206,12 +225,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
           messages.add(PeerCodec.decode(message));
         }
       } catch (IllegalArgumentException e) {
-        seams.meter().receiveFailed(from);
-        log.warn("malformed peer message: from={}", Long.toHexString(from), e);
-        end(
-            () ->
-                answers.onError(
-                    Status.INVALID_ARGUMENT.withDescription(e.getMessage()).asRuntimeException()));
+        endMalformed(e);
         return;
       }
       handler.received(from, messages);
@@ -226,6 +240,15 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     @Override
     public void onCompleted() {
       end(answers::onCompleted);
+    }
+
+    private void endMalformed(Exception e) {
+      seams.meter().receiveFailed(from);
+      log.warn("malformed peer message: from={}", Long.toHexString(from), e);
+      end(
+          () ->
+              answers.onError(
+                  Status.INVALID_ARGUMENT.withDescription(e.getMessage()).asRuntimeException()));
     }
 
     void endTooOld() {

@@ -7,29 +7,18 @@ import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.LeaseTimeToLiveResponse;
 import io.cornerstone.protocol.Member;
-import io.cornerstone.protocol.MemberPromoteResponse;
 import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.FreePorts;
 import io.cornerstone.server.Waits;
 import io.cornerstone.server.auth.Identity;
-import io.cornerstone.server.env.PeerMeter;
-import io.cornerstone.server.env.SystemClock;
-import io.cornerstone.server.env.ThreadScheduler;
 import io.cornerstone.server.raft.ClusterConfig;
 import io.cornerstone.server.raft.LogPosition;
 import io.cornerstone.server.raft.Message;
 import io.cornerstone.server.raft.SnapshotMeta;
-import io.cornerstone.server.snapshot.IncomingSnapshot;
 import io.cornerstone.server.snapshot.SnapshotSource;
 import io.grpc.Context;
-import io.grpc.Server;
-import io.grpc.util.MutableHandlerRegistry;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,16 +32,28 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two members connected through real sockets. */
+/** Two members connected through real sockets, with {@link PeerFrames} and without. */
+@ParameterizedClass
+@ValueSource(booleans = {true, false})
 class GrpcPeerNetworkIT {
   private static final Message BEAT = new Message.Heartbeat(1, 2, 3);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final Queue<AutoCloseable> opened = new ConcurrentLinkedQueue<>();
+
+  @Parameter boolean offersFrames;
+
+  private Side side(long memberId, int port) throws IOException {
+    final Side side = new Side(memberId, port, offersFrames);
+    opened.add(side);
+    return side;
+  }
 
   @AfterEach
   void close() throws Exception {
@@ -63,8 +64,8 @@ class GrpcPeerNetworkIT {
 
   @Test
   void messagesArriveInOrder() throws IOException {
-    final Side one = new Side(1, 0);
-    final Side two = new Side(2, 0);
+    final Side one = side(1, 0);
+    final Side two = side(2, 0);
     one.talkTo(two, 7, 7);
     two.talkTo(one, 7, 7);
     Waits.until("connected", () -> one.network().isConnected(2) && two.network().isConnected(1));
@@ -77,12 +78,63 @@ class GrpcPeerNetworkIT {
     for (Message message : two.received) {
       assertThat(((Message.Heartbeat) message).commitIndex()).isEqualTo(next++);
     }
+    assertThat(two.hasReceivedByGrpc).isEqualTo(!offersFrames);
+  }
+
+  @Test
+  void aMessageFromTheEventLoopDoesNotOvertakeOneFromAnotherThread() throws IOException {
+    final Side one = side(1, 0);
+    final Side two = side(2, 0);
+    one.talkTo(two, 7, 7);
+    two.talkTo(one, 7, 7);
+    Waits.until("connected", () -> one.network().isConnected(2));
+    final Message second = new Message.Heartbeat(4, 5, 6);
+    final CompletableFuture<Void> isBusy = new CompletableFuture<>();
+    final CompletableFuture<Void> isFirstSent = new CompletableFuture<>();
+    one.peerLoop.onEachThread(
+        () ->
+            () -> {
+              isBusy.complete(null);
+              isFirstSent.join();
+              one.network().send(2, List.of(second));
+            });
+    isBusy.join();
+    one.network().send(2, List.of(BEAT));
+    isFirstSent.complete(null);
+    Waits.until("both there", () -> two.received.size() == 2);
+    assertThat(two.received).containsExactly(BEAT, second);
+  }
+
+  @Test
+  void messagesForAPeerThatDoesNotReadAreDroppedUntilItReadsAgain() throws IOException {
+    final Side one = side(1, 0);
+    final Side two = side(2, 0);
+    one.queuedBytesMax = 1 << 20;
+    one.talkTo(two, 7, 7);
+    two.talkTo(one, 7, 7);
+    Waits.until("connected", () -> one.network().isConnected(2));
+    final CompletableFuture<Void> resume = new CompletableFuture<>();
+    two.peerLoop.onEachThread(() -> resume::join);
+    final Message large =
+        new Message.ForwardedProposals(List.of(ByteString.copyFrom(new byte[300_000])));
+    int sent = 0;
+    try {
+      for (; one.unreachable.get() == 0; sent++) {
+        assertThat(sent).as("messages that wait").isLessThan(200);
+        one.network().send(2, List.of(large));
+      }
+    } finally {
+      resume.complete(null);
+    }
+    final int kept = sent - 1;
+    Waits.until("the others arrive", () -> two.received.size() == kept);
+    assertThat(two.received).containsOnly(large);
   }
 
   @Test
   void reconnectsToARestartedPeer() throws Exception {
-    final Side one = new Side(1, 0);
-    final Side two = new Side(2, FreePorts.one());
+    final Side one = side(1, 0);
+    final Side two = side(2, FreePorts.one());
     one.talkTo(two, 7, 7);
     two.talkTo(one, 7, 7);
     Waits.until("connected", () -> one.network().isConnected(2));
@@ -91,7 +143,7 @@ class GrpcPeerNetworkIT {
     Waits.until("lost", () -> !one.network().isConnected(2));
     one.network().send(2, List.of(BEAT));
     Waits.until("told", () -> one.unreachable.get() > 0);
-    final Side again = new Side(2, port);
+    final Side again = side(2, port);
     again.talkTo(one, 7, 7);
     Waits.until("connected again", () -> one.network().isConnected(2));
     one.network().send(2, List.of(BEAT));
@@ -101,8 +153,8 @@ class GrpcPeerNetworkIT {
   /** A duplicated forwarded proposal would be applied twice. Raft tolerates other duplicates. */
   @Test
   void neverSendsAMessageTwice() throws Exception {
-    final Side one = new Side(1, 0);
-    Side two = new Side(2, FreePorts.one());
+    final Side one = side(1, 0);
+    Side two = side(2, FreePorts.one());
     one.talkTo(two, 7, 7);
     two.talkTo(one, 7, 7);
     final int port = two.url().getPort();
@@ -119,7 +171,7 @@ class GrpcPeerNetworkIT {
       receiver.close(); // While messages are in flight or queued.
       Waits.until("lost", () -> !one.network().isConnected(2));
       arrived.addAll(receiver.received);
-      two = new Side(2, port);
+      two = side(2, port);
       two.talkTo(one, 7, 7);
     }
     final Side last = two;
@@ -132,9 +184,9 @@ class GrpcPeerNetworkIT {
 
   @Test
   void refusesMembersOfAnotherCluster() throws IOException {
-    final Side one = new Side(1, 0);
-    final Side two = new Side(2, 0);
-    final Side right = new Side(2, 0);
+    final Side one = side(1, 0);
+    final Side two = side(2, 0);
+    final Side right = side(2, 0);
     two.talkTo(one, 8, 8);
     one.talkTo(two, 7, 7);
     right.talkTo(one, 7, 7);
@@ -146,8 +198,8 @@ class GrpcPeerNetworkIT {
 
   @Test
   void connectsToAnUnknownMemberThatAnnouncesItself() throws IOException {
-    final Side known = new Side(1, 0);
-    final Side stranger = new Side(3, 0);
+    final Side known = side(1, 0);
+    final Side stranger = side(3, 0);
     known.talkTo(7, 7, Map.of());
     stranger.talkTo(7, 7, Map.of(1L, List.of(known.url())));
     Waits.until("both ways", () -> known.network().isConnected(3));
@@ -157,8 +209,8 @@ class GrpcPeerNetworkIT {
 
   @Test
   void removedMemberIsNotifiedAndDisconnected() throws IOException {
-    final Side one = new Side(1, 0);
-    final Side two = new Side(2, 0);
+    final Side one = side(1, 0);
+    final Side two = side(2, 0);
     one.talkTo(two, 7, 7);
     two.talkTo(one, 7, 7);
     Waits.until("connected", () -> one.network().isConnected(2) && two.network().isConnected(1));
@@ -175,8 +227,8 @@ class GrpcPeerNetworkIT {
    */
   @Test
   void deliversMessagesQueuedBeforeARemoval() throws IOException {
-    final Side one = new Side(1, 0);
-    final Side two = new Side(2, 0);
+    final Side one = side(1, 0);
+    final Side two = side(2, 0);
     one.talkTo(two, 7, 7);
     two.talkTo(one, 7, 7);
     Waits.until("connected", () -> one.network().isConnected(2));
@@ -193,8 +245,8 @@ class GrpcPeerNetworkIT {
   /** A member may open its stream while it handles the stream of its peer. */
   @Test
   void aStreamOutlivesTheCallInWhichItWasOpened() throws IOException {
-    final Side one = new Side(1, 0);
-    final Side two = new Side(2, 0);
+    final Side one = side(1, 0);
+    final Side two = side(2, 0);
     two.talkTo(one, 7, 7);
     try (Context.CancellableContext call = Context.ROOT.withCancellation()) {
       call.run(() -> one.talkTo(two, 7, 7));
@@ -206,8 +258,8 @@ class GrpcPeerNetworkIT {
 
   @Test
   void usesTheNewUrlOfAPeer() throws IOException {
-    final Side one = new Side(1, 0);
-    final Side two = new Side(2, 0);
+    final Side one = side(1, 0);
+    final Side two = side(2, 0);
     two.talkTo(one, 7, 7);
     one.talkTo(7, 7, Map.of(2L, List.of(URI.create("http://127.0.0.1:1"))));
     Waits.until("one way", () -> two.network().isConnected(1));
@@ -217,8 +269,8 @@ class GrpcPeerNetworkIT {
 
   @Test
   void promotionReturnsTheResultOrTheRefusal() throws Exception {
-    final Side one = new Side(1, 0);
-    final Side two = new Side(2, 0);
+    final Side one = side(1, 0);
+    final Side two = side(2, 0);
     one.talkTo(two, 7, 7);
     two.talkTo(one, 7, 7);
     Waits.until("connected", () -> one.network().isConnected(2));
@@ -236,7 +288,7 @@ class GrpcPeerNetworkIT {
 
   @Test
   void describesTheClusterToANewMember() throws Exception {
-    final Side one = new Side(1, 0);
+    final Side one = side(1, 0);
     one.talkTo(7, 7, Map.of());
     final ClusterIntroduction told = ClusterIntroduction.ask(one.loops, one.url(), TIMEOUT);
     assertThat(told.clusterId()).isEqualTo(7);
@@ -246,8 +298,8 @@ class GrpcPeerNetworkIT {
 
   @Test
   void transfersASnapshot() throws Exception {
-    final Side one = new Side(1, 0);
-    final Side two = new Side(2, 0);
+    final Side one = side(1, 0);
+    final Side two = side(2, 0);
     one.talkTo(two, 7, 7);
     two.talkTo(one, 7, 7);
     Waits.until("connected", () -> one.network().isConnected(2));
@@ -261,8 +313,8 @@ class GrpcPeerNetworkIT {
 
   @Test
   void transferFailsIfTheReceiverRejectsTheSnapshot() throws IOException {
-    final Side one = new Side(1, 0);
-    final Side two = new Side(2, 0);
+    final Side one = side(1, 0);
+    final Side two = side(2, 0);
     one.talkTo(two, 7, 7);
     two.talkTo(one, 7, 7);
     two.refuses = true;
@@ -275,8 +327,8 @@ class GrpcPeerNetworkIT {
 
   @Test
   void transferFailsIfTheReceiverNeverConfirms() throws IOException {
-    final Side one = new Side(1, 0);
-    final Side two = new Side(2, 0);
+    final Side one = side(1, 0);
+    final Side two = side(2, 0);
     one.isHasty = true;
     two.stored = new CompletableFuture<>();
     one.talkTo(two, 7, 7);
@@ -290,8 +342,8 @@ class GrpcPeerNetworkIT {
 
   @Test
   void forwardsLeaseAndHashCalls() throws IOException {
-    final Side one = new Side(1, 0);
-    final Side two = new Side(2, 0);
+    final Side one = side(1, 0);
+    final Side two = side(2, 0);
     one.talkTo(two, 7, 7);
     two.talkTo(one, 7, 7);
     assertThat(Waits.get(one.network().renewLease(2, 5, TIMEOUT), TIMEOUT)).isEqualTo(50);
@@ -328,173 +380,6 @@ class GrpcPeerNetworkIT {
     @Override
     public void close() {
       isClosed = true;
-    }
-  }
-
-  /** One member with its network and server. */
-  private final class Side implements PeerHandler, AutoCloseable {
-    private final long memberId;
-    private final EventLoops loops;
-    private final ThreadScheduler scheduler =
-        new ThreadScheduler(
-            (name, failure) -> {
-              throw new AssertionError(name, failure);
-            });
-    private final MutableHandlerRegistry services = new MutableHandlerRegistry();
-    private final Server server;
-    private final Queue<Message> received = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger unreachable = new AtomicInteger();
-    private final AtomicInteger removed = new AtomicInteger();
-    private final ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
-    private volatile boolean refuses;
-    private boolean isHasty;
-    private volatile CompletableFuture<Void> stored = CompletableFuture.completedFuture(null);
-    private @org.jspecify.annotations.Nullable PeerNetwork network;
-
-    Side(long memberId, int port) throws IOException {
-      this.memberId = memberId;
-      this.loops = EventLoops.start("side-" + memberId);
-      final AcceptGate gate = new AcceptGate();
-      gate.open();
-      this.server =
-          loops
-              .server(
-                  new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
-                  io.grpc.InsecureServerCredentials.create(),
-                  gate)
-              .fallbackHandlerRegistry(services)
-              .build()
-              .start();
-      opened.add(this);
-    }
-
-    URI url() {
-      return URI.create("http://127.0.0.1:" + server.getPort());
-    }
-
-    PeerNetwork network() {
-      return java.util.Objects.requireNonNull(network);
-    }
-
-    void talkTo(Side other, long clusterId, long seed) {
-      talkTo(clusterId, seed, Map.of(other.memberId, List.of(other.url())));
-    }
-
-    void talkTo(long clusterId, long seed, Map<Long, List<URI>> others) {
-      final PeerNetwork made =
-          new GrpcPeerNetwork(
-              new PeerIdentity(
-                  "side" + memberId,
-                  clusterId,
-                  memberId,
-                  List.of(url().toString()),
-                  new TreeMap<>(others)),
-              loops,
-              new PeerSeams(
-                  new SystemClock(),
-                  isHasty ? new HastyScheduler(scheduler) : scheduler,
-                  new Random(seed),
-                  PeerMeter.NONE),
-              Duration.ofMillis(50),
-              services::addService);
-      network = made;
-      made.start(this);
-    }
-
-    @Override
-    public void received(long from, List<Message> messages) {
-      received.addAll(messages);
-    }
-
-    @Override
-    public void unreachable(long member) {
-      unreachable.incrementAndGet();
-    }
-
-    @Override
-    public IncomingSnapshot snapshot(long from, long term, SnapshotMeta meta) {
-      return new IncomingSnapshot() {
-        @Override
-        public CompletableFuture<Long> chunk(ByteString data) {
-          if (refuses) {
-            return CompletableFuture.failedFuture(new IOException("no room"));
-          }
-          try {
-            data.writeTo(snapshot);
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-          return CompletableFuture.completedFuture((long) snapshot.size());
-        }
-
-        @Override
-        public CompletableFuture<Void> finish(ByteString digest) {
-          return stored;
-        }
-
-        @Override
-        public void abort() {
-          // Content is not deleted in this test.
-        }
-      };
-    }
-
-    @Override
-    public void removed() {
-      removed.incrementAndGet();
-    }
-
-    @Override
-    public CompletableFuture<ClusterIntroduction> introduce() {
-      final Member self = Member.newBuilder().setID(memberId).build();
-      return CompletableFuture.completedFuture(
-          new ClusterIntroduction(7, List.of(self), List.of()));
-    }
-
-    @Override
-    public CompletableFuture<MemberPromoteResponse> promote(long learner, Identity caller) {
-      return refuses
-          ? CompletableFuture.failedFuture(new RefusedException(EtcdError.LEARNER_NOT_READY))
-          : CompletableFuture.completedFuture(
-              MemberPromoteResponse.newBuilder()
-                  .addMembers(Member.newBuilder().setID(learner))
-                  .build());
-    }
-
-    @Override
-    public CompletableFuture<Long> renewLease(long leaseId) {
-      return refuses
-          ? CompletableFuture.failedFuture(new RefusedException(EtcdError.NOT_LEADER))
-          : CompletableFuture.completedFuture(leaseId * 10);
-    }
-
-    @Override
-    public CompletableFuture<PeerHash> hash(long revision) {
-      return refuses
-          ? CompletableFuture.failedFuture(new RefusedException(EtcdError.COMPACTED))
-          : CompletableFuture.completedFuture(new PeerHash(-7, 3, revision, revision + 1));
-    }
-
-    @Override
-    public CompletableFuture<LeaseTimeToLiveResponse> timeToLive(long leaseId, boolean keys) {
-      return CompletableFuture.completedFuture(
-          LeaseTimeToLiveResponse.newBuilder()
-              .setID(leaseId)
-              .setTTL(3)
-              .setGrantedTTL(4)
-              .addKeys(ByteString.copyFromUtf8("k"))
-              .build());
-    }
-
-    @Override
-    public void close() throws Exception {
-      opened.remove(this);
-      if (network != null) {
-        network.close();
-      }
-      server.shutdownNow().awaitTermination(5, TimeUnit.SECONDS);
-      loops.close();
-      scheduler.close();
     }
   }
 }
