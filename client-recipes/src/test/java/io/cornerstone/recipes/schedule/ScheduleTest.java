@@ -139,6 +139,13 @@ class ScheduleTest {
     assertThat(schedule.next(change.minusSeconds(1))).contains(change);
   }
 
+  @Test
+  void aStepThatNamesOneMinuteIsAFixedTime() {
+    Schedule daily = Schedule.cron("0 45/30 2 * * ?", ZoneId.of("Europe/Berlin"));
+    assertThat(daily.next(Instant.parse("2027-10-31T00:45:00Z")))
+        .contains(Instant.parse("2027-11-01T01:45:00Z"));
+  }
+
   private static void checkFixedTime(LocalTime time, ZoneId zone, ZoneOffsetTransition change) {
     Schedule daily = Schedule.cron(time.getMinute() + " " + time.getHour() + " * * *", zone);
     LocalDate start = change.getDateTimeBefore().toLocalDate().minusDays(2);

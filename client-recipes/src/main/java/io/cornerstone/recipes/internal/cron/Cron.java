@@ -61,8 +61,8 @@ public final class Cron {
     this.hours = CronField.HOUR.parse(fields[minute + 1]);
     this.months = CronField.MONTH.parse(fields[minute + 3]);
     this.days = CronDays.parse(fields[minute + 2], fields[minute + 4], isUnix);
-    this.runsInRepeatedHour =
-        hours == ALL_HOURS || minutes == ALL_MINUTES || fields[minute].contains("/");
+    boolean hasStep = fields[minute].contains("/") && Long.bitCount(minutes) > 1;
+    this.runsInRepeatedHour = hours == ALL_HOURS || minutes == ALL_MINUTES || hasStep;
     this.rules = zone.getRules();
   }
 
