@@ -282,6 +282,27 @@ class RateLimiterSimulationTest {
   }
 
   @Test
+  void aLargeTryThatCannotAffordToGiveWayReservesAtOnce() {
+    run(
+        (world, cluster, app) -> {
+          CoordinatedRateLimiter large = app.coordinator.rateLimiter("api", 60, MINUTE);
+          large.acquire(60);
+          App busy = new App(world, cluster, "bert");
+          var unused =
+              busy.run(
+                  () -> {
+                    while (true) {
+                      busy.coordinator.rateLimiter("api", 60, MINUTE).acquire();
+                    }
+                  });
+
+          for (int seconds : new int[] {70, 130}) {
+            assertThat(large.tryAcquire(60, Duration.ofSeconds(seconds))).isTrue();
+          }
+        });
+  }
+
+  @Test
   void aDeploymentOfAHigherRateDoesNotWaitForTheBacklogOfTheOldOne() {
     run(
         (world, cluster, app) -> {

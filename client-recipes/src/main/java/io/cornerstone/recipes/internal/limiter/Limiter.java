@@ -192,11 +192,7 @@ public final class Limiter {
       return;
     }
     long end = start + permits * rate.intervalNanos();
-    // The whole span must be near. If others have pushed it back meanwhile, it is our turn.
-    long early =
-        Math.max(start + rate.intervalNanos(), Math.min(end, plannedEndNanos))
-            - now
-            - horizonNanos();
+    long early = dueForReserving(start, end, now) - now - horizonNanos();
     if (end <= free) {
       serve(); // The stock was too small only for a caller that has been refused.
     } else if (early <= 0) {
@@ -210,6 +206,17 @@ public final class Limiter {
       long pause = early - early / (HORIZON_GROWTH_DIVISOR + 1); // The horizon grows meanwhile.
       timer.put(steps.schedule(Duration.ofNanos(Math.min(pause, SLEEP_NANOS_MAX)), this::serve));
     }
+  }
+
+  /**
+   * The time that must be within the horizon before a span is reserved. That is its end, so that
+   * few permits are lost with the caller. Others go first meanwhile, but only until the end that
+   * was planned, which at most doubles the wait. A caller that cannot wait so long does not give
+   * way.
+   */
+  private long dueForReserving(long start, long end, long now) {
+    boolean canGiveWay = waiters.iterator().next().deadline().leftNanos() / 2 > end - now;
+    return Math.max(start + rate.intervalNanos(), canGiveWay ? Math.min(end, plannedEndNanos) : 0);
   }
 
   private long horizonNanos() {
