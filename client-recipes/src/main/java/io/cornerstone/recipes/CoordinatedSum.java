@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  * several}. A change that throws {@link IndeterminateException} or is interrupted may have taken
  * effect.
  */
-public class CoordinatedSum {
+public sealed class CoordinatedSum permits CoordinatedCounter {
   private final Context context;
   private final Supplier<CompletableFuture<Long>> reader;
   private final LongFunction<CompletableFuture<Long>> adder;

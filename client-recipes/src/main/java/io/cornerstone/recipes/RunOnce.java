@@ -35,7 +35,6 @@ final class RunOnce {
   private boolean isRecorded;
 
   RunOnce(Context context, String name) {
-
     this.context = context;
     this.client = context.client();
     this.name = name;

@@ -5,14 +5,24 @@ import static java.util.Objects.requireNonNull;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** See {@link Session#attachment}. Thread-safe. */
 final class Attachments {
   private final Map<Class<?>, Object> byType = new ConcurrentHashMap<>();
 
+  private final @Nullable Attachments inherited;
+
+  Attachments(@Nullable Attachments inherited) {
+    this.inherited = inherited;
+  }
+
   <T> T get(Class<T> type, Supplier<? extends T> initial) {
     requireNonNull(initial, "initial");
     Object present = byType.get(requireNonNull(type, "type"));
+    if (present == null && inherited != null) {
+      present = inherited.byType.get(type);
+    }
     if (present == null) { // Not computeIfAbsent: the supplier may ask for another attachment.
       byType.putIfAbsent(type, requireNonNull(initial.get(), "the supplier returned null"));
       present = byType.get(type);

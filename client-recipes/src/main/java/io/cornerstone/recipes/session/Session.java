@@ -112,7 +112,9 @@ public final class Session implements AutoCloseable {
    */
   public static CompletableFuture<Session> open(Client client, Duration ttl) {
     return open(
-        requireNonNull(client, "client"), Arguments.requirePositive(ttl, "ttl"), new Attachments());
+        requireNonNull(client, "client"),
+        Arguments.requirePositive(ttl, "ttl"),
+        new Attachments(null));
   }
 
   static CompletableFuture<Session> open(Client client, Duration ttl, Attachments attachments) {
@@ -206,7 +208,7 @@ public final class Session implements AutoCloseable {
             client.leases().keepAlive(lease, states::report),
             states,
             firstSuffix,
-            new Attachments());
+            new Attachments(null));
     Registration confirmation = session.onState(state -> session.resumed(result));
     Registration end = session.onEnded(last -> result.completeExceptionally(session.expired()));
     var unused =
@@ -328,30 +330,33 @@ public final class Session implements AutoCloseable {
   }
 
   /**
-   * For a recipe: the one object of a class that belongs to this session, such as state that all
-   * objects of the recipe share. The sessions of a {@link SessionKeeper} have those of their
-   * keeper.
+   * The object of a class that is attached to this session, or else to its {@link SessionKeeper}.
    *
-   * @param initial makes the object at the first call. If several threads make one at the same
-   *     time, they all get the same.
+   * @param initial makes the object for this session if there is none. If several threads make one
+   *     at the same time, they all get the same.
+   * @deprecated Only meant for the recipes.
    */
+  @Deprecated
   public <T> T attachment(Class<T> type, Supplier<? extends T> initial) {
     return attachments.get(type, initial);
   }
 
   /**
-   * For a recipe: returns a unique key suffix. It has the lease id in hexadecimal, as in etcd's own
-   * recipes, and a number. Return it with {@link #returnSuffix} once its key is deleted.
+   * Returns a unique key suffix: the lease id in hexadecimal, as in etcd's own recipes, and a
+   * number. Return it with {@link #returnSuffix} once its key is deleted.
    *
    * <p>Suffixes are reused because deleted keys slow down range reads until the next compaction.
+   *
+   * @deprecated Only meant for the recipes. Name keys of your own after {@link #leaseId}.
    */
+  @Deprecated
   public String takeSuffix() {
     return suffixes.take();
   }
 
   /**
-   * @deprecated Use {@link #takeSuffix}. Unlike that, this method never returns a suffix that was
-   *     used before.
+   * @deprecated Only meant for the recipes. Unlike {@link #takeSuffix}, this method never returns a
+   *     suffix that was used before.
    */
   @Deprecated
   public String uniqueSuffix() {
@@ -359,28 +364,43 @@ public final class Session implements AutoCloseable {
   }
 
   /**
-   * For a recipe: makes a suffix available again. Call it once per {@link #takeSuffix}, and only if
-   * no pending request can still change the key.
+   * Makes a suffix available again. Call it once per {@link #takeSuffix}, and only if no pending
+   * request can still change the key.
+   *
+   * @deprecated Only meant for the recipes. Name keys of your own after {@link #leaseId}.
    */
+  @Deprecated
   public void returnSuffix(String suffix) {
     suffixes.giveBack(suffix);
   }
 
-  /** For a recipe: whether the previous process of a resumed session has taken this suffix. */
+  /**
+   * Whether a key with this suffix belongs to the previous process of a resumed session.
+   *
+   * @deprecated Only meant for the recipes. Use {@link io.cornerstone.recipes.lock.Mutex#resume}.
+   */
+  @Deprecated
   public boolean isInherited(String suffix) {
     return suffixes.isInherited(suffix);
   }
 
   /**
-   * For a recipe whose request was refused because the lease does not exist: ends the session now,
-   * rather than at its next renewal.
+   * Ends the session. For recipes whose request was refused because the lease does not exist.
+   *
+   * @deprecated Only meant for the recipes. The session notices the loss with its next renewal.
    */
+  @Deprecated
   public void leaseIsGone() {
     ended(new LeaseState.Lost(LeaseState.LostCause.GONE_AT_SERVER));
     keepAlive.close();
   }
 
-  /** For a recipe: creates the exception for operations that need this session after its end. */
+  /**
+   * Creates the exception for operations that need this session after it has ended.
+   *
+   * @deprecated Only meant for the recipes. Use {@link #state} and {@link #lossDetail}.
+   */
+  @Deprecated
   public SessionExpiredException expired() {
     String detail = lossDetail().map(reason -> ": " + reason).orElse("");
     return new SessionExpiredException("session " + leaseId() + " is over: " + state() + detail);

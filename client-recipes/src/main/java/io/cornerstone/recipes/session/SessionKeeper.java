@@ -45,7 +45,7 @@ public final class SessionKeeper implements AutoCloseable {
   private final Backoff failures;
   private final Listeners<Boolean> endListeners;
   private final SerialExecutor steps;
-  private final Attachments attachments = new Attachments();
+  private final Attachments attachments = new Attachments(null);
   private final List<Consumer<? super Session>> listeners = new ArrayList<>();
 
   /**
@@ -75,7 +75,6 @@ public final class SessionKeeper implements AutoCloseable {
   private volatile @Nullable Session current; // Only steps write it.
 
   private SessionKeeper(Client client, Duration ttl) {
-
     this.failures = new Backoff(Environment.of(client), PAUSE_FIRST, PAUSE_MAX);
     this.client = client;
     this.ttl = ttl;
@@ -141,7 +140,12 @@ public final class SessionKeeper implements AutoCloseable {
     return endListeners.add(ended -> listener.run());
   }
 
-  /** As {@link Session#attachment}. The keeper and all its sessions have the same attachments. */
+  /**
+   * As {@link Session#attachment}, for an object that all sessions of this keeper inherit.
+   *
+   * @deprecated Only meant for the recipes.
+   */
+  @Deprecated
   public <T> T attachment(Class<T> type, Supplier<? extends T> initial) {
     return attachments.get(type, initial);
   }
@@ -149,7 +153,7 @@ public final class SessionKeeper implements AutoCloseable {
   private void open() {
     if (state != State.ENDED) {
       state = State.OPENING;
-      lastOpening = Session.open(client, ttl, attachments);
+      lastOpening = Session.open(client, ttl, new Attachments(attachments));
       steps.whenDone(lastOpening, this::granted, this::failed);
     }
   }

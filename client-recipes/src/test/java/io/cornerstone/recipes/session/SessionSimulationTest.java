@@ -40,13 +40,14 @@ class SessionSimulationTest {
   }
 
   @Test
-  void aKeeperAndAllItsSessionsHaveTheSameAttachments() {
+  void aSessionInheritsTheAttachmentsOfItsKeeperAndNotThoseOfALostSession() {
     Simulation.run(
         1,
         world -> {
           Client client = world.cluster(1).newClient();
           SessionKeeper keeper = SessionKeeper.start(client, TTL);
           world.advance(TTL.multipliedBy(3));
+          assertThat(keeper.attachment(Integer.class, () -> 1)).isOne();
           Session first = keeper.current().orElseThrow();
           assertThat(first.attachment(String.class, () -> "first")).isEqualTo("first");
 
@@ -55,10 +56,9 @@ class SessionSimulationTest {
 
           Session second = keeper.current().orElseThrow();
           assertThat(second).isNotSameAs(first);
-          assertThat(second.attachment(String.class, () -> "second")).isEqualTo("first");
-          assertThat(keeper.attachment(String.class, () -> "keeper")).isEqualTo("first");
-          Session alone = world.await(Session.open(client, TTL));
-          assertThat(alone.attachment(String.class, () -> "alone")).isEqualTo("alone");
+          assertThat(second.attachment(Integer.class, () -> 2)).isOne();
+          assertThat(second.attachment(String.class, () -> "second")).isEqualTo("second");
+          assertThat(second.attachment(String.class, () -> "again")).isEqualTo("second");
         });
   }
 

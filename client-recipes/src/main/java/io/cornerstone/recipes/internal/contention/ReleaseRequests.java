@@ -112,7 +112,7 @@ public final class ReleaseRequests {
   /** As {@link #send}, to a holder that was read before. Has no effect on its successors. */
   public static CompletableFuture<Boolean> sendTo(
       Session session, KeyValue holder, ReleaseRequest request) {
-    Arguments.requireTimeout(request.grace());
+    Arguments.requirePositive(request.grace(), "grace");
     CompletableFuture<Boolean> released = new CompletableFuture<>();
     new ReleaseRequester(session, holder, request, released).start();
     return released;
@@ -130,7 +130,7 @@ public final class ReleaseRequests {
    */
   public static CompletableFuture<Boolean> send(
       Session session, Bytes prefix, ReleaseRequest request) {
-    Arguments.requireTimeout(request.grace());
+    Arguments.requirePositive(request.grace(), "grace");
     CompletableFuture<Boolean> released = new CompletableFuture<>();
     var unused =
         Retry.untilAnswered(

@@ -19,7 +19,6 @@ public record Context(
     Waits waits,
     NameClaims names) {
   public static Context of(SessionKeeper sessions, String instanceName, Duration closeTimeout) {
-
     RunningWork work = new RunningWork(sessions.client());
     Lifecycle lifecycle = new Lifecycle(sessions, work, closeTimeout);
     return new Context(

@@ -123,7 +123,6 @@ public final class LeaderLoop implements Registration {
   }
 
   private CompletableFuture<?> stop() {
-
     stopped.complete(null);
     claim.close();
     Term current = term;

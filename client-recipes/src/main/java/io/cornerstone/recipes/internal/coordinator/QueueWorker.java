@@ -1,15 +1,17 @@
 package io.cornerstone.recipes.internal.coordinator;
 
+import static java.util.Objects.requireNonNull;
+
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.internal.StoppedException;
 import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.queue.Worker;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Starts a {@link Worker} of a coordinator. An item whose handler the closing stops has not failed.
@@ -36,20 +38,21 @@ public final class QueueWorker {
 
   private static List<Op> handle(Lifecycle lifecycle, Tasks tasks, Callable<List<Op>> handler)
       throws Exception {
-    List<List<Op>> results = new ArrayList<>(1);
+    AtomicReference<List<Op>> results = new AtomicReference<>();
+    boolean wasInterrupted;
     try {
-      if (!tasks.run(
-          () -> {
-            lifecycle.requireAdmitted();
-            results.add(handler.call());
-          })) {
-        return results.get(0);
-      }
+      wasInterrupted =
+          tasks.run(
+              () -> {
+                lifecycle.requireAdmitted();
+                results.set(handler.call());
+              });
     } catch (Exception e) {
-      if (!lifecycle.hasCaused(e)) {
-        throw e;
-      }
+      throw lifecycle.hasCaused(e) ? new StoppedException() : e;
     }
-    throw new StoppedException();
+    if (wasInterrupted) {
+      throw new StoppedException();
+    }
+    return requireNonNull(results.get(), "the handler returned null");
   }
 }

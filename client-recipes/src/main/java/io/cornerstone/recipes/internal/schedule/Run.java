@@ -136,7 +136,6 @@ final class Run implements JobRun {
   }
 
   private void perform(Work work) {
-
     try {
       if (context.lifecycle().isClosing()) {
         withdraw();

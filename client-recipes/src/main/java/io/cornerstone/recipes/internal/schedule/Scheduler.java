@@ -196,7 +196,7 @@ public final class Scheduler {
     crowdedTicks = shared.limit().hasWaiters() ? crowdedTicks + 1 : 0;
     if (crowdedTicks == CROWDED_TICKS_TO_WARN) {
       LOG.warn(
-          "due jobs have been waiting for a minute, because this instance runs {} jobs already; see"
+          "due jobs have often had to wait in the last minute, because this instance runs {} jobs already; see"
               + " CoordinatorOptions.withRunningJobsMax",
           options.runningJobsMax());
     }
