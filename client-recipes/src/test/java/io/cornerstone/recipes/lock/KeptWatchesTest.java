@@ -18,7 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Waiters whose watcher is new, or is left from an earlier wait, in the simulation. */
@@ -145,9 +144,17 @@ class KeptWatchesTest {
         });
   }
 
-  @ParameterizedTest
-  @CsvSource({"0, 1", "20, 2"})
-  void aReleaseCountsThatOvertakesTheAnswerToTheEntry(int laterDeletions, int requests) {
+  @Test
+  void aReleaseThatOvertakesTheAnswerToTheEntryIsRemembered() {
+    releaseBeforeTheAnswer(0, 1);
+  }
+
+  @Test
+  void aReadFindsAReleaseThatIsNoLongerRemembered() {
+    releaseBeforeTheAnswer(20, 2);
+  }
+
+  private void releaseBeforeTheAnswer(int laterDeletions, int requests) {
     simulate(
         () -> {
           waitOnce();
@@ -164,7 +171,7 @@ class KeptWatchesTest {
           answer.complete(null);
 
           world.await(waiter);
-          assertThat(tapped.calls).as("a read only if the event is forgotten").hasSize(requests);
+          assertThat(tapped.calls).hasSize(requests);
         });
   }
 

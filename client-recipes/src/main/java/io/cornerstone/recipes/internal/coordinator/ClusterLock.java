@@ -69,22 +69,17 @@ public final class ClusterLock implements LockSource<Acquisition> {
   }
 
   public static ClusterLock read(Context context, String name) {
-    return side(context, "read", name, ReadWriteLock::tryAcquireRead, ReadWriteLock::acquireRead);
+    Function<Session, ReadWriteLock> lock = session -> new ReadWriteLock(session, name);
+    Request read =
+        request(context, lock, ReadWriteLock::tryAcquireRead, ReadWriteLock::acquireRead);
+    return new ClusterLock(context, "read lock", name, NameUse.READ_WRITE_LOCK, read);
   }
 
   public static ClusterLock write(Context context, String name) {
-    return side(
-        context, "write", name, ReadWriteLock::tryAcquireWrite, ReadWriteLock::acquireWrite);
-  }
-
-  private static <H extends Hold> ClusterLock side(
-      Context context,
-      String side,
-      String name,
-      Function<ReadWriteLock, CompletableFuture<Optional<H>>> attempt,
-      BiFunction<ReadWriteLock, Duration, CompletableFuture<H>> wait) {
-    Request request = request(context, session -> new ReadWriteLock(session, name), attempt, wait);
-    return new ClusterLock(context, side + " lock", name, NameUse.READ_WRITE_LOCK, request);
+    Function<Session, ReadWriteLock> lock = session -> new ReadWriteLock(session, name);
+    Request write =
+        request(context, lock, ReadWriteLock::tryAcquireWrite, ReadWriteLock::acquireWrite);
+    return new ClusterLock(context, "write lock", name, NameUse.READ_WRITE_LOCK, write);
   }
 
   /** Takes {@code count} permits of a semaphore that has {@code permits}. */
