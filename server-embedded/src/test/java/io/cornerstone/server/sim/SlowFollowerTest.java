@@ -1,18 +1,18 @@
 package io.cornerstone.server.sim;
 
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.server.apply.Outcome;
 import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.member.MemberProbe;
+import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** With the smallest memory budget, the log holds only a few large entries. */
 class SlowFollowerTest {
