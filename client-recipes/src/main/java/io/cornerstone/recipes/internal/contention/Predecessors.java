@@ -156,10 +156,10 @@ final class Predecessors {
       add(seen.get(1), seen.revision());
       return;
     }
-    int wanted = wanted();
+    // Each rival is kept, also beyond the wanted ones: without it, all would seem to be known.
     for (int i = 1; i <= checks && !candidates.isEmpty(); i++) {
       long created = candidates.remove().createRevision();
-      if (!seen.succeeded() && found.size() < wanted) {
+      if (!seen.succeeded()) {
         // A key that was created again is newer than the contender.
         seen.get(i)
             .first()

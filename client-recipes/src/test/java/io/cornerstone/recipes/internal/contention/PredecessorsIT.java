@@ -12,6 +12,7 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.OpResult;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.recipes.HiddenLeases;
 import io.cornerstone.testkit.junit.WithCluster;
 import java.time.Duration;
 import java.util.List;
@@ -73,6 +74,20 @@ class PredecessorsIT {
     assertThat(decide(rivals).areFewEnough()).isTrue();
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void aCheckThatFindsMoreRivalsThanNeededForgetsNone(int permits) {
+    List<Bytes> keys = IntStream.range(0, 7).mapToObj(this::contend).toList();
+    Predecessors rivals = firstPage(permits);
+    client.kv().delete(keys.get(6)).join();
+    decide(rivals);
+
+    keys.subList(permits, 6).forEach(rivals::remove);
+
+    assertThat(rivals.areFewEnough()).isFalse();
+    assertThat(rivals.holder().map(KeyValue::key)).contains(keys.get(0));
+  }
+
   @Test
   void keysInDoubtAreNotReadIfThereIsRoomForThem() {
     contend(0);
@@ -125,15 +140,9 @@ class PredecessorsIT {
     Rule rule = new Rule(Bytes.of("a/"), permits);
     Predecessors rivals = new Predecessors(rule, null);
     GetResult page = client.txn().then(Predecessors.newest(rule)).commit().join().get(0);
-    List<KeyValue> keys = page.kvs().stream().map(PredecessorsIT::withoutLease).toList();
-    firstPageKeys = keys.size();
-    rivals.add(new GetResult(page.header(), keys, page.more(), page.count()), page.revision());
+    firstPageKeys = page.kvs().size();
+    rivals.add(HiddenLeases.hide(page), page.revision());
     return rivals;
-  }
-
-  private static KeyValue withoutLease(KeyValue kv) {
-    return new KeyValue(
-        kv.key(), kv.value(), kv.createRevision(), kv.modRevision(), kv.version(), LeaseId.NONE);
   }
 
   private void countValues(TxnResult seen) {
