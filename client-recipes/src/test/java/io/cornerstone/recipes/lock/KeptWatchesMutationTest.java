@@ -20,8 +20,8 @@ class KeptWatchesMutationTest {
             new Mutation(
                 "a remembered deletion from before the read counts",
                 SOURCES + "QueuePosition.java",
-                "if (deletion.modRevision() > readAt()) {",
-                "if (!deletion.key().equals(own.key()) || deletion.modRevision() > readAt()) {"),
+                "event.modRevision() > readAt() && !isRival",
+                "(!event.key().equals(own.key()) || event.modRevision() > readAt()) && !isRival"),
             new Mutation(
                 "a forgotten event leaves no gap",
                 SOURCES + "KeptWatches.java",

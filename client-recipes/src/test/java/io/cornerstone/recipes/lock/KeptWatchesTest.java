@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Waiters whose watcher is new, or is left from an earlier wait, in the simulation. */
@@ -134,6 +135,58 @@ class KeptWatchesTest {
   }
 
   @Test
+  void watchersInUseLeaveRoomForAnIdleOne() {
+    simulate(
+        () -> {
+          List<String> names = IntStream.range(0, 70).mapToObj(i -> "other" + i).toList();
+          names.forEach(this::heldByOther);
+          names.forEach(name -> new Mutex(own, name).acquire());
+          world.advance(Duration.ofSeconds(1));
+
+          waitOnce();
+
+          assertThat(watchers()).isEqualTo(71);
+        });
+  }
+
+  /** As after {@code etcdctl put}: the key is no contender any more, and nothing deletes it. */
+  @ParameterizedTest
+  @CsvSource({"1, 0", "1, 60", "5, 0", "5, 60"})
+  void aPredecessorThatLosesItsLeaseBlocksNobody(int predecessors, int afterSeconds) {
+    simulate(
+        () -> {
+          IntStream.range(0, predecessors).forEach(i -> queue(other, "lock"));
+          CompletableFuture<Hold> waiter = queue(own, "lock");
+          world.advance(Duration.ofSeconds(afterSeconds));
+
+          detachKeysOfOther();
+
+          world.await(waiter);
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 0", "2, 60", "12, 0", "12, 60"})
+  void aPermitThatLosesItsLeaseBlocksNobody(int permits, int afterSeconds) {
+    simulate(
+        () -> {
+          world.await(new Semaphore(other, "lock", permits).acquire(permits));
+          CompletableFuture<Hold> waiter = new Semaphore(own, "lock", permits).acquire();
+          world.advance(MOMENT.plusSeconds(afterSeconds));
+
+          detachKeysOfOther();
+
+          world.await(waiter);
+        });
+  }
+
+  private void detachKeysOfOther() {
+    var keys = world.await(client.kv().get(KeyRange.prefix("lock/" + other.leaseId().hex())));
+    var puts = keys.kvs().stream().map(kv -> Op.put(kv.key(), kv.value())).toList();
+    world.await(client.txn().then(puts).commit());
+  }
+
+  @Test
   void theEarlierDeletionOfTheSameKeyAdmitsNobody() {
     simulate(
         () -> {
@@ -187,7 +240,7 @@ class KeptWatchesTest {
 
           answer.complete(null);
 
-          world.advance(MOMENT);
+          world.advance(Duration.ofMillis(190)); // A postponed read would take longer.
           assertThat(waiter).isCompleted();
         });
   }
@@ -256,8 +309,7 @@ class KeptWatchesTest {
 
           CompletableFuture<LossCause> lost = hold.lost();
 
-          world.advance(MOMENT);
-          assertThat(lost).isCompletedWithValue(LossCause.KEY_DELETED);
+          assertThat(world.await(lost)).isEqualTo(LossCause.KEY_DELETED);
         });
   }
 }

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,8 +41,8 @@ final class KeptWatches {
   /** A watcher without subscribers ends after so many messages, which cost as much as a new one. */
   private static final int UNUSED_MESSAGES_MAX = 4;
 
-  /** While there are more watchers, each ends with its last subscription. */
-  private static final int KEPT_MAX = 64;
+  /** While so many watchers have no subscriber, each other one ends with its last subscription. */
+  private static final int IDLE_MAX = 64;
 
   private static final int RECENT_EVENTS_MAX = 16;
   private static final int UNTAKEN_EVENTS_MAX = 1_000;
@@ -63,8 +64,9 @@ final class KeptWatches {
   record Update(long after, List<WatchEvent> events, @Nullable WatchEnd end) {}
 
   private final Environment environment;
-  private final Object lock = new Object(); // Guards the map, the watches and the subscriptions.
+  private final Object lock = new Object(); // Guards all state, also of the inner classes.
   private final Map<Scope, Kept> byScope = new HashMap<>();
+  private final Set<Kept> idle = new HashSet<>();
 
   private KeptWatches(Environment environment) {
     this.environment = environment;
@@ -88,6 +90,7 @@ final class KeptWatches {
       isNew = !byScope.containsKey(scope);
       added = new Subscription(byScope.computeIfAbsent(scope, Kept::new), onUpdate);
       added.watch.subscriptions.add(added);
+      idle.remove(added.watch);
     }
     if (isNew) {
       added.watch.start();
@@ -217,9 +220,12 @@ final class KeptWatches {
     void becomeIdle() {
       unusedMessages = 0;
       idleSinceNanos = environment.nanos();
-      if (byScope.size() > KEPT_MAX) {
+      if (isRemoved || idle.size() >= IDLE_MAX) {
         remove();
-      } else if (!hasTimer && !isRemoved) { // A running timer finds that time is left.
+        return;
+      }
+      idle.add(this);
+      if (!hasTimer) { // A running timer finds that time is left.
         hasTimer = true;
         environment.after(IDLE, this::removeIfIdle);
       }
@@ -241,6 +247,7 @@ final class KeptWatches {
     void remove() {
       isRemoved = true;
       byScope.remove(scope, this);
+      idle.remove(this);
     }
 
     void closeIfRemoved() {

@@ -39,6 +39,9 @@ import org.slf4j.LoggerFactory;
  * in order and include its own key, so it needs no read once it knows all predecessors. No wait
  * depends on an action of another process, which may be dead.
  *
+ * <p>A rival also leaves if someone overwrites its key without the lease. That is rare, and puts
+ * would double the events, so the watch includes them only after {@link #LONG_WAIT}.
+ *
  * <p>Behind many holders, it keeps a {@link PredecessorCount} instead of their keys, if it can.
  *
  * <pre>
@@ -55,6 +58,8 @@ final class QueuePosition {
 
   /** The delay of a read that an event is likely to save. */
   private static final Duration RECHECK_PAUSE = Duration.ofMillis(200);
+
+  private static final Duration LONG_WAIT = Duration.ofSeconds(5);
 
   /** Called in a step, and never after {@link #close}. Each method may close the position. */
   interface Owner {
@@ -98,6 +103,8 @@ final class QueuePosition {
   private boolean mayCount = true; // Until a count has met a key that may be no rival.
   private boolean isNear; // It watches all deletions.
   private @Nullable Registration postponedRead;
+  private @Nullable Registration longWaitTimer;
+  private boolean isLongWait;
   private boolean hasReadAgain;
   private boolean isRuleChecked;
 
@@ -282,14 +289,26 @@ final class QueuePosition {
     List<KeyValue> watched =
         count != null ? List.of() : predecessors.keysToWatch(own::isOfSameProcess);
     isNear = watched.isEmpty();
-    boolean hasPuts = rule.permits() > 1 || rule.readsValues(); // Else a rival can only leave.
+    boolean hasPuts = isLongWait || (!isNear && (rule.permits() > 1 || rule.readsValues()));
+    if (!hasPuts && longWaitTimer == null) {
+      longWaitTimer = steps.schedule(LONG_WAIT, this::beginLongWait);
+    }
     watch(
         isNear
-            ? List.of(new Scope(own.session(), rule.rivals(), false, count != null))
+            ? List.of(new Scope(own.session(), rule.rivals(), hasPuts, count != null))
             : watched.stream()
                 .map(kv -> new Scope(own.session(), KeyRange.single(kv.key()), hasPuts, false))
                 .toList());
     takeUpdates();
+  }
+
+  private void beginLongWait() {
+    isLongWait = true;
+    if (state == State.WAITING && count != null) {
+      recheck(); // Another watcher may remember deletions that the count has had already.
+    } else if (state == State.WAITING) {
+      await();
+    }
   }
 
   private void watch(List<Scope> scopes) {
@@ -322,7 +341,7 @@ final class QueuePosition {
         unwatch(scope);
         KeyWatch.refusal(update.end()).ifPresentOrElse(owner::onFailure, this::recheck);
       } else if (isNear) {
-        applyDeletions(update);
+        applyDepartures(update);
       } else {
         applyChanges(update);
       }
@@ -339,15 +358,16 @@ final class QueuePosition {
     }
   }
 
-  private void applyDeletions(Update update) {
+  private void applyDepartures(Update update) {
     boolean isUncertain = update.after() > readAt(); // Events in between are missing.
-    for (WatchEvent deletion : update.events()) {
-      if (deletion.modRevision() > readAt()) {
-        isUncertain |= deletion.key().equals(own.key());
+    for (WatchEvent event : update.events()) {
+      boolean isRival = event instanceof WatchEvent.Put put && rule.isRival(put.kv());
+      if (event.modRevision() > readAt() && !isRival) {
+        isUncertain |= event.key().equals(own.key());
         if (count != null) {
-          isUncertain |= !count.remove(deletion);
+          isUncertain |= event instanceof WatchEvent.Put || !count.remove(event);
         } else {
-          predecessors.remove(deletion.key());
+          predecessors.remove(event.key());
         }
       }
     }
@@ -365,6 +385,9 @@ final class QueuePosition {
   private void stop(State next) {
     state = next;
     cancelPostponedRead();
+    if (longWaitTimer != null) {
+      longWaitTimer.close();
+    }
     watches.values().forEach(Subscription::close);
     watches.clear();
   }
