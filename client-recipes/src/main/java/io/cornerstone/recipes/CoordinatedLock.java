@@ -12,6 +12,9 @@ import java.util.concurrent.locks.Lock;
 /**
  * A lock of a {@link Coordinator}, reentrant per thread. It excludes a {@link Mutex} of the same
  * name.
+ *
+ * <p>Processes get it in the order of their requests. The threads of one coordinator join that
+ * order one at a time, each when the previous one has released the lock or given up.
  */
 public final class CoordinatedLock extends CoordinatedAccess {
   private final Context context;
