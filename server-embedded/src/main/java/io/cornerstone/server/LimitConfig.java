@@ -222,7 +222,10 @@ public final class LimitConfig {
         memoryBudgetBytes);
   }
 
-  /** Sets the memory that the server may use; 0 means half of the maximum heap. */
+  /**
+   * Sets the memory that the server may use. 0 means half of the maximum heap, shared with the
+   * other members of this JVM that have 0.
+   */
   public LimitConfig withMemoryBudgetBytes(long bytes) {
     return new LimitConfig(
         requestBytesMax,

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,12 @@ class SharedHeapIT {
     assertThat(run(ThreeMembers.class, "-Xmx128m"))
         .contains("database space exceeded, stopped: 0")
         .doesNotContain("OutOfMemoryError");
+  }
+
+  @Test
+  @Tag("long")
+  void aMemberKeepsItsRoomForKeysWhenAnotherStarts() throws Exception {
+    assertThat(run(SecondMember.class, "-Xmx64m")).contains("keys: 101");
   }
 
   private String run(Class<?> program, String heap) throws Exception {
@@ -98,6 +105,25 @@ class SharedHeapIT {
           }
         } catch (OutOfMemoryError e) {
           // Smaller pieces may still fit.
+        }
+      }
+    }
+  }
+
+  /** The keys of the first fill half of what it may hold alone. */
+  static final class SecondMember {
+    private SecondMember() {}
+
+    public static void main(String[] arguments) {
+      final Path root = Path.of(arguments[0]);
+      try (Cluster first = Cluster.start(root.resolve("first"), 1, config -> config)) {
+        for (int i = 0; i < 100; i++) {
+          first.client(0).put("k".repeat(100_000) + i, "");
+        }
+        try (Cluster second = Cluster.start(root.resolve("second"), 1, config -> config)) {
+          second.client(0).put("k", "");
+          first.client(0).put("k", "");
+          System.out.println("keys: " + first.client(0).countHere("k"));
         }
       }
     }

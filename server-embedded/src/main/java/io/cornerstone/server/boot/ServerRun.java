@@ -8,7 +8,6 @@ import io.cornerstone.server.MaintenanceConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;
 import io.cornerstone.server.env.Disk;
-import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.env.Scheduler;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.env.SystemClock;
@@ -76,7 +75,6 @@ public final class ServerRun {
   private final ClientPorts clientPorts;
   private final Port peerPort;
   private final RunningMember member;
-  private final Runnable leaveBudget;
   private volatile boolean isFailureLogged;
   private boolean stopsItself; // Used only by the stop thread.
   private boolean arePortsClosed; // Used only by the thread that ends the server.
@@ -90,8 +88,6 @@ public final class ServerRun {
     final CloseableStack opened = new CloseableStack();
     try {
       opened.push(scheduler::close);
-      leaveBudget = config.limits().memoryBudgetBytes() == 0 ? MemoryBudget.share() : () -> {};
-      opened.push(leaveBudget::run);
       dataDir = config.storage().dataDir().orElseGet(ServerRun::temporaryDirectory);
       if (config.storage().dataDir().isEmpty()) {
         opened.push(this::deleteData);
@@ -242,6 +238,7 @@ public final class ServerRun {
 
   private void begin() {
     stopThread.start(threads.serial("stop-" + config.name()), this::stopAfter);
+    member.limits().memory().share();
     member.start();
     final CompletableFuture<?> checked =
         config.maintenance().checksCorruptionAtStart()
@@ -374,7 +371,7 @@ public final class ServerRun {
   }
 
   private void finish(Runnable report) {
-    leaveBudget.run();
+    member.limits().memory().leave();
     scheduler.close();
     if (config.storage().dataDir().isEmpty()) {
       deleteData();

@@ -1,42 +1,36 @@
 package io.cornerstone.server.env;
 
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
  * The part of a {@link MemoryBudget} that the connections, open calls and watchers of clients hold.
- * They share one counter, but each use stops at its own level. So a flood of watchers leaves room
- * for a stream that renews leases, and no flood of either stops single requests. Thread-safe.
+ * Each use may take three quarters of what the others leave. So a flood of one, such as watchers,
+ * leaves room for the rest, such as a stream that renews leases. Thread-safe.
  */
 public final class ClientMemory {
-  private static final int SIXTEENTHS = 16;
-
-  /** What the memory is for, in the order in which the uses are refused. */
+  /** What the memory is for. */
   public enum Use {
-    WATCHER("watchers", 12),
+    WATCHER("watchers"),
     /** A call that lasts: a stream, or a wait for a lock or an election. */
-    STREAM("streams", 13),
-    CONNECTION("connections", 14),
+    STREAM("streams"),
+    CONNECTION("connections"),
     /** A connection that only gets refusals, or one to a URL for metrics and health. */
-    SPARE_CONNECTION("connections", 15),
-    CALL("requests", 16);
+    SPARE_CONNECTION("connections"),
+    CALL("requests");
 
     private final String plural;
-    private final int level;
 
-    Use(String plural, int level) {
+    Use(String plural) {
       this.plural = plural;
-      this.level = level;
     }
   }
 
   private final MemoryBudget memory;
-  private final AtomicLong heldBytes = new AtomicLong();
+  private final AtomicLongArray heldByUse = new AtomicLongArray(Use.values().length);
   private final RefusalLog refusals;
 
-  /**
-   * How far a use was admitted beyond its level of the share, while clients still hold that. A
-   * growing index cannot take it back, so the levels above the watchers rise by as much.
-   */
+  /** The room beyond the share that clients have got. A growing index cannot take it back. */
   private final AtomicLong borrowedBytes = new AtomicLong();
 
   ClientMemory(MemoryBudget memory) {
@@ -46,48 +40,53 @@ public final class ClientMemory {
 
   /** Returns false, and reserves nothing, if the bytes do not fit. */
   public boolean tryReserve(Use use, long bytes) {
-    final long held = heldBytes.addAndGet(bytes);
-    if (held <= level(use)) {
+    final long own = heldByUse.addAndGet(use.ordinal(), bytes);
+    final long neededRoom = memory.heldByClients() + own / 3;
+    if (neededRoom <= memory.clientShareBytes() + borrowedBytes.get()) {
       return true;
     }
-    if (held <= bytesMax(use)) {
-      borrowedBytes.accumulateAndGet(held - level(use), Math::max);
+    if (neededRoom <= memory.clientBytes()) {
+      borrowedBytes.accumulateAndGet(neededRoom - memory.clientShareBytes(), Math::max);
       return true;
     }
-    heldBytes.addAndGet(-bytes);
+    heldByUse.addAndGet(use.ordinal(), -bytes);
     refusals.refused(bytesMax(use));
     return false;
   }
 
   /** Reserves bytes for something that cannot be refused. */
-  public void reserve(long bytes) {
-    heldBytes.addAndGet(bytes);
+  public void reserve(Use use, long bytes) {
+    heldByUse.addAndGet(use.ordinal(), bytes);
   }
 
-  public void release(long bytes) {
-    final long held = heldBytes.addAndGet(-bytes);
+  public void release(Use use, long bytes) {
+    heldByUse.addAndGet(use.ordinal(), -bytes);
     if (borrowedBytes.get() > 0) {
-      borrowedBytes.accumulateAndGet(Math.max(0, held - level(Use.WATCHER)), Math::min);
+      final long held = memory.heldByClients();
+      final long beyondShare = Math.max(0, held + held / 3 - memory.clientShareBytes());
+      borrowedBytes.accumulateAndGet(beyondShare, Math::min);
     }
   }
 
   public long heldBytes() {
-    return heldBytes.get();
+    long bytes = 0;
+    for (int use = 0; use < heldByUse.length(); use++) {
+      bytes += heldByUse.get(use);
+    }
+    return bytes;
   }
 
-  /** The total of all uses up to which this one is admitted. */
+  /** The most that a use may hold now. */
   public long bytesMax(Use use) {
-    final long borrowed = use == Use.WATCHER ? 0 : borrowedBytes.get();
-    return Math.max(memory.clientBytes() / SIXTEENTHS * use.level, level(use) + borrowed);
+    final long room =
+        Math.max(memory.clientBytes(), memory.clientShareBytes() + borrowedBytes.get());
+    final long others = memory.heldByClients() - heldByUse.get(use.ordinal());
+    return Math.max(0, room - others) / 4 * 3;
   }
 
   /** What the index must leave to clients beyond their share. */
   long borrowedBytes() {
-    return Math.max(borrowedBytes.get(), heldBytes.get() - memory.clientShareBytes());
-  }
-
-  private long level(Use use) {
-    return memory.clientShareBytes() / SIXTEENTHS * use.level;
+    return borrowedBytes.get();
   }
 
   /** The message for a client. Our client recognizes the part before the second colon. */

@@ -1,12 +1,17 @@
 package io.cornerstone.server.env;
 
-import java.util.concurrent.atomic.AtomicInteger;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.Arrays;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * The memory that one member may use. The key index and the clients take what they need, up to
  * their limits. What they leave is for work in progress, of which each kind may use a fixed
  * fraction. So the parts need no common counter, and a part must ask for its limit each time.
+ *
+ * <p>The members of a JVM that have the default budget {@link #share} it. Their indexes and clients
+ * count together, so a member that starts takes nothing from the others before it stores keys.
  *
  * <p>The budget is local: it never changes the result of a committed command. Thread-safe.
  */
@@ -28,16 +33,22 @@ public final class MemoryBudget {
   /** Clients get a quarter of the budget; of a small one half, up to this. */
   private static final long CLIENT_BYTES_MIN = 32 * MIB;
 
-  /** The running members of this JVM that have the default budget. */
-  private static final AtomicInteger sharers = new AtomicInteger();
+  /** The budgets of the running members of this JVM that have the default. */
+  @GuardedBy("MemoryBudget.class")
+  private static MemoryBudget[] sharers = {};
 
   private final long settingBytes; // 0 for the default.
+  private final long totalBytes;
+
+  @SuppressWarnings("VolatileArrayField") // Replaced, never changed.
+  private volatile MemoryBudget[] group = {this}; // Those that share this budget.
+
   private final ClientMemory clients = new ClientMemory(this);
   private volatile LongSupplier indexUse = () -> 0;
 
   /**
    * @param settingBytes at least {@link #BYTES_MIN}, or 0 for the default: half of the maximum
-   *     heap, divided among the members that {@link #share} it
+   *     heap
    */
   public MemoryBudget(long settingBytes) {
     if (settingBytes != 0 && settingBytes < BYTES_MIN) {
@@ -45,6 +56,7 @@ public final class MemoryBudget {
           "a memory budget must be at least " + BYTES_MIN + " bytes, not " + settingBytes);
     }
     this.settingBytes = settingBytes;
+    this.totalBytes = settingBytes != 0 ? settingBytes : Math.max(BYTES_MIN, HEAP_BYTES / 2);
   }
 
   /** Returns a default budget. */
@@ -57,12 +69,29 @@ public final class MemoryBudget {
     return Math.max(BYTES_MIN, (heapBytes - PROGRAM_BYTES) / 4 * 3);
   }
 
-  /** Counts a member among those that divide the default budget, until the result has run once. */
-  public static Runnable share() {
-    final AtomicInteger own = new AtomicInteger(1);
-    final Runnable leave = () -> sharers.addAndGet(-own.getAndSet(0));
-    sharers.incrementAndGet();
-    return leave;
+  /** Joins the other default budgets of this JVM until {@link #leave}, if this is one. */
+  public void share() {
+    synchronized (MemoryBudget.class) {
+      if (settingBytes == 0) {
+        regroup(Stream.concat(Arrays.stream(sharers), Stream.of(this)));
+      }
+    }
+  }
+
+  /** Idempotent. */
+  public void leave() {
+    synchronized (MemoryBudget.class) {
+      regroup(Arrays.stream(sharers).filter(other -> other != this));
+      group = new MemoryBudget[] {this};
+    }
+  }
+
+  @GuardedBy("MemoryBudget.class")
+  private static void regroup(Stream<MemoryBudget> members) {
+    sharers = members.toArray(MemoryBudget[]::new);
+    for (MemoryBudget member : sharers) {
+      member.group = sharers;
+    }
   }
 
   /** Returns a budget with the same setting, of which nothing is used. */
@@ -76,9 +105,7 @@ public final class MemoryBudget {
   }
 
   public long totalBytes() {
-    return settingBytes != 0
-        ? settingBytes
-        : Math.max(BYTES_MIN, HEAP_BYTES / 2 / Math.max(1, sharers.get()));
+    return totalBytes;
   }
 
   /** Connections, open calls and watchers. */
@@ -86,26 +113,23 @@ public final class MemoryBudget {
     return clients;
   }
 
-  /** Clients may always hold this much. */
+  /** Clients always have this much room. */
   long clientShareBytes() {
-    final long total = totalBytes();
-    return Math.max(total / 4, Math.min(total / 2, CLIENT_BYTES_MIN));
+    return Math.max(totalBytes / 4, Math.min(totalBytes / 2, CLIENT_BYTES_MIN));
   }
 
-  /** The most that clients may take now. Beyond their share, they let the index double. */
+  /** The most room that clients may get now. Beyond their share, they let the index double. */
   long clientBytes() {
-    final long total = totalBytes();
     final long share = clientShareBytes();
-    final long spare = indexBytesOf(total) - 2 * indexUse.getAsLong();
-    return Math.max(share, Math.min((total - BYTES_MIN) / 8 * 5, share + spare));
+    final long spare = indexBytesOf(totalBytes) - 2 * heldByIndexes();
+    return Math.max(share, Math.min((totalBytes - BYTES_MIN) / 8 * 5, share + spare));
   }
 
-  /** The memory for work in progress: what the index and the clients leave. */
+  /** The memory for this member's work in progress: what the indexes and the clients leave. */
   public long workBytes() {
-    final long total = totalBytes();
-    final long besideIndex = total - cacheBytesOf(total) - indexUse.getAsLong();
-    final long left = Math.max(besideIndex, total / 8) - clients.heldBytes();
-    return Math.max(WORK_BYTES_MIN, Math.min(left, total / 4 * 3));
+    final long besideIndex = totalBytes - cacheBytes() - heldByIndexes();
+    final long left = Math.max(besideIndex, totalBytes / 8) - heldByClients();
+    return Math.max(WORK_BYTES_MIN, Math.min(left, totalBytes / 4 * 3) / group.length);
   }
 
   /** Responses and events that are being built, or wait until their clients accept them. */
@@ -143,17 +167,58 @@ public final class MemoryBudget {
 
   /** Blocks of the store that were read recently. */
   public long cacheBytes() {
-    return cacheBytesOf(totalBytes());
+    return cacheBytesOf(totalBytes);
   }
 
   /** The most that the key index with its revisions, and the leases, may use now. */
   public long indexBytes() {
-    return indexBytesOf(totalBytes()) - clients.borrowedBytes();
+    return Math.max(0, indexBytesOf(totalBytes) - takenByOtherMembers() - borrowedByClients());
+  }
+
+  /**
+   * The limit of the index leaves one member a cache and room for work. Those of each further
+   * member count as its index grows, so all members reach their limits together.
+   */
+  private long takenByOtherMembers() {
+    long bytes = 0;
+    long largestRoom = 0;
+    for (MemoryBudget member : group) {
+      final long index = member.indexUse.getAsLong();
+      final long room = Math.min(index, WORK_BYTES_MIN + cacheBytes());
+      bytes += room + (member == this ? 0 : index);
+      largestRoom = Math.max(largestRoom, room);
+    }
+    return bytes - largestRoom;
+  }
+
+  private long heldByIndexes() {
+    long bytes = 0;
+    for (MemoryBudget member : group) {
+      bytes += member.indexUse.getAsLong();
+    }
+    return bytes;
+  }
+
+  long heldByClients() {
+    long bytes = 0;
+    for (MemoryBudget member : group) {
+      bytes += member.clients.heldBytes();
+    }
+    return bytes;
+  }
+
+  /** What each member has borrowed covers the clients of all. */
+  private long borrowedByClients() {
+    long bytes = 0;
+    for (MemoryBudget member : group) {
+      bytes = Math.max(bytes, member.clients.borrowedBytes());
+    }
+    return bytes;
   }
 
   /** Names the limit that an index of this size has reached, and the remedies, for a message. */
   public String describeFullIndex(long usedBytes) {
-    final long lent = clients.borrowedBytes();
+    final long lent = borrowedByClients();
     final String cause =
         lent == 0
             ? "; "
@@ -163,6 +228,7 @@ public final class MemoryBudget {
     final long mib = budgetFor((usedBytes + lent) / 4 * 5) / MIB;
     return "keys, revisions and leases have reached "
         + describe(indexBytes(), "them")
+        + (group.length > 1 ? " beside the other members of this JVM" : "")
         + cause
         + ("delete and compact, or raise the budget to %s MiB: the default with -Xmx%sm, or with"
                 + " -Xmx%sm for each embedded member")
@@ -175,7 +241,7 @@ public final class MemoryBudget {
    */
   public String describe(long limitBytes, String use) {
     return "the %s bytes that %s=%s allows for %s"
-        .formatted(limitBytes, SETTING, totalBytes(), use);
+        .formatted(limitBytes, SETTING, totalBytes, use);
   }
 
   /** The smallest multiple of the minimum budget in which an index fits. */

@@ -50,22 +50,23 @@ final class ConnectionBudget extends ChannelInboundHandlerAdapter {
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
     final Channel channel = context.channel();
-    if (!clients.tryReserve(use, bytes)) {
-      if (!clients.tryReserve(Use.SPARE_CONNECTION, bytes)) {
-        context.close();
-        return;
-      }
+    if (clients.tryReserve(use, bytes)) {
+      releaseAtClose(channel, clients, use, bytes);
+    } else if (clients.tryReserve(Use.SPARE_CONNECTION, bytes)) {
+      releaseAtClose(channel, clients, Use.SPARE_CONNECTION, bytes);
       channel.attr(REFUSAL).set(clients.refusal(use));
       final Future<?> end =
           context.executor().schedule(() -> channel.close(), REFUSING_SECONDS, TimeUnit.SECONDS);
       channel.closeFuture().addListener(closed -> end.cancel(false));
+    } else {
+      context.close();
+      return;
     }
-    releaseAtClose(channel, clients, bytes);
     context.pipeline().addAfter(context.name(), null, next.get());
     context.pipeline().remove(this);
   }
 
-  private static void releaseAtClose(Channel channel, ClientMemory clients, int bytes) {
-    channel.closeFuture().addListener(closed -> clients.release(bytes));
+  private static void releaseAtClose(Channel channel, ClientMemory clients, Use use, int bytes) {
+    channel.closeFuture().addListener(closed -> clients.release(use, bytes));
   }
 }

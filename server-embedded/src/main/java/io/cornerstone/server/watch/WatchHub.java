@@ -240,7 +240,7 @@ public final class WatchHub implements AutoCloseable {
     if (guard != RangeGuard.NONE) {
       return clients.tryReserve(Use.WATCHER, bytes);
     }
-    clients.reserve(bytes);
+    clients.reserve(Use.WATCHER, bytes);
     return true;
   }
 
@@ -289,7 +289,7 @@ public final class WatchHub implements AutoCloseable {
   private void remove(Watcher watcher) {
     if (watcher.stream.watchers.remove(watcher.id, watcher)) {
       counts.watchers.decrement();
-      clients.release(Watcher.heapBytes(watcher.key, watcher.rangeEnd));
+      clients.release(Use.WATCHER, Watcher.heapBytes(watcher.key, watcher.rangeEnd));
     }
     progressWatchers.remove(watcher);
     if (watcher.synced) {

@@ -3,28 +3,82 @@ package io.cornerstone.server.env;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.cornerstone.server.env.ClientMemory.Use;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MemoryBudgetTest {
+  private final MemoryBudget first = MemoryBudget.ofHeap();
+  private final MemoryBudget second = MemoryBudget.ofHeap();
+
+  @AfterEach
+  void leave() {
+    first.leave();
+    second.leave();
+  }
+
   @Test
-  void runningMembersDivideHalfOfTheHeap() {
-    final long half = Runtime.getRuntime().maxMemory() / 2;
-    final MemoryBudget memory = MemoryBudget.ofHeap();
-    assertThat(memory.totalBytes()).isEqualTo(half);
+  void aMemberThatStartsTakesNoRoomFromTheKeysAndClientsOfAnother() {
+    first.share();
+    final long index = first.indexBytes();
+    final long watchers = first.clients().bytesMax(Use.WATCHER);
 
-    final Runnable first = MemoryBudget.share();
-    final Runnable second = MemoryBudget.share();
-    final long shared = memory.totalBytes();
-    first.run();
-    first.run();
-    final Runnable third = MemoryBudget.share();
-    final long sharedAgain = memory.totalBytes();
-    second.run();
-    third.run();
+    second.share();
 
-    assertThat(shared).isEqualTo(half / 2).isEqualTo(sharedAgain);
-    assertThat(memory.totalBytes()).isEqualTo(half);
+    assertThat(first.indexBytes()).isEqualTo(index);
+    assertThat(first.clients().bytesMax(Use.WATCHER)).isEqualTo(watchers);
+  }
+
+  @Test
+  void whatMembersWithTheDefaultBudgetHoldCountsTogether() {
+    first.share();
+    final long index = first.indexBytes();
+    final long work = first.workBytes();
+    final long watchers = first.clients().bytesMax(Use.WATCHER);
+    second.share();
+    assertThat(first.workBytes()).isEqualTo(work / 2);
+
+    second.clients().reserve(Use.WATCHER, 4000);
+    assertThat(first.clients().bytesMax(Use.WATCHER)).isEqualTo(watchers - 3000);
+    second.lendTo(() -> index / 2);
+    first.lendTo(() -> 1000);
+    assertThat(first.indexBytes()).isEqualTo(index - index / 2 - 1000);
+    assertThat(second.indexBytes()).isEqualTo(index - 2000);
+    first.lendTo(() -> 0);
+
+    second.leave();
+    assertThat(first.indexBytes()).isEqualTo(index);
+    assertThat(first.workBytes()).isEqualTo(work);
+  }
+
+  @Test
+  void aBudgetThatIsSetIsNotShared() {
+    final MemoryBudget set = new MemoryBudget(64L << 20);
+    first.share();
+    first.lendTo(() -> 1 << 20);
+    set.share();
+    assertThat(set.indexBytes()).isEqualTo(51L << 20);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {16L << 20, 72L << 20, 1L << 30})
+  void eachFloodLeavesRoomForTheOtherUsesInAnyOrder(long budget) {
+    final List<Use> order = Arrays.asList(Use.values());
+    for (int i = 0; i < order.size(); i++) {
+      final ClientMemory clients = new MemoryBudget(budget).clients();
+      Collections.rotate(order, 1);
+      for (Use use : order) {
+        assertThat(clients.bytesMax(use)).isGreaterThan(16 << 10);
+        assertThat(clients.tryReserve(use, clients.bytesMax(use))).isTrue();
+        assertThat(clients.tryReserve(use, 8)).isFalse();
+      }
+    }
   }
 
   @Test
@@ -61,9 +115,9 @@ class MemoryBudgetTest {
     final MemoryBudget memory = new MemoryBudget(1L << 30);
     final long index = memory.indexBytes();
     memory.lendTo(() -> index);
-    final long clients = memory.clients().bytesMax(ClientMemory.Use.CALL);
-    assertThat(clients).isEqualTo(256L << 20);
-    memory.clients().reserve(clients / 4);
+    final long clients = memory.clients().bytesMax(Use.CALL);
+    assertThat(clients).isEqualTo(192L << 20);
+    memory.clients().reserve(Use.CALL, clients / 4);
     assertThat(index + clients / 4 + others(memory)).isLessThanOrEqualTo(memory.totalBytes());
     assertThat(memory.indexBytes()).isEqualTo(index);
   }
@@ -75,7 +129,7 @@ class MemoryBudgetTest {
   void tenThousandClientsFitWhileTheIndexIsSmall() {
     final MemoryBudget memory = new MemoryBudget(352L << 20);
     memory.lendTo(() -> 20L << 20);
-    assertThat(memory.clients().tryReserve(ClientMemory.Use.WATCHER, 10_000 * 16_000L)).isTrue();
+    assertThat(memory.clients().tryReserve(Use.WATCHER, 10_000 * 16_000L)).isTrue();
   }
 
   @Test
@@ -84,9 +138,9 @@ class MemoryBudgetTest {
       final MemoryBudget memory = new MemoryBudget(1L << 30);
       final long index = used;
       memory.lendTo(() -> index);
-      final long clients = memory.clients().bytesMax(ClientMemory.Use.CALL);
-      assertThat(memory.clients().tryReserve(ClientMemory.Use.CALL, clients)).isTrue();
-      assertThat(memory.clients().tryReserve(ClientMemory.Use.CALL, 1)).isFalse();
+      final long clients = memory.clients().bytesMax(Use.CALL);
+      assertThat(memory.clients().tryReserve(Use.CALL, clients)).isTrue();
+      assertThat(memory.clients().tryReserve(Use.CALL, 8)).isFalse();
       assertThat(memory.indexBytes()).isGreaterThanOrEqualTo(2 * index);
       assertThat(memory.indexBytes() + clients).isLessThan(memory.totalBytes() / 8 * 9);
     }
@@ -96,41 +150,43 @@ class MemoryBudgetTest {
   void aGrowingIndexLeavesCallsTheirRoomAboveTheWatchers() {
     final MemoryBudget memory = new MemoryBudget(512L << 20);
     final ClientMemory clients = memory.clients();
-    final long watchers = clients.bytesMax(ClientMemory.Use.WATCHER);
-    assertThat(clients.tryReserve(ClientMemory.Use.WATCHER, watchers)).isTrue();
+    final long watchers = clients.bytesMax(Use.WATCHER);
+    assertThat(clients.tryReserve(Use.WATCHER, watchers)).isTrue();
     memory.lendTo(() -> 250L << 20);
-    assertThat(clients.tryReserve(ClientMemory.Use.STREAM, 4096)).isTrue();
-    assertThat(clients.tryReserve(ClientMemory.Use.CALL, 4096)).isTrue();
-    clients.release(watchers);
-    assertThat(clients.bytesMax(ClientMemory.Use.CALL)).isEqualTo(128L << 20);
+    assertThat(clients.tryReserve(Use.STREAM, 4096)).isTrue();
+    assertThat(clients.tryReserve(Use.CALL, 4096)).isTrue();
+    clients.release(Use.WATCHER, watchers);
+    clients.release(Use.STREAM, 4096);
+    assertThat(clients.bytesMax(Use.CALL)).isEqualTo(96L << 20);
   }
 
   @Test
   void besideAFullIndexClientsGetNoMoreThanTheyHaveBorrowed() {
-    for (long borrowed = 1; borrowed < 100L << 20; borrowed *= 8) {
+    for (long third = 1; third < 20L << 20; third *= 8) {
       final MemoryBudget memory = new MemoryBudget(512L << 20);
       final ClientMemory clients = memory.clients();
       final long limitOfIndex = memory.indexBytes();
-      assertThat(clients.tryReserve(ClientMemory.Use.WATCHER, (96L << 20) + borrowed)).isTrue();
+      final long watchers = (96L << 20) + 3 * third;
+      assertThat(clients.tryReserve(Use.WATCHER, watchers)).isTrue();
       final long index = memory.indexBytes();
       memory.lendTo(() -> index);
 
-      assertThat(index).isEqualTo(limitOfIndex - borrowed);
-      assertThat(clients.bytesMax(ClientMemory.Use.CALL)).isEqualTo((128L << 20) + borrowed);
-      clients.release(1);
-      assertThat(clients.bytesMax(ClientMemory.Use.CALL)).isEqualTo((128L << 20) + borrowed - 1);
+      assertThat(index).isEqualTo(limitOfIndex - 4 * third);
+      assertThat(clients.bytesMax(Use.WATCHER)).isEqualTo(watchers);
+      clients.release(Use.WATCHER, 3);
+      assertThat(clients.bytesMax(Use.WATCHER)).isEqualTo(watchers - 3);
     }
   }
 
   @Test
   void theMessageOfAFullIndexNamesWhatClientsHaveBorrowed() {
     final MemoryBudget memory = new MemoryBudget(512L << 20);
-    memory.clients().reserve(128L << 20);
+    assertThat(memory.clients().tryReserve(Use.WATCHER, 96L << 20)).isTrue();
     assertThat(memory.describeFullIndex(1))
         .contains(memory.indexBytes() + " bytes", "delete and compact")
         .doesNotContain("watchers");
 
-    memory.clients().reserve(1000);
+    assertThat(memory.clients().tryReserve(Use.WATCHER, 750)).isTrue();
     assertThat(memory.describeFullIndex(1))
         .contains(
             memory.indexBytes() + " bytes", "watchers, calls and connections have borrowed 1000 ");

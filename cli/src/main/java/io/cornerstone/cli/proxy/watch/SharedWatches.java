@@ -238,7 +238,7 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
     watcher.stream.blocked.remove(watcher);
     if (watcher.stream.watchers.remove(watcher.id, watcher)) {
       counts.watchers.decrement();
-      options.clients.release(Watcher.heapBytes(watcher.selection.span()));
+      options.clients.release(Use.WATCHER, Watcher.heapBytes(watcher.selection.span()));
     }
   }
 

@@ -61,9 +61,9 @@ public final class CallBudget implements ServerInterceptor {
       return refuse(call, status.withDescription(clients.refusal(use)));
     }
     try {
-      return new Releasing<>(next.startCall(call, headers), bytes);
+      return new Releasing<>(next.startCall(call, headers), use, bytes);
     } catch (RuntimeException | Error e) {
-      clients.release(bytes);
+      clients.release(use, bytes);
       throw e;
     }
   }
@@ -82,10 +82,12 @@ public final class CallBudget implements ServerInterceptor {
   }
 
   private final class Releasing<Q> extends SimpleForwardingServerCallListener<Q> {
+    private final Use use;
     private int heldBytes;
 
-    Releasing(ServerCall.Listener<Q> listener, int heldBytes) {
+    Releasing(ServerCall.Listener<Q> listener, Use use, int heldBytes) {
       super(listener);
+      this.use = use;
       this.heldBytes = heldBytes;
     }
 
@@ -102,7 +104,7 @@ public final class CallBudget implements ServerInterceptor {
     }
 
     private void release() {
-      clients.release(heldBytes);
+      clients.release(use, heldBytes);
       heldBytes = 0;
     }
   }

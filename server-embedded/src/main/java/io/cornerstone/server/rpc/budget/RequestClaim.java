@@ -252,7 +252,7 @@ final class RequestClaim implements RequestRoom.Request {
 
   private void releaseSmall() {
     if (smallBytes > 0) {
-      limits.clients.release(smallBytes);
+      limits.clients.release(Use.CALL, smallBytes);
       smallBytes = 0;
     }
   }

@@ -43,7 +43,7 @@ class CallBudgetTest {
 
   @Test
   void waitsForALockLeaveRoomForRequests() {
-    clients.reserve(clients.bytesMax(ClientMemory.Use.STREAM));
+    clients.reserve(ClientMemory.Use.STREAM, clients.bytesMax(ClientMemory.Use.STREAM));
     RecordedCall<?, ?> lock = call(LockGrpc.getLockMethod());
     RecordedCall<?, ?> unlock = call(LockGrpc.getUnlockMethod());
     start(lock);

@@ -11,6 +11,7 @@ import io.cornerstone.protocol.LockRequest;
 import io.cornerstone.protocol.PutRequest;
 import io.cornerstone.protocol.WatchGrpc;
 import io.cornerstone.protocol.WatchRequest;
+import io.cornerstone.server.env.ClientMemory.Use;
 import io.cornerstone.server.env.MemoryBudget;
 import io.grpc.Context;
 import io.grpc.Metadata;
@@ -54,9 +55,9 @@ class RequestBudgetTest {
   void aSmallRequestCountsInTheMemoryOfTheClients() {
     Arriving<PutRequest, ?> small = put(1000);
     assertThat(memory.clients().heldBytes()).isEqualTo(1000);
-    memory.clients().reserve(memory.totalBytes());
+    memory.clients().reserve(Use.WATCHER, memory.totalBytes());
     assertThat(put(1000).call.status).asString().contains("too many requests: ");
-    memory.clients().release(memory.totalBytes());
+    memory.clients().release(Use.WATCHER, memory.totalBytes());
 
     put(1000).tracer.inboundWireSize(RequestClaim.SMALL_BYTES_MAX);
     small.listener.onCancel();
