@@ -27,8 +27,13 @@ final class RequestClaim implements RequestRoom.Request {
   /** A request up to this size never waits. It counts in the {@link ClientMemory}. */
   static final int SMALL_BYTES_MAX = 2 << 10;
 
-  /** A request or a response that is still on its way is overdue after this many checks. */
-  private static final int CHECKS_MAX = 6;
+  private static final int CHECK_MILLIS = 250;
+
+  // The checks in which a request or its response is on its way, until it counts as slow or
+  // overdue; and those without a byte, until its client counts as stalled.
+  private static final int SLOW_CHECKS = 2;
+  private static final int OVERDUE_CHECKS = 120;
+  private static final int STALLED_CHECKS = 8;
 
   private static final int STARTED = -1;
   private static final Object LOCAL_CLIENTS = new Object();
@@ -44,6 +49,7 @@ final class RequestClaim implements RequestRoom.Request {
   private int streamId;
   private boolean awaitsSize;
   private int announcedBytes;
+  private int unreadBytes;
   private long wireBytes;
   private long plainBytes;
   private long smallBytes;
@@ -52,6 +58,7 @@ final class RequestClaim implements RequestRoom.Request {
   private boolean isOver; // Refused or ended.
   private volatile boolean hasResponded;
   private int lateChecks;
+  private int silentChecks;
   private @Nullable Future<?> check;
 
   RequestClaim(Limits limits, ServerCall<?, ?> call) {
@@ -102,6 +109,18 @@ final class RequestClaim implements RequestRoom.Request {
       limits.refusals.refused(limits.room.waitingBytesMax());
       refuse();
     }
+  }
+
+  /**
+   * Tells of a frame of the request. Returns false if it must be dropped: gRPC would keep it,
+   * uncounted, until the client has accepted the refusal.
+   */
+  boolean accepts(int frameBytes) {
+    unreadBytes += isWaiting() ? frameBytes : 0;
+    if (!isOver && unreadBytes > announcedBytes + RequestFrames.PREFIX_BYTES) {
+      refuse(Status.INTERNAL.withDescription("Too many requests")); // As gRPC words it.
+    }
+    return !isOver;
   }
 
   boolean isWaiting() {
@@ -203,28 +222,38 @@ final class RequestClaim implements RequestRoom.Request {
     final ClientSocket remote = socket;
     if (remote != null) {
       final long refusals = limits.refusals.count();
-      final long arrived = wireBytes;
+      final long arrived = arrivedBytes();
       final Runnable task = () -> check(remote, refusals, arrived);
       final EventLoop loop = remote.channel().eventLoop();
-      check = loop.schedule(task, ResponseBudget.GRACE_SECONDS, TimeUnit.SECONDS);
+      check = loop.schedule(task, CHECK_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
-  /** Takes the room from a client that has stalled, if others need it. */
+  /** On a slow link, the frames of a request can wait for those of many others. */
+  private long arrivedBytes() {
+    return frames == null ? wireBytes : frames.arrivedBytes();
+  }
+
+  /** Takes the room from a client that is slow, if others need it. */
   private void check(ClientSocket remote, long refusalsBefore, long arrivedBefore) {
-    final boolean isNeeded = limits.room.isContended() || limits.refusals.count() != refusalsBefore;
     if (!isHandled || hasResponded) {
       lateChecks++;
     }
-    if (isNeeded && !isHandled && (wireBytes == arrivedBefore || lateChecks > CHECKS_MAX)) {
-      if (wireBytes == arrivedBefore) {
-        place().refuseWaiting(); // Each would stall in its turn.
-      }
+    silentChecks = !isHandled && arrivedBytes() == arrivedBefore ? silentChecks + 1 : 0;
+    final boolean isNeeded = limits.room.isContended() || limits.refusals.count() != refusalsBefore;
+    final boolean isOverdue = lateChecks > OVERDUE_CHECKS && (isNeeded || place().holdsUpSender());
+    if (isNeeded && silentChecks >= STALLED_CHECKS) {
+      place().refuseWaiting(); // Each would stall in its turn.
       refuse();
-    } else if (isNeeded && hasResponded && lateChecks > CHECKS_MAX) {
+    } else if (isOverdue && !isHandled) {
+      refuse();
+    } else if (isOverdue && hasResponded) {
       ResponseBudget.close(remote.channel());
     } else {
       checkLater();
+      if (isNeeded && lateChecks >= SLOW_CHECKS) {
+        place().stepAside();
+      }
     }
   }
 
@@ -268,6 +297,7 @@ final class RequestClaim implements RequestRoom.Request {
     final RequestRoom.Place left = place;
     place = null;
     lateChecks = 0;
+    silentChecks = 0;
     if (check != null) {
       check.cancel(false);
       check = null;

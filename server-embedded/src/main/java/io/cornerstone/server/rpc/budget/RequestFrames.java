@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * reads the size of a request from its first frame. The client can send {@link #WINDOW_BYTES} of
  * it, and the rest when the request starts. Event loop of the connection only.
  *
- * <p>It also gives gRPC a copy of each large frame that gRPC may keep. The frame itself is a slice
+ * <p>It also gives gRPC a copy of each frame that waits, or is large and may be kept. The frame itself is a slice
  * that holds the whole buffer of a socket read, with the frames of other calls, so a request could
  * otherwise hold many times the memory that it is charged for.
  */
@@ -31,7 +31,7 @@ public final class RequestFrames extends Http2FrameListenerDecorator {
   private static final int CONNECTION_WINDOW_BYTES = 8 << 20;
 
   /** A message begins with a flag for compression, and its size. */
-  private static final int PREFIX_BYTES = 5;
+  static final int PREFIX_BYTES = 5;
 
   private static final int COPIED_BYTES_MIN = 1024;
   private static final AttributeKey<RequestFrames> KEY =
@@ -41,6 +41,7 @@ public final class RequestFrames extends Http2FrameListenerDecorator {
   private final Http2Connection.PropertyKey claims;
   private @Nullable ChannelHandlerContext context; // Null before the first frame.
   private int starting; // The stream whose headers gRPC is handling; else 0.
+  private long arrivedBytes;
 
   private RequestFrames(GrpcHttp2ConnectionHandler grpc) {
     super(grpc.decoder().frameListener());
@@ -61,6 +62,11 @@ public final class RequestFrames extends Http2FrameListenerDecorator {
   int follow(RequestClaim claim) {
     connection.stream(starting).setProperty(claims, claim);
     return starting;
+  }
+
+  /** The bytes of all requests so far. */
+  long arrivedBytes() {
+    return arrivedBytes;
   }
 
   /** Lets the client send a request of this size without a further pause. */
@@ -116,13 +122,17 @@ public final class RequestFrames extends Http2FrameListenerDecorator {
       ChannelHandlerContext grpc, int stream, ByteBuf data, int padding, boolean isLast)
       throws Http2Exception {
     final int bytes = data.readableBytes();
+    arrivedBytes += bytes;
     final RequestClaim claim = connection.stream(stream).getProperty(claims);
     if (claim != null && bytes > 0) {
       // A request whose first frame does not tell its size starts at once.
       claim.announced(bytes < PREFIX_BYTES ? 0 : data.getInt(data.readerIndex() + 1));
     }
-    final boolean isKept = !isLast || (claim != null && claim.isWaiting());
-    if (!isKept || bytes < COPIED_BYTES_MIN) {
+    if (claim != null && !claim.accepts(bytes)) {
+      return padding; // Netty gives the rest back to the connection when the stream closes.
+    }
+    final boolean isWaiting = claim != null && claim.isWaiting();
+    if (!isWaiting && (isLast || bytes < COPIED_BYTES_MIN)) {
       return super.onDataRead(grpc, stream, data, padding, isLast);
     }
     final ByteBuf copy =

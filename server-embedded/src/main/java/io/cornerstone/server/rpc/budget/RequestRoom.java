@@ -11,8 +11,8 @@ import java.util.Set;
 
 /**
  * Decides when a large request may start. Requests that do not fit wait, and their senders take
- * turns. One sender gets half of the room at most, so that one that stalls holds up nobody. A
- * single request always fits. Thread-safe.
+ * turns. One sender gets half of the room at most, and a single request always fits. A request that
+ * waits for a slow client can step aside, into a second room of the same size. Thread-safe.
  */
 final class RequestRoom {
   /** The beginnings of waiting requests are network buffers: up to this part of the budget. */
@@ -27,6 +27,9 @@ final class RequestRoom {
     void refuse();
   }
 
+  /** The line is this long for the first request of a sender, whom others cannot shut out. */
+  private static final int FIRST_WAITING_DIVISOR = 2;
+
   private final MemoryBudget memory;
   private final Object lock = new Object(); // Guards the counts, senders and places too.
 
@@ -38,6 +41,7 @@ final class RequestRoom {
   private final Set<Sender> turns = new LinkedHashSet<>();
 
   private long startedBytes;
+  private long asideBytes;
   private long waitingBytes;
 
   RequestRoom(MemoryBudget memory) {
@@ -126,6 +130,7 @@ final class RequestRoom {
     private long heldBytes;
     private long wantedBytes;
     private long bufferedBytes;
+    private boolean isAside;
 
     private Place(Sender sender, Request request) {
       this.sender = sender;
@@ -148,14 +153,18 @@ final class RequestRoom {
     }
 
     /**
-     * Starts the request in its turn. Returns false if too many wait. Each sender can have one.
+     * Starts the request in its turn. Returns false if too many wait.
      *
      * @param buffered the part of the bytes that arrives while the request waits
      */
     boolean await(long bytes, long buffered) {
       final List<Request> admitted;
       synchronized (lock) {
-        if (!sender.waiting.isEmpty() && waitingBytes + buffered > waitingBytesMax()) {
+        final long bytesMax =
+            sender.waiting.isEmpty()
+                ? memory.totalBytes() / FIRST_WAITING_DIVISOR
+                : waitingBytesMax();
+        if (buffered > 0 && waitingBytes + buffered > bytesMax) {
           return false;
         }
         wantedBytes = bytes;
@@ -175,12 +184,34 @@ final class RequestRoom {
      */
     boolean growTo(long bytes) {
       synchronized (lock) {
-        final long others = startedBytes - heldBytes;
+        final long others = startedBytes + asideBytes - heldBytes;
         if (bytes > heldBytes && !fits(others, bytes, unannouncedBytesMax())) {
           return false;
         }
         hold(Math.max(bytes, heldBytes));
         return true;
+      }
+    }
+
+    /** Lets others start in its place, if the second room can hold it. */
+    void stepAside() {
+      final List<Request> admitted;
+      synchronized (lock) {
+        if (isAside || !fits(asideBytes, heldBytes, memory.requestBytes())) {
+          return;
+        }
+        isAside = true;
+        startedBytes -= heldBytes;
+        asideBytes += heldBytes;
+        admitted = admit();
+      }
+      admitted.forEach(Request::start);
+    }
+
+    /** Whether a request of the same sender waits. */
+    boolean holdsUpSender() {
+      synchronized (lock) {
+        return !sender.waiting.isEmpty();
       }
     }
 
@@ -217,7 +248,11 @@ final class RequestRoom {
     }
 
     private void hold(long bytes) {
-      startedBytes += bytes - heldBytes;
+      if (isAside) {
+        asideBytes += bytes - heldBytes;
+      } else {
+        startedBytes += bytes - heldBytes;
+      }
       sender.bytes += bytes - heldBytes;
       heldBytes = bytes;
     }

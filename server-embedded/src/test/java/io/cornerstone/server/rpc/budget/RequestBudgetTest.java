@@ -21,7 +21,10 @@ import io.grpc.ServerStreamTracer;
 import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RequestBudgetTest {
   private static final PutRequest PUT = PutRequest.getDefaultInstance();
@@ -108,7 +111,7 @@ class RequestBudgetTest {
     unread.complete(PUT);
     unread.tracer.outboundMessage(0);
     assertThat(put(all).isRefused()).isTrue();
-    passChecks(20);
+    passChecks(200);
     assertThat(client.isOpen()).isTrue();
 
     assertThat(put(all).isRefused()).isTrue();
@@ -120,7 +123,7 @@ class RequestBudgetTest {
   @Test
   void aCallThatWaitsForItsAnswerKeepsItsConnection() {
     put(all).complete(PUT);
-    for (int i = 0; i < 20; i++) {
+    for (int i = 0; i < 200; i++) {
       assertThat(put(all).isRefused()).isTrue();
       passChecks(1);
     }
@@ -181,18 +184,75 @@ class RequestBudgetTest {
   }
 
   @Test
+  void manyConnectionsCannotLengthenTheLineWithoutLimit() {
+    announce(client, all);
+    long waitingBytes = 0;
+    while (waitingBytes <= memory.totalBytes() && !announce(connect(), all).isRefused()) {
+      waitingBytes += RequestFrames.WINDOW_BYTES;
+    }
+
+    assertThat(waitingBytes).isEqualTo(memory.totalBytes() / 2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void aSenderThatStallsOrTricklesSoonHoldsUpNobody(int bytesPerCheck) {
+    Arriving<PutRequest, ?> slow = announce(client, all);
+    Arriving<PutRequest, ?> next = announce(client, all);
+    Arriving<PutRequest, ?> other = announce(connect(), all);
+
+    for (int i = 0; i < 2; i++) {
+      slow.tracer.inboundWireSize(bytesPerCheck);
+      passChecks(1);
+    }
+
+    assertThat(reading(next, other)).containsExactly(false, true);
+    slow.complete(PUT);
+    assertThat(slow.handled).isEqualTo(1);
+  }
+
+  @Test
+  void aClientThatDoesNotAcceptItsResponseSoonHoldsUpNobody() {
+    Arriving<PutRequest, ?> unread = announce(client, all);
+    unread.complete(PUT);
+    unread.tracer.outboundMessage(0);
+    Arriving<PutRequest, ?> other = announce(connect(), all);
+
+    passChecks(2);
+
+    assertThat(reading(other)).containsExactly(true);
+  }
+
+  @Test
   void aStalledConnectionLosesItsPlacesButASlowOneKeepsThem() {
     Arriving<PutRequest, ?> first = announce(client, all);
     Arriving<PutRequest, ?> second = announce(client, all);
-    Arriving<PutRequest, ?> other = announce(connect(), all);
+    announce(connect(), all);
+    announce(connect(), all);
 
-    first.tracer.inboundWireSize(1);
-    passChecks(1);
+    for (int i = 0; i < 20; i++) {
+      first.tracer.inboundWireSize(1);
+      passChecks(1);
+    }
+    passChecks(7);
     assertThat(first.isRefused()).isFalse();
     passChecks(1);
 
     assertThat(List.of(first, second)).allMatch(Arriving::isRefused);
-    assertThat(reading(second, other)).containsExactly(false, true);
+  }
+
+  /** An HTTP/2 proxy sends the requests of many clients on one connection. */
+  @Test
+  void aStalledRequestDoesNotHoldUpItsOwnConnectionForEver() {
+    Arriving<PutRequest, ?> stalled = announce(client, all);
+    Arriving<PutRequest, ?> next = announce(client, all);
+
+    passChecks(120);
+    assertThat(stalled.isRefused()).isFalse();
+    passChecks(1);
+
+    assertThat(stalled.isRefused()).isTrue();
+    assertThat(reading(next)).containsExactly(true);
   }
 
   @Test
@@ -224,7 +284,11 @@ class RequestBudgetTest {
   }
 
   private void passChecks(int count) {
-    advanceSeconds(client, count * ResponseBudget.GRACE_SECONDS);
+    for (int i = 0; i < count; i++) {
+      client.advanceTimeBy(250, TimeUnit.MILLISECONDS);
+      client.runScheduledPendingTasks();
+      client.runPendingTasks();
+    }
   }
 
   private Arriving<PutRequest, ?> put(long bytes) {
