@@ -16,15 +16,16 @@ final class CloseableStack implements Closeable {
     resources.push(resource);
   }
 
-  /** Closes all resources, also if closing one of them fails. */
+  /** Closes all resources, also if closing one of them fails. After an error, call it again. */
   @Override
   public void close() {
     while (!resources.isEmpty()) {
       try {
-        resources.pop().close();
+        resources.element().close();
       } catch (IOException | RuntimeException e) {
         log.warn("cleanup after a failed start is incomplete", e);
       }
+      resources.pop();
     }
   }
 }

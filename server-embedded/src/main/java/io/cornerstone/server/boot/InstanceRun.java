@@ -50,6 +50,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -78,7 +79,9 @@ public final class InstanceRun {
   private volatile List<String> clientUrls = List.of();
   private volatile @Nullable Served served;
   private final StopThread stopThread = new StopThread();
-  private volatile boolean hasEnded;
+  private final AtomicBoolean isEnding = new AtomicBoolean();
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private boolean stopsItself; // Used only by the stop thread.
 
   private InstanceRun(JoinConfig join, InstancePlan plan) throws IOException {
     this.join = join;
@@ -124,6 +127,7 @@ public final class InstanceRun {
       keepHouse(snapshots, scheduler.serial("upkeep-" + config.name()));
       stopThread.start(scheduler.serial("stop-instance-" + config.name()), this::stopAfter);
     } catch (IOException | RuntimeException e) {
+      isEnding.set(true);
       opened.close();
       throw e;
     }
@@ -162,7 +166,7 @@ public final class InstanceRun {
   }
 
   /** After an error, such as a lack of heap, a periodic task may never run again. */
-  private void taskFailed(String thread, Throwable cause) {
+  void taskFailed(String thread, Throwable cause) {
     if (cause instanceof Error) {
       stopThread.failed(cause);
     } else {
@@ -170,11 +174,24 @@ public final class InstanceRun {
     }
   }
 
+  /** Runs again after a lack of heap, so each step must be repeatable. */
   private void stopAfter(Throwable cause) {
-    if (!hasEnded) {
-      log.error("instance stops: name={} reason={}", config.name(), cause.toString(), cause);
-      kill();
+    stopsItself = stopsItself || isEnding.compareAndSet(false, true);
+    if (!stopsItself) {
+      return;
     }
+    try {
+      log.error("instance stops: name={} reason={}", config.name(), cause.toString(), cause);
+      loop.kill();
+    } catch (RuntimeException | LinkageError e) {
+      log.error("the stop is incomplete: name={}", config.name(), e);
+    }
+    finish();
+  }
+
+  /** What is closed at the end. For tests. */
+  CloseableStack resources() {
+    return opened;
   }
 
   private InstanceFiles lock(StorageConfig storage) throws IOException {
@@ -287,10 +304,15 @@ public final class InstanceRun {
   }
 
   /** Passes on leadership and vote, and stops. Idempotent. */
-  public synchronized void close() {
-    if (hasEnded) {
-      return;
-    }
+  public void close() {
+    end(
+        () -> {
+          leave();
+          loop.close();
+        });
+  }
+
+  private void leave() {
     try {
       loop.leave().get(timing.leave() + timing.answer(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
@@ -298,34 +320,48 @@ public final class InstanceRun {
     } catch (ExecutionException | TimeoutException e) {
       log.warn("the vote was not passed on: name={}", config.name());
     }
-    end(loop::close);
   }
 
   /** Stops like a crash of the process. Idempotent. */
-  public synchronized void kill() {
-    if (!hasEnded) {
-      peerPort.closeNow();
-      end(loop::kill);
+  public void kill() {
+    end(
+        () -> {
+          peerPort.closeNow();
+          loop.kill();
+        });
+  }
+
+  /** Ends the instance, or waits for the end if another thread has begun it. */
+  private void end(Runnable stopLoop) {
+    if (!isEnding.compareAndSet(false, true)) {
+      ended.join();
+      return;
+    }
+    stopThread.dismiss();
+    try {
+      stopLoop.run();
+    } finally {
+      try {
+        finish();
+      } finally {
+        ended.complete(null); // Also after an error, since nobody repeats this stop.
+      }
     }
   }
 
-  private void end(Runnable stopLoop) {
-    hasEnded = true;
-    stopThread.dismiss();
-    try (opened) {
-      stopLoop.run();
-    } finally {
-      hook.remove();
-      served = null;
-      obstacle = STOPPED;
-      ready.completeExceptionally(new RefusedException(EtcdError.STOPPED));
-    }
+  private void finish() {
+    opened.close();
+    hook.remove();
+    served = null;
+    obstacle = STOPPED;
+    ended.complete(null);
+    ready.completeExceptionally(new RefusedException(EtcdError.STOPPED));
   }
 
   /**
    * @param clientUrls as the member publishes them
    */
-  private record Served(ServerRun run, CompletableFuture<Void> ready, List<String> clientUrls)
+  private record Served(ServerRun run, CompletableFuture<Void> ready, List<String> clientUrls, StopThread instance)
       implements Host.Hosted {
     @Override
     public RunningMember member() {
@@ -349,7 +385,12 @@ public final class InstanceRun {
 
     @Override
     public void kill() {
-      run.kill();
+      final Throwable cause = instance.failure();
+      if (cause == null) {
+        run.kill();
+      } else {
+        run.failAndAwaitStop(cause);
+      }
     }
   }
 
@@ -382,7 +423,7 @@ public final class InstanceRun {
           ServerRun.start(
               config.withCluster(config.cluster().withForcesNewCluster(false)), new Lent(network));
       final Served started =
-          new Served(run, run.ready(), FoundingPlan.texts(run.advertisedClientUrls()));
+          new Served(run, run.ready(), FoundingPlan.texts(run.advertisedClientUrls()), stopThread);
       served = started;
       return started;
     }

@@ -323,6 +323,12 @@ public final class ServerRun {
     }
   }
 
+  /** Unlike {@link #kill}, this stop goes on after a lack of heap. Idempotent. */
+  void failAndAwaitStop(Throwable cause) {
+    stopThread.failed(cause);
+    stopped.handle((done, failure) -> done).join();
+  }
+
   private void socketThreadEnded(Throwable cause) {
     if (!isEnding.get()) {
       failed(cause);
@@ -345,15 +351,22 @@ public final class ServerRun {
       return;
     }
     final boolean isRemoved = cause instanceof MemberRemovedException; // Not a failure.
+    if (!isFailureLogged) {
+      attempt(() -> logFailure(cause));
+    }
+    attempt(isRemoved ? member::close : member::kill);
+    attempt(this::closePorts);
+    attempt(loops::close);
+    finish(isRemoved ? () -> stopped.complete(null) : () -> stopped.completeExceptionally(cause));
+  }
+
+  /** A lack of heap passes, so that the stop is repeated before it takes its next step. */
+  private void attempt(Runnable step) {
     try {
-      if (!isFailureLogged) {
-        logFailure(cause);
-      }
-      closeSocketsAfter(isRemoved ? member::close : member::kill);
+      step.run();
     } catch (RuntimeException | LinkageError e) {
       log.error("the stop is incomplete: name={}", config.name(), e);
     }
-    finish(isRemoved ? () -> stopped.complete(null) : () -> stopped.completeExceptionally(cause));
   }
 
   /** Ends the server, or waits for the end if another thread has begun it. */
@@ -363,8 +376,12 @@ public final class ServerRun {
       return;
     }
     stopThread.dismiss();
-    try {
-      closeSocketsAfter(actions);
+    try (loops) {
+      try {
+        actions.run();
+      } finally {
+        closePorts();
+      }
     } finally {
       finish(() -> stopped.complete(null));
     }
@@ -380,21 +397,11 @@ public final class ServerRun {
     report.run();
   }
 
-  private void closeSocketsAfter(Runnable actions) {
-    try (loops) {
-      try {
-        actions.run();
-      } finally {
-        closePorts();
-      }
-    }
-  }
-
   private void closePorts() {
     if (!arePortsClosed) {
-      arePortsClosed = true;
       clientPorts.close();
       peerPort.closeNow();
+      arePortsClosed = true;
     }
   }
 

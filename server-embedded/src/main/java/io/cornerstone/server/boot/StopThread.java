@@ -52,6 +52,10 @@ final class StopThread {
     decided.countDown();
   }
 
+  @Nullable Throwable failure() {
+    return failure;
+  }
+
   boolean hasFailed() {
     return failure != null;
   }

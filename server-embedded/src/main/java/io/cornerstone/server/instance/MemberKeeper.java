@@ -153,15 +153,15 @@ final class MemberKeeper {
     return CompletableFuture.runAsync(() -> {}, thread);
   }
 
-  /** Ends the thread, and then the member. Blocks. */
+  /** Ends the thread, and then the member. Blocks. May be repeated after an error. */
   void end(Consumer<Host.Hosted> how) {
     thread.close(); // Gives up on a slow start, which then ends its member itself.
     lateEnd = how;
     final Host.Hosted ending = hosted;
-    hosted = null;
     if (ending != null) {
       how.accept(ending);
     }
+    hosted = null;
   }
 
   private void startIfWanted() {
