@@ -80,6 +80,19 @@ class ProxyLimitsIT extends ProxyFixture {
   }
 
   @Test
+  void anOversizedFragmentCancelsOnlyItsWatcher() {
+    Chain chain = chain(ONE, CACHING.withResponseBytesMax(10_000));
+    var stream = chain.client().watch(range("a", "").setFragment(true));
+    stream.send(create(range("z", "").setWatchId(1))).take();
+
+    long revision = chain.direct().put("a", "x".repeat(20_000));
+
+    assertThat(stream.take().getCancelReason())
+        .startsWith("etcdserver: revision " + revision + " exceeds ");
+    assertThat(eventsUntil(stream, chain.direct().put("z", ""))).hasSize(1);
+  }
+
+  @Test
   void theProxyKeepsToABudgetThatIsSmallerThanTheMembers() {
     LimitConfig limits = LimitConfig.DEFAULT.withMemoryBudgetBytes(MemoryBudget.BYTES_MIN);
     Chain chain = chain(ONE, CACHING.withClientLimits(limits));

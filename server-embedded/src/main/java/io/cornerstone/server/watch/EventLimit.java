@@ -29,6 +29,11 @@ public record EventLimit(MemoryBudget memory, long bytesMin) {
     return cancelReason.endsWith(USE);
   }
 
+  /** The reason for a limit other than that of a member. */
+  public static String reason(long revision, String limit) {
+    return "etcdserver: revision %s exceeds %s for %s".formatted(revision, limit, USE);
+  }
+
   String reason(long revision) {
     return "etcdserver: revision %s exceeds %s events or %s"
         .formatted(revision, eventsMax(), memory.describe(bytesMax(), USE));

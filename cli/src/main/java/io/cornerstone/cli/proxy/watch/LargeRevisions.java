@@ -2,6 +2,7 @@ package io.cornerstone.cli.proxy.watch;
 
 import io.cornerstone.cli.proxy.upstream.MemberStream;
 import io.cornerstone.cli.proxy.upstream.Upstreams;
+import io.cornerstone.cli.proxy.upstream.Wire;
 import io.cornerstone.protocol.Event;
 import io.cornerstone.protocol.WatchCreateRequest;
 import io.cornerstone.protocol.WatchGrpc;
@@ -28,6 +29,9 @@ final class LargeRevisions {
   /** A relay that does not advance for this long makes way for one that waits. */
   private static final int IDLE_TICKS_MAX = 100;
 
+  /** etcd needs minutes to split a revision of very many events. */
+  private static final int SPLIT_TICKS_MAX = 3000;
+
   private static final Status STALLED =
       Status.UNAVAILABLE.withDescription("grpc-proxy: the fragments of a revision have stalled");
 
@@ -38,6 +42,9 @@ final class LargeRevisions {
 
     /** The member has cancelled the watch with this response. */
     void onCancelled(Watcher watcher, WatchResponse response);
+
+    /** The next revision of the watcher cannot be relayed, now or later. */
+    void onTooLarge(Watcher watcher, String limit);
 
     /** The stream must end, since fragments cannot be taken back. */
     void onFailed(ClientStream stream, Status status);
@@ -134,7 +141,9 @@ final class LargeRevisions {
     }
 
     private void lost(Status status) {
-      if (hasSent || status.getCode() != Status.Code.UNAVAILABLE) {
+      if (Wire.isOversized(status)) {
+        listener.onTooLarge(watcher, "the size of a message that the proxy accepts");
+      } else if (hasSent || status.getCode() != Status.Code.UNAVAILABLE) {
         listener.onFailed(watcher.stream, status);
       } else {
         pass();
@@ -177,7 +186,11 @@ final class LargeRevisions {
       if (++idleTicks <= IDLE_TICKS_MAX) {
         return;
       }
-      if (!hasSent) {
+      if (!hasSent && unsent == null) {
+        if (idleTicks > SPLIT_TICKS_MAX) {
+          listener.onTooLarge(watcher, "the time that the proxy waits");
+        }
+      } else if (!hasSent) {
         pass();
       } else if (waiting.stream().anyMatch(other -> other.stream != watcher.stream)) {
         listener.onFailed(watcher.stream, STALLED);

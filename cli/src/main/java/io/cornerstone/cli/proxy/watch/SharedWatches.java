@@ -337,6 +337,16 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
     }
 
     @Override
+    public void onTooLarge(Watcher watcher, String limit) {
+      long revision = Math.max(watcher.next, watcher.start);
+      cancel(
+          watcher,
+          WatchResponse.newBuilder()
+              .setHeader(header(revision))
+              .setCancelReason(EventLimit.reason(revision, limit)));
+    }
+
+    @Override
     public void onFailed(ClientStream stream, Status status) {
       end(stream, status);
     }
