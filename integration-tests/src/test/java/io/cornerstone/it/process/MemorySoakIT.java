@@ -96,6 +96,7 @@ class MemorySoakIT {
         runRound(cluster);
         assertHealthy(cluster, proxy);
         makeRoom(cluster);
+        System.out.println("soak with seed " + SEED + ": passed round " + (round + 1));
       }
       workers.forEach(SoakWorker::close);
       writeOneValueEach();

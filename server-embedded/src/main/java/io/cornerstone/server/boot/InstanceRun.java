@@ -361,7 +361,8 @@ public final class InstanceRun {
   /**
    * @param clientUrls as the member publishes them
    */
-  private record Served(ServerRun run, CompletableFuture<Void> ready, List<String> clientUrls, StopThread instance)
+  private record Served(
+      ServerRun run, CompletableFuture<Void> ready, List<String> clientUrls, StopThread instance)
       implements Host.Hosted {
     @Override
     public RunningMember member() {

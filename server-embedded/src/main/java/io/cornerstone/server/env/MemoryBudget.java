@@ -47,8 +47,7 @@ public final class MemoryBudget {
   private volatile LongSupplier indexUse = () -> 0;
 
   /**
-   * @param settingBytes at least {@link #BYTES_MIN}, or 0 for the default: half of the maximum
-   *     heap
+   * @param settingBytes at least {@link #BYTES_MIN}, or 0 for the default: half of the maximum heap
    */
   public MemoryBudget(long settingBytes) {
     if (settingBytes != 0 && settingBytes < BYTES_MIN) {
@@ -240,8 +239,7 @@ public final class MemoryBudget {
    * responses".
    */
   public String describe(long limitBytes, String use) {
-    return "the %s bytes that %s=%s allows for %s"
-        .formatted(limitBytes, SETTING, totalBytes, use);
+    return "the %s bytes that %s=%s allows for %s".formatted(limitBytes, SETTING, totalBytes, use);
   }
 
   /** The smallest multiple of the minimum budget in which an index fits. */

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * stream counts until it is delivered.
  *
  * <p>A request is refused, before it has any effect, only if too many wait, or if it is too large
- * for what is left and could not wait: it is compressed, or part of a stream. While others wait, the
- * request of a slow client steps aside, and that of a stalled one is refused.
+ * for what is left and could not wait: it is compressed, or part of a stream. While others wait,
+ * the request of a slow client steps aside, and that of a stalled one is refused.
  *
  * <p>The server needs {@link #TRACERS}. This must be the first interceptor that can delay a call.
  */

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * reads the size of a request from its first frame. The client can send {@link #WINDOW_BYTES} of
  * it, and the rest when the request starts. Event loop of the connection only.
  *
- * <p>It also gives gRPC a copy of each frame that waits, or is large and may be kept. The frame itself is a slice
- * that holds the whole buffer of a socket read, with the frames of other calls, so a request could
- * otherwise hold many times the memory that it is charged for.
+ * <p>It also gives gRPC a copy of each frame that waits, or is large and may be kept. The frame
+ * itself is a slice that holds the whole buffer of a socket read, with the frames of other calls,
+ * so a request could otherwise hold many times the memory that it is charged for.
  */
 public final class RequestFrames extends Http2FrameListenerDecorator {
   /** The window of a new stream; as in etcd. */
