@@ -54,6 +54,27 @@ class OverloadIT {
   }
 
   @Test
+  void aSmallWriteDoesNotWaitForARefusedLoad() throws InterruptedException {
+    CountDownLatch repeated = new CountDownLatch(51);
+    member.onPut =
+        (request, answer) -> {
+          if (request.getValue().isEmpty()) {
+            FakeEtcd.answer(request, answer);
+          } else {
+            refuse(answer);
+            repeated.countDown();
+          }
+        };
+    List<? extends CompletableFuture<?>> load =
+        IntStream.range(0, 50).mapToObj(i -> client.kv().put("load", "large")).toList();
+    repeated.await();
+
+    client.kv().withTimeout(Duration.ofSeconds(10)).put("lock", "").join();
+
+    assertThat(load).noneMatch(CompletableFuture::isDone);
+  }
+
+  @Test
   void aReadIsRepeatedToo() {
     member.onGet =
         (request, answer) -> {
@@ -81,19 +102,26 @@ class OverloadIT {
 
   @Test
   void closingEndsTheWait() throws InterruptedException {
-    CountDownLatch repeated = new CountDownLatch(12);
+    CountDownLatch refused = new CountDownLatch(1);
     member.onPut =
         (request, answer) -> {
           refuse(answer);
-          repeated.countDown();
+          refused.countDown();
         };
-    List<? extends CompletableFuture<?>> puts =
-        IntStream.range(0, 10).mapToObj(i -> client.kv().put("k", "")).toList();
-    repeated.await();
+    Duration pause = Duration.ofMinutes(10);
+    CompletableFuture<?> put;
+    try (Client patient =
+        Client.connect(
+            ClientConfig.DEFAULT
+                .withEndpoints(List.of(member.endpoint()))
+                .withCallTimeout(pause)
+                .withBackoff(pause, pause))) {
+      put = patient.kv().put("k", "");
+      refused.await();
+      patient.kv().get("after the refusal").join();
+    }
 
-    client.close();
-
-    assertThat(puts.stream().map(put -> failure(put).code())).contains(StatusCode.CANCELLED);
+    assertThat(failure(put).code()).isEqualTo(StatusCode.CANCELLED);
   }
 
   private static EtcdException failure(CompletableFuture<?> call) {

@@ -32,10 +32,6 @@ final class Pauses {
     return pause::cancel;
   }
 
-  boolean isClosed() {
-    return closed;
-  }
-
   /** Ends all pauses. Later ones end at once. */
   void close() {
     closed = true;

@@ -37,7 +37,6 @@ public final class Transport {
   private final @Nullable LocalSync localSync;
   private final Tokens tokens;
   private final Pauses pauses;
-  private final Throttle throttle;
   private final HistoryTracker history;
 
   private volatile boolean closed;
@@ -57,7 +56,6 @@ public final class Transport {
     this.deadlines = new Deadlines(env.clock(), env.loop());
     this.backoff = new BackoffPolicy(config.backoffFirst(), config.backoffMax(), env.random());
     this.pauses = new Pauses(env.loop());
-    this.throttle = new Throttle(env.loop(), env.clock(), pauses, backoff);
     this.pool = new EndpointPool(config, env.clock(), backoff, env.network());
     // Parses all endpoints before a channel is opened, so that a malformed one leaks nothing.
     List<EndpointSpec> specs =
@@ -295,10 +293,6 @@ public final class Transport {
 
   Discovery discovery() {
     return discovery;
-  }
-
-  Throttle throttle() {
-    return throttle;
   }
 
   Pauses pauses() {

@@ -33,16 +33,11 @@ final class UnaryCall<Q, P, R> {
   /** Further logins of one call follow a pause. */
   private static final int LOGINS_AT_ONCE = 2;
 
-  private static final Failure BEHIND_REFUSED_CALLS =
-      Failure.of(
-          true, StatusCode.RESOURCE_EXHAUSTED, EtcdError.REQUEST_TOO_MANY_REQUESTS.message());
-
   private final Transport transport;
   private final EndpointPool pool;
   private final CallSpec<Q, P, R> spec;
   private final Q request;
   private final long revision;
-  private final long ticket;
   private ClientFuture<R> future; // Not replaced after the start.
   private Transport.@Nullable Fallback<R> ifTooLarge;
 
@@ -64,7 +59,6 @@ final class UnaryCall<Q, P, R> {
     this.spec = spec;
     this.request = request;
     this.revision = revision;
-    this.ticket = transport.throttle().ticket();
     this.future = new ClientFuture<>(transport.callbacks());
   }
 
@@ -73,14 +67,7 @@ final class UnaryCall<Q, P, R> {
     deadline = now() + timeoutNanos;
     future.onAbandoned(this::abandon);
     observe();
-    if (transport.throttle().isActive()
-        && spec.isWrite()
-        && !isOnLoop
-        && pool == transport.pool()) {
-      awaitTurn(BEHIND_REFUSED_CALLS, null); // It would overtake writes that were started earlier.
-    } else {
-      attempt();
-    }
+    attempt();
     return future;
   }
 
@@ -180,7 +167,6 @@ final class UnaryCall<Q, P, R> {
   private void closed(Attempt<Q, P> attempt, Status status, @Nullable P answer) {
     if (status.isOk() && answer != null) {
       attempt.endpoint.succeeded();
-      transport.throttle().answered(spec.isWrite());
       // Calls to one endpoint are not checked: it may be that of another cluster on purpose.
       if (pool != transport.pool()
           || transport.history().accepts(attempt.history, attempt.floor, request, answer)) {
@@ -199,9 +185,6 @@ final class UnaryCall<Q, P, R> {
     Failure failure =
         Statuses.failure(attempt.endpoint.address(), attempt.mark.isSent(), status)
             .ofRequestSize(request instanceof MessageLite sent ? sent.getSerializedSize() : -1);
-    if (!failure.isOverload()) {
-      transport.throttle().answered(spec.isWrite());
-    }
     if (!withoutToken && transport.tokens().isRejected(attempt.token, failure.error())) {
       transport.tokens().discard(attempt.token);
       transport.env().loop().execute(() -> retryWithNewToken(failure, attempt.endpoint));
@@ -225,7 +208,7 @@ final class UnaryCall<Q, P, R> {
     if (transport.isClosed()) {
       fail(failure, endpoint);
     } else if (failure.isOverload()) {
-      awaitTurn(failure, endpoint);
+      transport.env().loop().execute(() -> retryWhenLessBusy(failure, endpoint));
     } else if (failure.isTooLarge() && ifTooLarge != null) {
       ifTooLarge.start(future, deadline, exception(failure, endpoint));
     } else if (failure.error() == EtcdError.LEASE_NOT_FOUND && pool.size() > 1) {
@@ -238,27 +221,18 @@ final class UnaryCall<Q, P, R> {
   }
 
   /**
-   * Waits for room at the server. The wait ends before the deadline, because an attempt with too
-   * little time would turn a write that certainly had no effect into one of unknown outcome.
+   * Repeats a call that was one of too many. Each call has its own pauses, so none waits for
+   * another. The last attempt starts well before the deadline, because one with too little time
+   * would turn a write that certainly had no effect into one of unknown outcome. Runs on the client
+   * loop.
    */
-  private void awaitTurn(Failure refusal, @Nullable Endpoint endpoint) {
-    long left = deadline - now();
-    long wait = left - Math.min(ATTEMPT_MIN_NANOS, timeoutNanos / 4);
-    transport
-        .throttle()
-        .await(
-            ticket,
-            spec.isWrite(),
-            Math.max(0, wait),
-            this::takeTurn,
-            () -> fail(refusal, endpoint));
-  }
-
-  private void takeTurn() {
-    if (abandoned) {
-      transport.throttle().answered(spec.isWrite()); // Passes the turn on.
+  private void retryWhenLessBusy(Failure refusal, Endpoint endpoint) {
+    long spare = deadline - now() - Math.min(ATTEMPT_MIN_NANOS, timeoutNanos / 4);
+    if (spare <= 0) {
+      fail(refusal, endpoint);
     } else {
-      attempt();
+      long pause = Math.min(transport.backoff().pauseNanos(failures), spare);
+      transport.pauses().begin(pause, () -> prepared(null));
     }
   }
 
