@@ -1,6 +1,7 @@
 package io.cornerstone.client;
 
 import static io.cornerstone.client.LiveClientContract.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.fake.Eventually;
@@ -17,6 +18,9 @@ import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.protocol.EtcdError;
 import io.grpc.Metadata;
+import io.grpc.Status;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -84,6 +88,28 @@ class StreamFaultIT {
       events.awaitCount(2);
       assertThat(one.headers).hasSize(1); // On the same stream.
     }
+  }
+
+  @Test
+  void warnsOnceIfMessagesAreTooLargeEvenInFragments() {
+    ByteArrayOutputStream log = new ByteArrayOutputStream();
+    PrintStream before = System.err;
+    System.setErr(new PrintStream(log, true, UTF_8));
+    try (Client client = client(one.endpoint())) {
+      Events events = new Events();
+      await(client.watch().listen(events).created());
+      for (int round = 1; round <= 3; round++) {
+        store.failStreams(Status.RESOURCE_EXHAUSTED.withDescription("limit " + round));
+        store.put("");
+        events.awaitCount(round);
+      }
+    } finally {
+      System.setErr(before);
+    }
+    assertThat(log.toString(UTF_8).lines().filter(line -> line.contains("even in fragments")))
+        .singleElement()
+        .asString()
+        .contains("WARN", "limit 2");
   }
 
   @Test

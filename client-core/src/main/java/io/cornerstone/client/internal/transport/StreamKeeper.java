@@ -83,6 +83,9 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
       return false;
     }
 
+    /** The server has ended the stream because of the size of a message. {@link #onLost} follows. */
+    default void onTooLarge(String reason) {}
+
     /** The number of users that need the stream. */
     int users();
   }
@@ -237,6 +240,9 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
     if (transport.tokens().isRejected(stream.token, failure.error())) {
       tokenRejected(stream, failure);
       return;
+    }
+    if (failure.isTooLarge()) {
+      handler.onTooLarge(stream.endpoint + ": " + failure.text());
     }
     if (failure.kind() != FailureKind.REFUSED) {
       // Servers may keep tokens in memory only, so a failure of the member may also invalidate the

@@ -37,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Fragments.</b> A watcher that is cancelled because a revision is too large is created again
  * at that revision, and asks for fragments. It does not ask from the start, because the time that
- * etcd takes to split a message is quadratic in its events: minutes for 100,000 deletions.
+ * etcd takes to split a message is quadratic in its events: minutes for 100,000 deletions. A
+ * proxy ends the whole stream instead and does not name the watcher, so then all of them ask.
  *
  * <p><b>Progress.</b> Progress notifications for the whole stream (watch id -1) are ignored,
  * because servers before 3.5.8 send them although watchers lag behind.
@@ -224,6 +225,16 @@ final class WatchMux {
       entry.wireId = 0;
       entry.fragments = null;
     }
+  }
+
+  /** Lets all watchers ask for fragments when they are created again. */
+  void askForFragments() {
+    watchers.values().forEach(entry -> entry.options = entry.options.withFragment());
+  }
+
+  /** Whether any watcher allows fragments. */
+  boolean hasAskedForFragments() {
+    return watchers.values().stream().anyMatch(entry -> entry.options.fragment());
   }
 
   void streamLost() {

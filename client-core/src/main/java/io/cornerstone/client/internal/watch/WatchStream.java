@@ -24,15 +24,21 @@ import io.cornerstone.protocol.WatchResponse;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One stream of watchers: connects the multiplexer to the stream and to the handles of the users.
  */
 final class WatchStream {
+  private static final Logger LOG = LoggerFactory.getLogger(WatchStream.class);
+  private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
+
   private final Transport transport;
   private final Loop loop;
   private final AtomicLong lastId = new AtomicLong();
@@ -48,6 +54,7 @@ final class WatchStream {
   private Loop.Timer answerTimer = Loop.Timer.NONE;
   private boolean answerTimed;
   private long failed;
+  private long nextWarningNanos;
   private @Nullable WatchEnd lastEnd;
   private @Nullable String restartReason; // Set while the multiplexer requests another stream.
   private boolean closed;
@@ -77,6 +84,7 @@ final class WatchStream {
     this.transport = transport;
     this.loop = transport.env().loop();
     this.mux = new WatchMux(new MuxOutput(), rule);
+    this.nextWarningNanos = transport.env().clock().nanos();
     this.version = new VersionQuestion(transport, this::versionAnswered);
     this.stream = streams.apply(new StreamHandler());
     this.gate = new HistoryGate<>(transport.history(), loop, new GatedResponses());
@@ -224,6 +232,19 @@ final class WatchStream {
       gate.streamEnded();
       mux.streamLost();
       answered();
+    }
+
+    @Override
+    public void onTooLarge(String reason) {
+      long now = transport.env().clock().nanos();
+      if (mux.hasAskedForFragments() && now - nextWarningNanos >= 0) {
+        nextWarningNanos = now + WARNING_INTERVAL_NANOS;
+        LOG.warn(
+            "a message of a watcher is too large, even in fragments; the watcher cannot continue"
+                + " until this limit is raised or its revision is compacted: {}",
+            reason);
+      }
+      mux.askForFragments();
     }
 
     @Override

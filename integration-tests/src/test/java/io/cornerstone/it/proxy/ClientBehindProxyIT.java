@@ -1,0 +1,42 @@
+package io.cornerstone.it.proxy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.watch.Watcher;
+import io.cornerstone.server.LimitConfig;
+import io.cornerstone.server.env.MemoryBudget;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Our client at the limits of the proxy. */
+class ClientBehindProxyIT extends ProxyFixture {
+  /** A small member cancels the watcher. A small proxy ends the whole stream. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aWatcherGetsARevisionThatIsTooLargeForOneMessage(boolean isProxySmall) {
+    LimitConfig small = LimitConfig.DEFAULT.withMemoryBudgetBytes(MemoryBudget.BYTES_MIN);
+    Chain chain =
+        isProxySmall
+            ? chain(ONE, CACHING.withClientLimits(small))
+            : chain(ONE.withServer(server -> server.withLimits(small)), CACHING);
+    for (int i = 0; i < 4; i++) {
+      chain.direct().put("a" + i, "x".repeat(1_200_000));
+    }
+    Client client = closing(Client.connect(chain.proxy().endpoint()));
+    List<Bytes> keys = new CopyOnWriteArrayList<>();
+    Watcher watcher =
+        client.watch().prefix("a").withPrevKv().listen(event -> keys.add(event.key()));
+    watcher.created().join();
+
+    client.kv().delete(KeyRange.prefix("a")).join();
+    chain.direct().put("a", "");
+
+    until("all events", () -> keys.size() >= 5);
+    assertThat(keys).map(Bytes::utf8).containsExactly("a0", "a1", "a2", "a3", "a");
+  }
+}
