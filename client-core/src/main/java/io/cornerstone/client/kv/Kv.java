@@ -48,8 +48,8 @@ public interface Kv {
    * Reads the keys in a range. A range without keys gives an empty result.
    *
    * <p>If the response is too large for the server, the client reads the range in pages at one
-   * revision, within the same deadline. Such a result may take half of the heap; {@link #scan} has
-   * no limit.
+   * revision, within the same deadline. All such reads in progress may take half of the heap
+   * together; {@link #scan} has no limit.
    *
    * <p>Fails with {@link io.cornerstone.client.CompactedException} if the requested revision is
    * compacted, and with {@code FUTURE_REV} if it does not exist yet.

@@ -50,11 +50,11 @@ public sealed interface WatchEnd {
 
     /**
      * Whether the events of one revision, such as the deletion of a large range, were more than the
-     * server can deliver, even in fragments. The watcher has received all earlier revisions. Read
-     * the current state, and start a new watcher after its revision.
+     * server can deliver even in fragments, or than fit into half of the client's heap. Read the
+     * current state, and start a new watcher after its revision.
      */
     public boolean isRevisionTooLarge() {
-      return reason.startsWith("etcdserver: revision ") && reason.contains(" exceeds ");
+      return reason.matches("(?s)(etcdserver: )?revision \\d+ exceeds .*");
     }
   }
 }

@@ -6,6 +6,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.internal.callback.ClientFuture;
+import io.cornerstone.client.internal.scan.JoinBudget;
 import io.cornerstone.client.internal.scan.PagedRead;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetOptions.SortOrder;
@@ -42,7 +43,7 @@ class PagedReadIT {
       for (int i = 0; i < 200; i++) {
         Op.Get get = get();
         ClientFuture<GetResult> paged = new ClientFuture<>(Runnable::run);
-        PagedRead.get(pages, get, Long.MAX_VALUE, paged);
+        PagedRead.get(pages, get, JoinBudget.OF_JVM, paged);
         assertThat(paged.join())
             .as("%s", get)
             .isEqualTo(client.kv().get(get.range(), get.options()).join());
@@ -51,7 +52,7 @@ class PagedReadIT {
         Op.Nested inner = Op.when(Compare.exists(key())).then(get()).otherwise(get(), get());
         Op.Nested txn = Op.when(Compare.exists(key())).then(get(), inner).otherwise(inner, get());
         ClientFuture<TxnResult> paged = new ClientFuture<>(Runnable::run);
-        PagedRead.txn(pages, txn, Long.MAX_VALUE, paged);
+        PagedRead.txn(pages, txn, JoinBudget.OF_JVM, paged);
         assertThat(paged.join()).as("%s", txn).isEqualTo(pages.txn(txn).join());
       }
     }

@@ -4,6 +4,7 @@ import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Header;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.internal.callback.ClientFuture;
+import io.cornerstone.client.internal.scan.JoinBudget;
 import io.cornerstone.client.internal.scan.PagedRead;
 import io.cornerstone.client.internal.transport.CallSpec;
 import io.cornerstone.client.internal.transport.Transport;
@@ -39,9 +40,6 @@ record PagedCalls(Transport transport, Duration timeout) {
   private static final Pattern APPLIED =
       Pattern.compile("etcdserver: the request was applied at revision (\\d{1,18}), ");
 
-  /** The rest of the heap is left to the application, and to a member in the same JVM. */
-  private static final long RESULT_BYTES_MAX = Runtime.getRuntime().maxMemory() / 2;
-
   CompletableFuture<GetResult> get(KeyRange range, GetOptions options) {
     return transport.call(
         GET,
@@ -52,7 +50,7 @@ record PagedCalls(Transport transport, Duration timeout) {
             PagedRead.get(
                 new Parts(transport, deadline),
                 new Op.Get(range, options),
-                RESULT_BYTES_MAX,
+                JoinBudget.OF_JVM,
                 result));
   }
 
@@ -68,7 +66,7 @@ record PagedCalls(Transport transport, Duration timeout) {
         timeout,
         0,
         (result, deadline, refusal) ->
-            PagedRead.txn(new Parts(transport, deadline), txn, RESULT_BYTES_MAX, result));
+            PagedRead.txn(new Parts(transport, deadline), txn, JoinBudget.OF_JVM, result));
   }
 
   CompletableFuture<DeleteResult> delete(KeyRange range, DeleteOptions options) {
@@ -105,7 +103,7 @@ record PagedCalls(Transport transport, Duration timeout) {
               result.succeed(new DeleteResult(header, found.count(), found.kvs()));
             });
     Op.Get get = new Op.Get(range, GetOptions.DEFAULT.withRevision(revision - 1));
-    PagedRead.get(parts, get, RESULT_BYTES_MAX, before);
+    PagedRead.get(parts, get, JoinBudget.OF_JVM, before);
   }
 
   /** Completes on the client loop, since the caller may wait on the only callback thread. */

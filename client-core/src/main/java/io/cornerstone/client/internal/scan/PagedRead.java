@@ -27,7 +27,8 @@ import java.util.function.Supplier;
 public final class PagedRead<R> {
   private final Source source;
   private final ClientFuture<R> result;
-  private final long bytesMax;
+  private final JoinBudget budget;
+  private final JoinBudget.Claim claim;
   private long bytesOfEarlierGets;
 
   /** Sends single requests. They share the deadline of the call. */
@@ -49,19 +50,17 @@ public final class PagedRead<R> {
     }
   }
 
-  private PagedRead(Source source, ClientFuture<R> result, long bytesMax) {
+  private PagedRead(Source source, ClientFuture<R> result, JoinBudget budget) {
     this.source = source;
     this.result = result;
-    this.bytesMax = bytesMax;
+    this.budget = budget;
+    this.claim = budget.claim();
   }
 
-  /**
-   * Completes the future of a get.
-   *
-   * @param bytesMax the most heap that the result may take
-   */
-  public static void get(Source source, Op.Get get, long bytesMax, ClientFuture<GetResult> result) {
-    PagedRead<GetResult> read = new PagedRead<>(source, result, bytesMax);
+  /** Completes the future of a get. */
+  public static void get(
+      Source source, Op.Get get, JoinBudget budget, ClientFuture<GetResult> result) {
+    PagedRead<GetResult> read = new PagedRead<>(source, result, budget);
     read.run(() -> read.pages(new PagedRange(get.range(), get.options(), 0)));
   }
 
@@ -70,8 +69,8 @@ public final class PagedRead<R> {
    * its gets, which decides the branches and the revision. The gets follow at that revision.
    */
   public static void txn(
-      Source source, Op.Nested txn, long bytesMax, ClientFuture<TxnResult> result) {
-    PagedRead<TxnResult> read = new PagedRead<>(source, result, bytesMax);
+      Source source, Op.Nested txn, JoinBudget budget, ClientFuture<TxnResult> result) {
+    PagedRead<TxnResult> read = new PagedRead<>(source, result, budget);
     read.run(
         () ->
             source
@@ -102,6 +101,7 @@ public final class PagedRead<R> {
         read.get()
             .whenComplete(
                 (value, failure) -> {
+                  claim.release();
                   if (failure != null && !(cause(failure) instanceof RevisionLostException)) {
                     result.fail(cause(failure));
                   } else if (failure != null || !history.equals(source.history())) {
@@ -127,12 +127,15 @@ public final class PagedRead<R> {
   /** Returns whether the page was the last one. */
   private boolean add(PagedRange range, GetResult page) {
     boolean isLast = range.add(page);
-    if (bytesOfEarlierGets + range.bytes() > bytesMax) {
+    long bytes = bytesOfEarlierGets + range.bytes();
+    if (!claim.resize(bytes)) {
+      // Only the first is transient.
+      String text =
+          budget.fitsAlone(bytes)
+              ? "other large results are in progress, and leave too little of %s"
+              : "the read exceeds %s; use scan";
       throw new EtcdException(
-          StatusCode.RESOURCE_EXHAUSTED,
-          null,
-          "the read exceeds the %s bytes that one result may take of the client's heap; use scan"
-              .formatted(bytesMax));
+          StatusCode.RESOURCE_EXHAUSTED, null, text.formatted(budget.describe()));
     }
     bytesOfEarlierGets += isLast ? range.bytes() : 0;
     return isLast;

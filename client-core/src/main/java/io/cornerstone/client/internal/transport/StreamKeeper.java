@@ -83,7 +83,9 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
       return false;
     }
 
-    /** The server has ended the stream because of the size of a message. {@link #onLost} follows. */
+    /**
+     * The server has ended the stream because of the size of a message. {@link #onLost} follows.
+     */
     default void onTooLarge(String reason) {}
 
     /** The number of users that need the stream. */

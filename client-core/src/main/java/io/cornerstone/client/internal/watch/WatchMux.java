@@ -2,6 +2,7 @@ package io.cornerstone.client.internal.watch;
 
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.internal.history.HistoryChange;
+import io.cornerstone.client.internal.scan.JoinBudget;
 import io.cornerstone.client.internal.wire.WatchOptions;
 import io.cornerstone.client.internal.wire.WatchWire;
 import io.cornerstone.client.watch.WatchEnd;
@@ -11,9 +12,9 @@ import io.cornerstone.protocol.ResponseHeader;
 import io.cornerstone.protocol.WatchRequest;
 import io.cornerstone.protocol.WatchResponse;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,8 +38,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Fragments.</b> A watcher that is cancelled because a revision is too large is created again
  * at that revision, and asks for fragments. It does not ask from the start, because the time that
- * etcd takes to split a message is quadratic in its events: minutes for 100,000 deletions. A
- * proxy ends the whole stream instead and does not name the watcher, so then all of them ask.
+ * etcd takes to split a message is quadratic in its events: minutes for 100,000 deletions. A proxy
+ * ends the whole stream instead and does not name the watcher, so then all of them ask. A watcher
+ * ends if its fragments exceed the {@link JoinBudget}.
  *
  * <p><b>Progress.</b> Progress notifications for the whole stream (watch id -1) are ignored,
  * because servers before 3.5.8 send them although watchers lag behind.
@@ -69,6 +71,7 @@ final class WatchMux {
   }
 
   private final Output output;
+  private final JoinBudget budget;
   private final LongMap<Entry> watchers = new LongMap<>();
   private final LongMap<Entry> byWireId = new LongMap<>();
 
@@ -98,14 +101,20 @@ final class WatchMux {
     boolean interrupted; // It has lost a stream, or was paused.
     long wireId;
 
-    /** Received parts of a split message. */
-    @Nullable List<Event> fragments;
+    @Nullable Fragments fragments;
 
     Entry(long id, KeyRange range, WatchOptions options, long next) {
       this.id = id;
       this.range = range;
       this.options = options;
       this.next = next;
+    }
+
+    void dropFragments() {
+      if (fragments != null) {
+        fragments.take();
+        fragments = null;
+      }
     }
   }
 
@@ -114,7 +123,12 @@ final class WatchMux {
   }
 
   WatchMux(Output output, CompactionRule rule) {
+    this(output, rule, JoinBudget.OF_JVM);
+  }
+
+  WatchMux(Output output, CompactionRule rule, JoinBudget budget) {
     this.output = output;
+    this.budget = budget;
     this.rule = rule;
   }
 
@@ -223,7 +237,7 @@ final class WatchMux {
     for (Entry entry : watchers.values()) {
       entry.interrupted = true;
       entry.wireId = 0;
-      entry.fragments = null;
+      entry.dropFragments();
     }
   }
 
@@ -293,7 +307,7 @@ final class WatchMux {
   private void forgetWireId(Entry entry) {
     byWireId.remove(entry.wireId);
     entry.wireId = 0;
-    entry.fragments = null;
+    entry.dropFragments();
   }
 
   private void onCreated(WatchResponse response) {
@@ -329,25 +343,28 @@ final class WatchMux {
   }
 
   private void onEvents(Entry entry, WatchResponse response) {
-    List<Event> events = response.getEventsList();
+    List<Event> events = from(entry.next, response.getEventsList());
     if (!response.getFragment()) {
       deliver(entry, response.getHeader(), events);
       return;
     }
     if (entry.fragments == null) {
-      entry.fragments = new ArrayList<>();
+      entry.fragments = new Fragments(budget);
     }
-    entry.fragments.addAll(events);
+    if (!events.isEmpty() && !entry.fragments.add(events)) {
+      String reason = "revision " + revisionOf(events.get(0)) + " exceeds " + budget.describe();
+      leaveStream(entry);
+      end(entry, new WatchEnd.Refused(reason, Optional.empty()));
+    }
   }
 
   private void deliver(Entry entry, ResponseHeader header, List<Event> lastPart) {
-    List<Event> events = lastPart;
+    List<Event> fresh = lastPart;
     if (entry.fragments != null) {
-      events = entry.fragments;
-      events.addAll(lastPart);
+      fresh = entry.fragments.take();
+      fresh.addAll(lastPart);
       entry.fragments = null;
     }
-    List<Event> fresh = from(entry.next, events);
     if (!fresh.isEmpty()) {
       entry.next = revisionOf(fresh.get(fresh.size() - 1)) + 1;
       output.events(entry.id, header, fresh);
@@ -394,7 +411,7 @@ final class WatchMux {
   }
 
   private void end(Entry entry, WatchEnd end) {
-    byWireId.remove(entry.wireId);
+    forgetWireId(entry);
     watchers.remove(entry.id);
     output.ended(entry.id, end);
   }

@@ -18,12 +18,14 @@ import io.cornerstone.protocol.StatusCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What happens between two pages. Integration tests compare the results with a server's. */
 class PagedReadTest implements PagedRead.Source {
   private static final int KEYS = 40;
+  private static final long BUDGET_BYTES = 6000; // For one result, but not for two.
   private static final long REVISION = KEYS + 1;
   private static final EtcdException COMPACTED =
       new CompactedException(StatusCode.OUT_OF_RANGE, REVISION, "compacted");
@@ -32,6 +34,7 @@ class PagedReadTest implements PagedRead.Source {
   private final FakeKv kv = new FakeKv(steps);
   private final ClientFuture<GetResult> result = new ClientFuture<>(steps);
   private final List<GetOptions> pages = new ArrayList<>();
+  private final JoinBudget budget = new JoinBudget(BUDGET_BYTES);
   private Object history = "first";
 
   @BeforeEach
@@ -98,12 +101,31 @@ class PagedReadTest implements PagedRead.Source {
 
   @Test
   void refusesAResultThatWouldFillTheHeap() {
-    PagedRead.get(this, new Op.Get(KeyRange.all(), GetOptions.DEFAULT), 1000, result);
+    PagedRead.get(
+        this, new Op.Get(KeyRange.all(), GetOptions.DEFAULT), new JoinBudget(1000), result);
     assertThatThrownBy(this::finish)
         .cause()
         .hasMessageContaining("use scan")
         .matches(failure -> !((EtcdException) failure).isTransient());
     assertThat(pages).hasSize(1);
+  }
+
+  @Test
+  void readsAtTheSameTimeShareTheLimit() {
+    ClientFuture<GetResult> other = new ClientFuture<>(steps);
+    start(GetOptions.DEFAULT);
+    PagedRead.get(this, new Op.Get(KeyRange.all(), GetOptions.DEFAULT), budget, other);
+
+    assertThatThrownBy(this::finish)
+        .cause()
+        .hasMessageContaining(BUDGET_BYTES + " bytes")
+        .matches(failure -> ((EtcdException) failure).isTransient());
+    assertThat(other.join().kvs()).hasSize(KEYS);
+  }
+
+  @AfterEach
+  void theWholeBudgetIsFreeAgain() {
+    assertThat(budget.claim().resize(BUDGET_BYTES)).isTrue();
   }
 
   @Test
@@ -115,7 +137,7 @@ class PagedReadTest implements PagedRead.Source {
   }
 
   private void start(GetOptions options) {
-    PagedRead.get(this, new Op.Get(KeyRange.all(), options), Long.MAX_VALUE, result);
+    PagedRead.get(this, new Op.Get(KeyRange.all(), options), budget, result);
   }
 
   private GetResult finish() {

@@ -14,6 +14,8 @@ final class MuxLog implements WatchMux.Output {
   /** Changes of connections, which are not part of the lines. */
   final List<String> connections = new ArrayList<>();
 
+  final List<WatchEnd> ends = new ArrayList<>();
+
   private final List<String> lines = new ArrayList<>();
 
   /** The lines since the last call. */
@@ -62,6 +64,7 @@ final class MuxLog implements WatchMux.Output {
 
   @Override
   public void ended(long watcher, WatchEnd end) {
+    ends.add(end);
     lines.add("w%d %s".formatted(watcher, end));
   }
 

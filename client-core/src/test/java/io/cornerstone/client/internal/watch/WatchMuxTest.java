@@ -5,16 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.internal.scan.JoinBudget;
 import io.cornerstone.client.internal.wire.WatchOptions;
+import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.protocol.Event;
 import io.cornerstone.protocol.KeyValue;
 import io.cornerstone.protocol.ResponseHeader;
 import io.cornerstone.protocol.WatchResponse;
+import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class WatchMuxTest {
+  private static final long BUDGET_BYTES = 1000; // Six events.
+
   private final MuxLog log = new MuxLog();
-  private final WatchMux mux = new WatchMux(log);
+  private final JoinBudget budget = new JoinBudget(BUDGET_BYTES);
+  private final WatchMux mux = new WatchMux(log, CompactionRule.KEEPS_DELETIONS, budget);
 
   @Test
   void sendsCreateRequestsWithoutWaitingAndReportsEachOnce() {
@@ -88,6 +95,38 @@ class WatchMuxTest {
     created(2, 20);
     cancelAsTooLarge(2, 9);
     assertThat(log.take()).hasSize(2).last().asString().contains("Refused", "revision 9 exceeds");
+  }
+
+  @Test
+  void endsIfFragmentsWouldFillTheHeap() {
+    open("a", 5);
+    events(1, true, 9, 9, 9, 9);
+    events(1, true, 9, 9, 9, 9);
+    events(1, false, 9);
+    assertThat(log.take()).hasSize(2).first().isEqualTo("cancel 1");
+    assertThat((WatchEnd.Refused) log.ends.get(0))
+        .matches(WatchEnd.Refused::isRevisionTooLarge)
+        .matches(end -> end.reason().startsWith("revision 9 exceeds the 1000 bytes"));
+  }
+
+  @Test
+  void releasesFragmentsHoweverTheyEnd() {
+    List<Consumer<WatchMuxTest>> endings =
+        List.of(
+            test -> test.events(1, false, 9),
+            test -> test.cancelAsTooLarge(1, 9),
+            test -> test.mux.pause(1),
+            test -> test.mux.close(1),
+            test -> test.mux.streamLost(),
+            test -> test.mux.closeAll());
+    for (Consumer<WatchMuxTest> ending : endings) {
+      WatchMuxTest test = new WatchMuxTest();
+      test.open("a", 5);
+      test.events(1, true, 9);
+      assertThat(test.budget.claim().resize(BUDGET_BYTES)).isFalse();
+      ending.accept(test);
+      assertThat(test.budget.claim().resize(BUDGET_BYTES)).isTrue();
+    }
   }
 
   private void cancelAsTooLarge(long wireId, long revision) {
