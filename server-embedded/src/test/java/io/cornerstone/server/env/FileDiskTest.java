@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.lang.management.BufferPoolMXBean;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +34,24 @@ final class FileDiskTest extends DiskContract {
   @Override
   protected Path directory() {
     return directory;
+  }
+
+  @Test
+  void aLargeTransferKeepsNoDirectBufferOfItsSize() throws IOException {
+    ByteBuffer content = ByteBuffer.allocate(16 << 20);
+    long before = directBytes();
+    try (DiskFile file = disk.create(path("a"))) {
+      file.write(content.duplicate(), 0);
+      assertThat(file.read(content, 0)).isEqualTo(content.capacity());
+    }
+    assertThat(directBytes() - before).isLessThan(content.capacity() / 2);
+  }
+
+  private static long directBytes() {
+    return ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
+        .filter(pool -> pool.getName().equals("direct"))
+        .mapToLong(BufferPoolMXBean::getMemoryUsed)
+        .sum();
   }
 
   @Test
