@@ -237,8 +237,8 @@ public final class ServerRun {
   }
 
   private void begin() {
-    stopThread.start(threads.serial("stop-" + config.name()), this::stopAfter);
     member.limits().memory().share();
+    stopThread.start(threads.serial("stop-" + config.name()), this::stopAfter);
     member.start();
     final CompletableFuture<?> checked =
         config.maintenance().checksCorruptionAtStart()
