@@ -7,6 +7,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Keyspace;
+import io.cornerstone.client.Registration;
 import io.cornerstone.client.cache.Cache;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.DeleteOptions;
@@ -17,6 +18,8 @@ import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.recipes.discovery.Service;
 import io.cornerstone.recipes.discovery.ServiceView;
+import io.cornerstone.recipes.group.Group;
+import io.cornerstone.recipes.group.Membership;
 import io.cornerstone.recipes.queue.PermanentFailureException;
 import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.queue.Worker;
@@ -30,6 +33,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -142,6 +146,25 @@ class SmallMemberIT {
       await("the view", () -> view.instances().equals(List.of("instance")));
       await("the watcher", () -> watched.equals(Set.of(Bytes.of("many/next"))));
       assertThat(watcher.ended()).isNotDone();
+    }
+  }
+
+  @Test
+  void aGroupContinuesAfterTheDeletionOfALargeRange() {
+    for (int i = 0; i < 45; i++) {
+      client.kv().put("group/" + i + "k".repeat(100_000), "").join();
+    }
+    Group group = new Group(client, "group");
+    AtomicInteger members = new AtomicInteger(-1);
+    try (SessionKeeper sessions = SessionKeeper.start(client, Duration.ofMinutes(5));
+        Registration following = group.follow(all -> members.set(all.size()))) {
+      await("the empty group", () -> members.get() == 0);
+
+      client.kv().delete(KeyRange.prefix("group/")).join();
+
+      try (Membership unused = group.join(sessions, Bytes.EMPTY)) {
+        await("the member", () -> members.get() == 1);
+      }
     }
   }
 

@@ -41,8 +41,8 @@ import java.util.stream.IntStream;
  * each step checks its result.
  */
 final class OrdinaryWork {
+  /** For results that have no deadline of their own, such as events. */
   static final Duration PATIENCE = Duration.ofMinutes(2);
-  static final ClientConfig CONFIG = ClientConfig.DEFAULT.withCallTimeout(PATIENCE);
 
   private static final int[] VALUE_BYTES = {10, 100, 300, 20_000, 50_000, 700_000, 1_000_000};
   private static final int SINGLE_PUTS_MAX = 4000;
@@ -57,6 +57,13 @@ final class OrdinaryWork {
   /** The bounds of the work: what is stored at one time, and what is requested at one time. */
   record Size(int steps, int keys, int valueBytes, int bytesInFlight) {
     static final Size FULL = new Size(12, 200_000, 64_000_000, 40_000_000);
+  }
+
+  /** Who asks for the previous values: one party at most, since the test's heap must hold them. */
+  private enum Previous {
+    NONE,
+    WATCHER,
+    CALLER
   }
 
   private record Range(String prefix, int keys, int valueBytes) {
@@ -75,21 +82,41 @@ final class OrdinaryWork {
     this.random = new Random(new SplittableRandom(seed).nextLong());
   }
 
-  /** Arguments: seed, number of steps. Works on a member in this JVM. */
+  /** Works on a member in this JVM. The argument is the seed. */
   public static void main(String[] arguments) {
     try (EmbeddedServer server = EmbeddedServer.start(ServerConfig.DEFAULT);
-        Client client = server.newClient(CONFIG)) {
+        Client client = server.newClient(ClientConfig.DEFAULT)) {
       server.ready().join();
-      OrdinaryWork work = new OrdinaryWork(client, Size.FULL, Long.parseLong(arguments[0]));
-      IntStream.range(0, Integer.parseInt(arguments[1])).forEach(work::step);
+      new OrdinaryWork(client, Size.FULL, Long.parseLong(arguments[0])).run();
     }
   }
 
-  /** Runs the next step, and prints it. */
-  void step(int number) {
+  /** Runs all steps, and prints them. */
+  void run() {
+    IntStream.range(0, size.steps()).forEach(number -> step(number, () -> choose(number)));
+  }
+
+  /** Runs the largest case of each kind, whatever the seed. */
+  void runLargest() {
+    Range burst = new Range("burst/", 2000, 20_000);
+    Range large = new Range("large/", 2000, 50_000);
+    Range many = new Range("many/", 200_000, 100);
+    List<Runnable> steps =
+        List.of(
+            () -> load(burst),
+            () -> load(large),
+            () -> get(large, large.keys(), false),
+            () -> delete(large, Previous.NONE, true),
+            () -> load(many),
+            () -> delete(many, Previous.WATCHER, true),
+            () -> queue("jobs", 40, 700_000, 32));
+    IntStream.range(0, steps.size()).forEach(number -> step(number, steps.get(number)));
+  }
+
+  private void step(int number, Runnable work) {
     long start = System.nanoTime();
     try {
-      choose(number);
+      work.run();
     } catch (RuntimeException | AssertionError e) {
       throw new AssertionError("step " + number + " failed: " + step, e);
     }
@@ -100,15 +127,22 @@ final class OrdinaryWork {
     int kind = random.nextInt(10);
     boolean hasRoom = freeKeys() > size.keys() / 4 && freeBytes() > size.valueBytes() / 4;
     if (ranges.isEmpty() || (hasRoom && kind < 2)) {
-      load("app/prod/" + number + "/");
+      int bytes = VALUE_BYTES[random.nextInt(VALUE_BYTES.length)];
+      int keys = countUpTo(Math.min(freeKeys(), freeBytes() / bytes));
+      load(new Range("app/prod/" + number + "/", keys, bytes));
     } else if (hasRoom && kind < 5) {
-      queue("jobs/" + number);
+      int bytes = VALUE_BYTES[random.nextInt(VALUE_BYTES.length)];
+      int items = countUpTo(Math.min(size.keys() / 200, freeBytes() / bytes));
+      queue("jobs/" + number, items, bytes, countUpTo(32));
     } else if (kind % 3 == 0) {
-      get(ranges.get(random.nextInt(ranges.size())));
+      Range range = ranges.get(random.nextInt(ranges.size()));
+      boolean isDescending = random.nextBoolean();
+      get(range, countUpTo(range.keys()), isDescending);
     } else if (kind == 7) {
       getOneKeyOften(ranges.get(random.nextInt(ranges.size())));
     } else {
-      delete(ranges.remove(random.nextInt(ranges.size())));
+      Range range = ranges.remove(random.nextInt(ranges.size()));
+      delete(range, Previous.values()[random.nextInt(3)], random.nextBoolean());
     }
   }
 
@@ -125,10 +159,8 @@ final class OrdinaryWork {
     return random.nextBoolean() ? max : 1 + random.nextInt(max);
   }
 
-  private void load(String prefix) {
-    int valueBytes = VALUE_BYTES[random.nextInt(VALUE_BYTES.length)];
-    Range range =
-        new Range(prefix, countUpTo(Math.min(freeKeys(), freeBytes() / valueBytes)), valueBytes);
+  private void load(Range range) {
+    int valueBytes = range.valueBytes();
     step = "load " + range + " beside a lock";
     ranges.add(range);
     Bytes value = Bytes.of(new byte[valueBytes]);
@@ -144,7 +176,7 @@ final class OrdinaryWork {
                             .mapToObj(k -> Op.put(range.key(k), value))
                             .toList())
                     .commit();
-    try (Session session = Session.open(client, PATIENCE).join()) {
+    try (Session session = Session.open(client).join()) {
       Queue<CompletableFuture<?>> open =
           start((range.keys() + batch - 1) / batch, batch * (valueBytes + 100), write);
       new Mutex(session, "lock").acquire().join().release().join();
@@ -165,9 +197,7 @@ final class OrdinaryWork {
     return open;
   }
 
-  private void get(Range range) {
-    boolean isDescending = random.nextBoolean();
-    int limit = countUpTo(range.keys());
+  private void get(Range range, int limit, boolean isDescending) {
     step = "get " + limit + (isDescending ? " last of " : " first of ") + range;
     GetOptions options = GetOptions.DEFAULT.withLimit(limit);
     if (isDescending) {
@@ -191,25 +221,18 @@ final class OrdinaryWork {
         .forEach(CompletableFuture::join);
   }
 
-  /** At most one party asks for the previous values, since the test's heap must hold them. */
-  private void delete(Range range) {
-    int previous = random.nextInt(3);
-    boolean compacts = random.nextBoolean();
-    step =
-        "delete "
-            + range
-            + " with previous values for "
-            + List.of("none", "the watcher", "the caller").get(previous);
+  private void delete(Range range, Previous previous, boolean compacts) {
+    step = "delete " + range + " with previous values for " + previous;
     AtomicLong deletions = new AtomicLong();
     Watch watch = client.watch().range(range.all()).withoutPuts();
     try (Cache<Integer> cache = Cache.open(client, range.prefix(), SIZES);
         Watcher watcher =
-            (previous == 1 ? watch.withPrevKv() : watch)
+            (previous == Previous.WATCHER ? watch.withPrevKv() : watch)
                 .listen(event -> deletions.incrementAndGet())) {
       await("the cache", cache.ready()::isDone);
       assertThat(cache.snapshot().entries().size()).isEqualTo(range.keys());
       watcher.created().join();
-      long revision = deleteAll(range, previous == 2);
+      long revision = deleteAll(range, previous == Previous.CALLER);
       await("the watcher", () -> deletions.get() == range.keys() || watcher.ended().isDone());
       assertThat(watcher.ended().getNow(null)).isNull();
       await("an empty cache", () -> cache.snapshot().entries().isEmpty());
@@ -228,10 +251,7 @@ final class OrdinaryWork {
     return result.header().revision();
   }
 
-  private void queue(String name) {
-    int itemBytes = VALUE_BYTES[random.nextInt(VALUE_BYTES.length)];
-    int items = countUpTo(Math.min(size.keys() / 200, freeBytes() / itemBytes));
-    int threads = countUpTo(32);
+  private void queue(String name, int items, int itemBytes, int threads) {
     step = "queue " + items + " items of " + itemBytes + " bytes for " + threads + " threads";
     Bytes payload = Bytes.of(new byte[itemBytes]);
     AtomicLong handledBytes = new AtomicLong();
@@ -240,7 +260,7 @@ final class OrdinaryWork {
           handledBytes.addAndGet(item.payload().size());
           return List.of();
         };
-    try (SessionKeeper sessions = SessionKeeper.start(client, PATIENCE);
+    try (SessionKeeper sessions = SessionKeeper.start(client, Session.TTL_DEFAULT);
         WorkQueue<Bytes> queue = new WorkQueue<>(sessions, name, Codec.BYTES)) {
       start(items, itemBytes + 100, i -> queue.put(payload)).forEach(CompletableFuture::join);
       try (Worker<Bytes> unused = Worker.start(queue, threads, handler)) {
