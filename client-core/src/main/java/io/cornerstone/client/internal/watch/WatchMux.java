@@ -394,7 +394,11 @@ final class WatchMux {
   private void onCanceled(Entry entry, WatchResponse response) {
     String reason = response.getCancelReason();
     long tooLarge = CancelReasons.tooLargeRevision(reason);
-    forgetWireId(entry);
+    if (response.getCompactRevision() > 0) {
+      leaveStream(entry); // etcd keeps such a watcher until it is cancelled or its stream ends.
+    } else {
+      forgetWireId(entry);
+    }
     if (tooLarge > 0 && !entry.options.fragment()) {
       entry.options = entry.options.withFragment();
       entry.next = Math.max(entry.next, tooLarge); // Earlier revisions may be compacted by now.

@@ -182,11 +182,12 @@ class WatchMuxTest {
   }
 
   @Test
-  void endsAWatcherAtACompactedRevision() {
+  void endsAWatcherAtACompactedRevisionAndFreesItAtTheServer() {
     open("a", 5);
     mux.onResponse(
         WatchResponse.newBuilder().setWatchId(1).setCanceled(true).setCompactRevision(30).build());
-    assertThat(log.take()).containsExactly("w1 Compacted[nextRevision=5, compactRevision=30]");
+    assertThat(log.take())
+        .containsExactly("cancel 1", "w1 Compacted[nextRevision=5, compactRevision=30]");
     assertThat(mux.isEmpty()).isTrue();
   }
 
