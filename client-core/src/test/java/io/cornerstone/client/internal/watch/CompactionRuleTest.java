@@ -50,7 +50,8 @@ class CompactionRuleTest {
     mux.onResponse(WatchResponse.newBuilder().setWatchId(2).setCompactRevision(7).build());
 
     assertThat(log.take())
-        .containsExactly("create 2 a from 6", "w1 Compacted[nextRevision=7, compactRevision=7]");
+        .containsExactly(
+            "create 2 a from 6", "cancel 2", "w1 Compacted[nextRevision=7, compactRevision=7]");
   }
 
   @Test
