@@ -8,6 +8,9 @@ import io.cornerstone.server.env.MemoryBudget;
 public final class LimitSettings {
   private static final long REQUEST_BYTES_LIMIT = (1 << 30) - 1;
 
+  /** The heap that the program needs without any data. The message of a full index assumes it. */
+  private static final long OWN_HEAP_BYTES = 32L << 20;
+
   private LimitSettings() {}
 
   /** Caps a limit above the largest useful value, which is no limit in practice. */
@@ -28,7 +31,11 @@ public final class LimitSettings {
 
   /** The program has the heap to itself, so its default leaves only a quarter to the collector. */
   public static long memoryBudget(long flag) {
-    return flag == 0 ? MemoryBudget.ofProgram(Runtime.getRuntime().maxMemory()) : flag;
+    return flag == 0 ? defaultBudget(Runtime.getRuntime().maxMemory()) : flag;
+  }
+
+  static long defaultBudget(long heapBytes) {
+    return Math.max(MemoryBudget.BYTES_MIN, (heapBytes - OWN_HEAP_BYTES) / 4 * 3);
   }
 
   private static int capped(long value, long max) {

@@ -63,11 +63,6 @@ public final class MemoryBudget {
     return new MemoryBudget(0);
   }
 
-  /** The default of the program, which has the heap to itself. */
-  public static long ofProgram(long heapBytes) {
-    return Math.max(BYTES_MIN, (heapBytes - PROGRAM_BYTES) / 4 * 3);
-  }
-
   /** Joins the other default budgets of this JVM until {@link #leave}, if this is one. */
   public void share() {
     synchronized (MemoryBudget.class) {

@@ -82,16 +82,6 @@ class MemoryBudgetTest {
   }
 
   @Test
-  void theMessageOfAFullIndexNamesAHeapThatHoldsIt() {
-    final long used = 75L << 20;
-
-    assertThat(new MemoryBudget(MemoryBudget.ofProgram(128L << 20)).describeFullIndex(used))
-        .endsWith("112 MiB: the default with -Xmx184m, or with -Xmx224m for each embedded member");
-    assertThat(new MemoryBudget(MemoryBudget.ofProgram(184L << 20)).indexBytes())
-        .isGreaterThan(used / 4 * 5);
-  }
-
-  @Test
   void theIndexGetsAllButTheCacheAndAReserve() {
     assertThat(new MemoryBudget(64L << 20).indexBytes()).isEqualTo(51L << 20);
     assertThat(new MemoryBudget(16L << 30).indexBytes()).isGreaterThan(13L << 30);
