@@ -3,6 +3,7 @@ package io.cornerstone.server.peer;
 import io.grpc.Metadata;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
+import java.nio.ByteBuffer;
 
 /**
  * Two HTTP/2 extension frames (RFC 9113, 5.5) that carry the batches of an Exchange call past gRPC.
@@ -41,17 +42,17 @@ final class PeerFrames {
     return head(buffers.ioBuffer(HEAD_BYTES), OFFER, 0, call, 0);
   }
 
-  /** Returns all frames of a batch in one buffer, so that a failed write leaves no gap in it. */
-  static ByteBuf batch(ByteBufAllocator buffers, int call, byte[] batch) {
+  /** Returns the frames for the next bytes of a batch, at most {@code partsMax}, in one buffer. */
+  static ByteBuf batch(ByteBufAllocator buffers, int call, ByteBuffer rest, int partsMax) {
+    final int parts = Math.min(partsMax, (rest.remaining() - 1) / PART_BYTES_MAX + 1);
     final ByteBuf frames =
-        buffers.ioBuffer(batch.length + (batch.length / PART_BYTES_MAX + 1) * HEAD_BYTES);
-    int from = 0;
-    do {
-      final int bytes = Math.min(PART_BYTES_MAX, batch.length - from);
-      head(frames, BATCH, from + bytes == batch.length ? END : 0, call, bytes)
-          .writeBytes(batch, from, bytes);
-      from += bytes;
-    } while (from < batch.length);
+        buffers.ioBuffer(Math.min(rest.remaining(), parts * PART_BYTES_MAX) + parts * HEAD_BYTES);
+    for (int i = 0; i < parts; i++) {
+      final int bytes = Math.min(PART_BYTES_MAX, rest.remaining());
+      head(frames, BATCH, bytes == rest.remaining() ? END : 0, call, bytes)
+          .writeBytes(rest.slice(rest.position(), bytes));
+      rest.position(rest.position() + bytes);
+    }
     return frames;
   }
 

@@ -22,11 +22,14 @@ import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.buffer.UnpooledByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2CodecUtil;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandlerBuilder;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameAdapter;
 import io.grpc.stub.StreamObserver;
 import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
@@ -133,12 +136,56 @@ class PeerFramesTest {
     assertThat(failures).containsOnly(Status.Code.INVALID_ARGUMENT);
   }
 
+  /** The caller's side: only an intact offer for the latest call makes it send frames. */
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void damagedOffersDoNotHarmTheNextCall(long seed) {
+    final Random random = new Random(seed);
+    final EmbeddedChannel connection = connect();
+    final FrameOffers offers = new FrameOffers();
+    offers.listenTo(connection.pipeline().get(Http2ConnectionHandler.class));
+    for (int i = 0; i < 50; i++) {
+      final int call = offers.nextCall();
+      final byte[] offer =
+          ByteBufUtil.getBytes(PeerFrames.offer(new UnpooledByteBufAllocator(false), call));
+      final byte[] damaged = damaged(offer.clone(), random);
+      receive(connection, damaged);
+      final boolean isIntact =
+          damaged[3] == PeerFrames.OFFER
+              && Arrays.equals(damaged, 9, damaged.length, offer, 9, offer.length);
+      if (!isIntact) {
+        assertThat(offers.accept(call, () -> {})).isNull();
+      }
+      receive(connection, offer);
+      assertThat(offers.accept(call, () -> {})).isNotNull();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aHeaderRequestsFramesOnlyIfItIsANumber(long seed) {
+    final Random random = new Random(seed);
+    final Attributes attributes =
+        Attributes.newBuilder().set(FrameReceiver.CONNECTION, new EmbeddedChannel()).build();
+    for (int i = 0; i < 50; i++) {
+      final StringBuilder text = new StringBuilder();
+      random.ints(random.nextInt(12), 0, 16).forEach(c -> text.append("0123456789-+ .x~".charAt(c)));
+      final Metadata headers = new Metadata();
+      headers.put(PeerFrames.HEADER, text.toString());
+      final FrameReceiver.Request request = FrameReceiver.Request.of(attributes, headers);
+      if (request != null) {
+        assertThat(request.call()).isEqualTo(Long.parseLong(text.toString()));
+      }
+    }
+  }
+
   private static byte[] damaged(byte[] frame, Random random) {
     final int header = Http2CodecUtil.FRAME_HEADER_LENGTH;
     final ByteBuf bytes = Unpooled.wrappedBuffer(frame);
     switch (random.nextInt(8)) {
       case 0 -> bytes.setByte(3, random.nextInt(0x20, 0x100)); // Not a type of HTTP/2 itself.
       case 1 -> bytes.setByte(4, random.nextInt());
+      case 4 -> bytes.setInt(5, random.nextInt()); // The stream.
       case 2, 3 -> {
         final int length = random.nextInt(frame.length - header);
         bytes.setMedium(0, length).writerIndex(header + length);
@@ -190,7 +237,7 @@ class PeerFramesTest {
   }
 
   private static byte[] frames(int call, byte[] batch) {
-    final ByteBuf frames = PeerFrames.batch(UnpooledByteBufAllocator.DEFAULT, call, batch);
+    final ByteBuf frames = PeerFrames.batch(UnpooledByteBufAllocator.DEFAULT, call, ByteBuffer.wrap(batch), 100);
     try {
       return ByteBufUtil.getBytes(frames);
     } finally {
