@@ -34,6 +34,13 @@ import io.grpc.netty.shaded.io.netty.channel.unix.UnixChannelOption;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
+import io.grpc.netty.shaded.io.netty.channel.DefaultSelectStrategyFactory;
+import io.grpc.netty.shaded.io.netty.channel.SelectStrategyFactory;
+import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultEventExecutorChooserFactory;
+import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutorChooserFactory;
+import java.nio.channels.spi.SelectorProvider;
+import java.util.Arrays;
+import java.util.concurrent.Executor;
 import java.net.SocketAddress;
 import java.net.StandardSocketOptions;
 import java.net.URI;
@@ -50,7 +57,8 @@ import java.util.function.Supplier;
 /**
  * Event loop threads for all client and peer sockets of one member. They replace gRPC's shared
  * event loops, so that they end with the member and a simulated crash can close all of its sockets
- * at once.
+ * at once. The first thread is {@linkplain #onFirstThreadOf reserved for peers}; other sockets get
+ * the remaining ones in turn.
  */
 public final class EventLoops implements AutoCloseable {
   private static final int THREADS_MAX = 4;
@@ -78,7 +86,7 @@ public final class EventLoops implements AutoCloseable {
   @SuppressWarnings("deprecation") // The successor of these groups is missing before gRPC 1.83.
   public static EventLoops start(String memberName, Consumer<Throwable> onEnd) {
     final int threads =
-        Math.max(1, Math.min(THREADS_MAX, Runtime.getRuntime().availableProcessors()));
+        1 + Math.max(1, Math.min(THREADS_MAX, Runtime.getRuntime().availableProcessors()));
     final ThreadFactory named = new DefaultThreadFactory("socket-" + memberName, true);
     final Throwable ended = new IllegalStateException("a network thread has ended");
     final ThreadFactory factory =
@@ -91,12 +99,18 @@ public final class EventLoops implements AutoCloseable {
                     onEnd.accept(ended);
                   }
                 });
+    final Executor starter = task -> factory.newThread(task).start();
+    final EventExecutorChooserFactory allButFirst =
+        all ->
+            DefaultEventExecutorChooserFactory.INSTANCE.newChooser(
+                Arrays.copyOfRange(all, 1, all.length));
+    final SelectStrategyFactory strategy = DefaultSelectStrategyFactory.INSTANCE;
     final boolean isNative = Epoll.isAvailable();
     return new EventLoops(
         isNative,
         isNative
-            ? new EpollEventLoopGroup(threads, factory)
-            : new NioEventLoopGroup(threads, factory),
+            ? new EpollEventLoopGroup(threads, starter, allButFirst, strategy)
+            : new NioEventLoopGroup(threads, starter, allButFirst, SelectorProvider.provider(), strategy),
         TlsChannelCredentials.create());
   }
 
@@ -110,8 +124,8 @@ public final class EventLoops implements AutoCloseable {
 
   /**
    * Returns the first thread of {@code owner}, with these credentials. All connections between
-   * members use one thread, so that a message that answers another one wakes no second thread. The
-   * result must not be closed.
+   * members use one thread, so that a message that answers another one wakes no second thread. It
+   * serves no client, whose load would delay the heartbeats. The result must not be closed.
    */
   public EventLoops onFirstThreadOf(EventLoops owner) {
     return new EventLoops(isNative, (EventLoop) owner.group.iterator().next(), tls);
