@@ -11,9 +11,11 @@ import io.cornerstone.testkit.junit.WithCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -80,6 +82,39 @@ class CoordinatorAnswersIT {
                 .hasMessageEndingWith("in the thread " + Thread.currentThread().getName());
           });
     }
+  }
+
+  @Test
+  void theNextThreadOfAProcessQueuesBehindOtherProcesses(Client client) throws Exception {
+    List<String> order = new CopyOnWriteArrayList<>();
+    try (Coordinator anna = Coordinator.of(client, OPTIONS);
+        Coordinator bert = Coordinator.of(client, OPTIONS)) {
+      Thread local = new Thread(take(anna, () -> order.add("local")));
+      Thread remote = new Thread(take(bert, () -> order.add("remote")));
+
+      anna.lock("order")
+          .run(
+              WAIT,
+              hold -> {
+                local.start();
+                while (local.getState() != Thread.State.TIMED_WAITING) {
+                  assertThat(client.kv().get(KeyRange.prefix("order/")).join().count()).isOne();
+                }
+                remote.start();
+                while (client.kv().get(KeyRange.prefix("order/")).join().count() < 2) {
+                  assertThat(order).isEmpty();
+                }
+              });
+
+      local.join();
+      remote.join();
+      assertThat(order).containsExactly("remote", "local");
+    }
+  }
+
+  private static FutureTask<Boolean> take(Coordinator coordinator, BooleanSupplier work) {
+    return new FutureTask<>(
+        () -> coordinator.lock("order").call(WAIT, hold -> work.getAsBoolean()));
   }
 
   @Test

@@ -13,8 +13,10 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
+import io.grpc.netty.shaded.io.netty.channel.DefaultSelectStrategyFactory;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.SelectStrategyFactory;
 import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
 import io.grpc.netty.shaded.io.netty.channel.SingleThreadEventLoop;
 import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
@@ -32,23 +34,21 @@ import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.netty.shaded.io.netty.channel.unix.DomainSocketAddress;
 import io.grpc.netty.shaded.io.netty.channel.unix.UnixChannelOption;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultEventExecutorChooserFactory;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
-import io.grpc.netty.shaded.io.netty.channel.DefaultSelectStrategyFactory;
-import io.grpc.netty.shaded.io.netty.channel.SelectStrategyFactory;
-import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultEventExecutorChooserFactory;
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutorChooserFactory;
-import java.nio.channels.spi.SelectorProvider;
-import java.util.Arrays;
-import java.util.concurrent.Executor;
 import java.net.SocketAddress;
 import java.net.StandardSocketOptions;
 import java.net.URI;
 import java.net.UnixDomainSocketAddress;
+import java.nio.channels.spi.SelectorProvider;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -110,7 +110,8 @@ public final class EventLoops implements AutoCloseable {
         isNative,
         isNative
             ? new EpollEventLoopGroup(threads, starter, allButFirst, strategy)
-            : new NioEventLoopGroup(threads, starter, allButFirst, SelectorProvider.provider(), strategy),
+            : new NioEventLoopGroup(
+                threads, starter, allButFirst, SelectorProvider.provider(), strategy),
         TlsChannelCredentials.create());
   }
 

@@ -124,7 +124,9 @@ final class FrameSender {
     }
   }
 
-  /** No frame may follow the gap. Closing the connection ends the call, and the link opens another. */
+  /**
+   * No frame may follow the gap. Closing the connection ends the call, and the link opens another.
+   */
   private void fail() {
     hasFailed = true;
     connection.close();

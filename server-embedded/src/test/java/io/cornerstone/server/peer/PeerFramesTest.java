@@ -169,7 +169,9 @@ class PeerFramesTest {
         Attributes.newBuilder().set(FrameReceiver.CONNECTION, new EmbeddedChannel()).build();
     for (int i = 0; i < 50; i++) {
       final StringBuilder text = new StringBuilder();
-      random.ints(random.nextInt(12), 0, 16).forEach(c -> text.append("0123456789-+ .x~".charAt(c)));
+      random
+          .ints(random.nextInt(12), 0, 16)
+          .forEach(c -> text.append("0123456789-+ .x~".charAt(c)));
       final Metadata headers = new Metadata();
       headers.put(PeerFrames.HEADER, text.toString());
       final FrameReceiver.Request request = FrameReceiver.Request.of(attributes, headers);
@@ -237,7 +239,8 @@ class PeerFramesTest {
   }
 
   private static byte[] frames(int call, byte[] batch) {
-    final ByteBuf frames = PeerFrames.batch(UnpooledByteBufAllocator.DEFAULT, call, ByteBuffer.wrap(batch), 100);
+    final ByteBuf frames =
+        PeerFrames.batch(UnpooledByteBufAllocator.DEFAULT, call, ByteBuffer.wrap(batch), 100);
     try {
       return ByteBufUtil.getBytes(frames);
     } finally {
