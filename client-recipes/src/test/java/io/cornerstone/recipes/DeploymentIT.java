@@ -1,5 +1,7 @@
 package io.cornerstone.recipes;
 
+import io.cornerstone.client.Registration;
+import java.util.concurrent.FutureTask;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Client;
@@ -55,6 +57,50 @@ class DeploymentIT {
 
       Delivery<String> first = orders.async().take().get();
       assertThat(first.payload()).isEqualTo("create");
+      assertThat(first.deliveries()).isOne();
+    }
+  }
+
+  @Test
+  void anItemThatFailsDuringTheShutdownKeepsItsPlaceAndIsNotCounted(Client client)
+      throws Exception {
+    QueueOptions once = QueueOptions.DEFAULT.withDeliveriesMax(1);
+    try (Coordinator old = Coordinator.of(client, PATIENT);
+        Coordinator successor = Coordinator.of(client, PATIENT)) {
+      CoordinatedQueue<String> mails = successor.queue("mails", Codec.UTF8, once);
+      mails.put("first");
+      mails.put("second");
+      CompletableFuture<Void> handled = new CompletableFuture<>();
+      CountDownLatch locked = new CountDownLatch(1);
+      // This work keeps the grace open until the worker has dealt with the failure.
+      new Thread(
+              new FutureTask<>(
+                  () ->
+                      old.lock("slow")
+                          .call(
+                              LONG,
+                              hold -> {
+                                locked.countDown();
+                                return handled.get();
+                              })))
+          .start();
+      locked.await();
+      CountDownLatch busy = new CountDownLatch(1);
+      Registration worker =
+          old.queue("mails", Codec.UTF8, once)
+              .onItem(
+                  1,
+                  item -> {
+                    busy.countDown();
+                    old.close(); // Returns at once.
+                    throw new IllegalStateException("another shutdown hook has closed the pool");
+                  });
+      busy.await();
+      worker.close();
+      handled.complete(null);
+
+      Delivery<String> first = mails.async().take().get();
+      assertThat(first.payload()).isEqualTo("first");
       assertThat(first.deliveries()).isOne();
     }
   }

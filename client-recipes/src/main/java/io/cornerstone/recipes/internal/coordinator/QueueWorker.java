@@ -1,5 +1,8 @@
 package io.cornerstone.recipes.internal.coordinator;
 
+import io.cornerstone.recipes.internal.Failures;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Registration;
@@ -14,9 +17,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Starts a {@link Worker} of a coordinator. An item whose handler the closing stops has not failed.
+ * Starts a {@link Worker} of a coordinator. An item has not failed if the closing stops its handler.
+ * Neither has it if the handler throws during the closing: the handler has probably lost something
+ * that it needs, such as a pool of connections.
  */
 public final class QueueWorker {
+  private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
+
   private QueueWorker() {}
 
   /** The worker owns its queue object. Its own handlers close it without waiting. */
@@ -48,7 +55,13 @@ public final class QueueWorker {
                 results.set(handler.call());
               });
     } catch (Exception e) {
-      throw lifecycle.hasCaused(e) ? new StoppedException() : e;
+      if (!lifecycle.hasBegunClosing()) {
+        throw e;
+      }
+      LOG.info(
+          "a handler has thrown during the shutdown; its item returns uncounted: {}",
+          Failures.describe(e));
+      throw new StoppedException();
     }
     if (wasInterrupted) {
       throw new StoppedException();
