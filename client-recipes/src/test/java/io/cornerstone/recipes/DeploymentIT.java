@@ -1,12 +1,11 @@
 package io.cornerstone.recipes;
 
-import io.cornerstone.client.Registration;
-import java.util.concurrent.FutureTask;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.QueueOptions;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -65,6 +65,7 @@ final class InstanceKeys {
           new Shape("gate|due|complete", ""),
           new Shape("shard-[0-9]{1,3}", "-?[0-9]+"));
 
+  private static final Pattern NUMBER = Pattern.compile("-?[0-9]+");
   private static final Pattern OWN_NAME = Pattern.compile(SUFFIX);
 
   private final Client client;
@@ -194,12 +195,7 @@ final class InstanceKeys {
     String name = nameOf(kv);
     Note note = notes.get(Note.keyFor(kv.key()));
     if (note == null) {
-      return !notes.containsKey(kv.key())
-          && OTHER_RECIPES.stream()
-              .noneMatch(
-                  shape ->
-                      shape.name().matcher(name).matches()
-                          && shape.value().matcher(kv.value().utf8()).matches());
+      return !notes.containsKey(kv.key()) && judgeByShape(kv);
     }
     boolean isOwnKind = note.kind() == RecipeKind.SERVICE || note.kind() == RecipeKind.GROUP;
     if (!isOwnKind && !name.contains("/") && !hasWarned) {
@@ -212,6 +208,27 @@ final class InstanceKeys {
           note.kind().label());
     }
     return isOwnKind;
+  }
+
+  /** A counter has no shape of its own: another tool could register a port in the same way. */
+  private boolean judgeByShape(KeyValue kv) {
+    String name = nameOf(kv);
+    String value = kv.value().utf8();
+    if (OTHER_RECIPES.stream()
+        .anyMatch(
+            shape ->
+                shape.name().matcher(name).matches() && shape.value().matcher(value).matches())) {
+      return false;
+    }
+    if (!hasWarned && kv.lease().isNone() && NUMBER.matcher(value).matches()) {
+      hasWarned = true;
+      LOG.warn(
+          "{} looks like a counter, but counts as an instance of a service;"
+              + " give a counter a name that does not begin with {}",
+          kv.key(),
+          prefix);
+    }
+    return true;
   }
 
   private String nameOf(KeyValue kv) {

@@ -97,6 +97,17 @@ class SharedNamesIT {
   }
 
   @Test
+  void aCounterBelowAServiceIsNamedInAWarning() throws Exception {
+    anna.service("api", Codec.UTF8).register("8080");
+    anna.counter("api/hits").increment();
+
+    assertThat(bert.service("api", Codec.UTF8).instances()).contains("8080");
+    assertThat(log.lines("looks like a counter"))
+        .isNotEmpty()
+        .allMatch(line -> line.contains("api/hits"));
+  }
+
+  @Test
   void aCandidateOfAnotherProcessWarnsAndIsNoInstance() throws Exception {
     anna.service("shop", Codec.UTF8).register("a:1");
     bert.lead("shop", hold -> {});

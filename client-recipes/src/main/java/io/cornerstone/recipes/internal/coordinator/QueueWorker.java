@@ -1,13 +1,11 @@
 package io.cornerstone.recipes.internal.coordinator;
 
-import io.cornerstone.recipes.internal.Failures;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.recipes.internal.Failures;
 import io.cornerstone.recipes.internal.StoppedException;
 import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.queue.Worker;
@@ -15,11 +13,13 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Starts a {@link Worker} of a coordinator. An item has not failed if the closing stops its handler.
- * Neither has it if the handler throws during the closing: the handler has probably lost something
- * that it needs, such as a pool of connections.
+ * Starts a {@link Worker} of a coordinator. An item has not failed if the closing stops its
+ * handler. Neither has it if the handler throws during the closing: the handler has probably lost
+ * something that it needs, such as a pool of connections.
  */
 public final class QueueWorker {
   private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
