@@ -30,6 +30,7 @@ public final class PagedRead<R> {
   private final JoinBudget budget;
   private final JoinBudget.Claim claim;
   private long bytesOfEarlierGets;
+  private int restarts;
 
   /** Sends single requests. They share the deadline of the call. */
   public interface Source {
@@ -103,13 +104,26 @@ public final class PagedRead<R> {
                 (value, failure) -> {
                   claim.release();
                   if (failure != null && !(cause(failure) instanceof RevisionLostException)) {
-                    result.fail(cause(failure));
+                    result.fail(explained(cause(failure)));
                   } else if (failure != null || !history.equals(source.history())) {
+                    restarts++;
                     run(read);
                   } else {
                     result.succeed(value);
                   }
                 });
+  }
+
+  /** The failure of the last page names only the time that was left for it. */
+  private Throwable explained(Throwable failure) {
+    if (!(failure instanceof EtcdException e) || e.code() != StatusCode.DEADLINE_EXCEEDED) {
+      return failure;
+    }
+    String text =
+        "the result is too large for one response, and its pages were not read within the timeout"
+            + " of the call; restarts after a compaction or a restore: %s; last page: %s";
+    return new EtcdException(
+        e.code(), e.error().orElse(null), text.formatted(restarts, e.getMessage()));
   }
 
   private CompletableFuture<GetResult> pages(PagedRange range) {

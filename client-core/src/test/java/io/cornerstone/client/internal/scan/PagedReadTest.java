@@ -64,6 +64,16 @@ class PagedReadTest implements PagedRead.Source {
   }
 
   @Test
+  void aTimeoutNamesThePagesAndTheRestarts() {
+    start(GetOptions.DEFAULT);
+    kv.failNext(COMPACTED);
+    kv.failNext(new EtcdException(StatusCode.DEADLINE_EXCEEDED, null, "no answer within 4 ms"));
+    assertThatThrownBy(this::finish)
+        .cause()
+        .hasMessageContainingAll("too large for one response", "restore: 1", "within 4 ms");
+  }
+
+  @Test
   void failsIfTheRevisionOfTheCallerIsCompacted() {
     start(GetOptions.DEFAULT.withRevision(REVISION));
     kv.failNext(COMPACTED);
