@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,6 +103,28 @@ class DeploymentIT {
       Delivery<String> first = mails.async().take().get();
       assertThat(first.payload()).isEqualTo("first");
       assertThat(first.deliveries()).isOne();
+    }
+  }
+
+  @Test
+  void anItemThatFailsWhileTheInstanceUnregistersIsNotTakenThereAgain(Client client)
+      throws Exception {
+    try (Coordinator old = Coordinator.of(client, PATIENT)) {
+      old.service("shop", Codec.UTF8).register("a:1");
+      CoordinatedQueue<String> bills = old.queue("bills", Codec.UTF8);
+      bills.put("first");
+      AtomicInteger calls = new AtomicInteger();
+      bills.onItem(
+          1,
+          item -> {
+            calls.incrementAndGet();
+            old.close(); // Returns at once.
+            throw new IllegalStateException("another shutdown hook has closed the pool");
+          });
+
+      old.awaitClose();
+
+      assertThat(calls).hasValue(1);
     }
   }
 

@@ -81,6 +81,7 @@ final class InstanceKeys {
   private boolean hasReported;
   private boolean mayReadNotes = true;
   private boolean hasWarned;
+  private boolean hasNamedCounter;
 
   private record Version(Bytes key, long createRevision) {
     Version(KeyValue kv) {
@@ -220,8 +221,8 @@ final class InstanceKeys {
                 shape.name().matcher(name).matches() && shape.value().matcher(value).matches())) {
       return false;
     }
-    if (!hasWarned && kv.lease().isNone() && NUMBER.matcher(value).matches()) {
-      hasWarned = true;
+    if (!hasNamedCounter && kv.lease().isNone() && NUMBER.matcher(value).matches()) {
+      hasNamedCounter = true;
       LOG.warn(
           "{} looks like a counter, but counts as an instance of a service;"
               + " give a counter a name that does not begin with {}",

@@ -11,6 +11,7 @@ import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.queue.Worker;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
@@ -32,12 +33,21 @@ public final class QueueWorker {
     context.lifecycle().requireOpen();
     Tasks tasks = new Tasks(context, "a handler of a queue");
     Executor threads = Environment.of(context.client()).threads("cornerstone-queue-handler");
+    CompletableFuture<Void> stopped = new CompletableFuture<>();
     Worker<T> worker =
         Worker.start(
             queue,
             concurrency,
             threads,
-            item -> handle(context.lifecycle(), tasks, () -> handler.handle(item)));
+            item -> {
+              try {
+                return handle(context.lifecycle(), tasks, () -> handler.handle(item));
+              } catch (StoppedException e) {
+                stopped.complete(null); // Or else this worker would take the item again at once.
+                throw e;
+              }
+            });
+    var unused = stopped.thenRun(worker::closeAsync);
     return context
         .lifecycle()
         .addWork(() -> worker.closeAsync().thenRun(queue::closeAsync), tasks::includesCaller);
