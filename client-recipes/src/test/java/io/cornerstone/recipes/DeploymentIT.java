@@ -112,7 +112,6 @@ class DeploymentIT {
     try (Coordinator old = Coordinator.of(client, PATIENT)) {
       old.service("shop", Codec.UTF8).register("a:1");
       CoordinatedQueue<String> bills = old.queue("bills", Codec.UTF8);
-      bills.put("first");
       AtomicInteger calls = new AtomicInteger();
       bills.onItem(
           1,
@@ -122,6 +121,9 @@ class DeploymentIT {
             throw new IllegalStateException("another shutdown hook has closed the pool");
           });
 
+      try (Coordinator producer = Coordinator.of(client, PATIENT)) {
+        producer.queue("bills", Codec.UTF8).put("first");
+      }
       old.awaitClose();
 
       assertThat(calls).hasValue(1);
