@@ -103,6 +103,11 @@ class PagedReadIT {
     }
 
     @Override
+    public void afterPause(int attempts, Runnable task) {
+      throw new AssertionError("the results of this test are small");
+    }
+
+    @Override
     public Object history() {
       return client;
     }

@@ -119,6 +119,11 @@ record PagedCalls(Transport transport, Duration timeout) {
     }
 
     @Override
+    public void afterPause(int attempts, Runnable task) {
+      transport.afterPause(attempts, left(), task);
+    }
+
+    @Override
     public Object history() {
       return transport.history().current();
     }

@@ -21,7 +21,7 @@ public final class JoinBudget {
   }
 
   /** Whether this much fits once all other claims are released. */
-  boolean fitsAlone(long bytes) {
+  public boolean fitsAlone(long bytes) {
     return bytes <= bytesMax;
   }
 

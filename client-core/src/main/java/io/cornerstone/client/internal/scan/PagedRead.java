@@ -20,7 +20,8 @@ import java.util.function.Supplier;
 /**
  * A get or a read-only transaction whose response was too large, read again in pages at one
  * revision. The result is the one that the server would have given at that revision. If the
- * revision is compacted or the cluster is restored meanwhile, the read starts again.
+ * revision is compacted or the cluster is restored meanwhile, the read starts again. It also does,
+ * after a pause, if others leave it too little of the {@link JoinBudget}.
  *
  * <p>One request is under way at a time.
  */
@@ -31,12 +32,16 @@ public final class PagedRead<R> {
   private final JoinBudget.Claim claim;
   private long bytesOfEarlierGets;
   private int restarts;
+  private int waits;
 
   /** Sends single requests. They share the deadline of the call. */
   public interface Source {
     CompletableFuture<GetResult> get(KeyRange range, GetOptions options);
 
     CompletableFuture<TxnResult> txn(Op.Nested txn);
+
+    /** Runs a task after a pause that grows with the attempts, at the deadline at the latest. */
+    void afterPause(int attempts, Runnable task);
 
     /** An object that is replaced when the cluster has another history. */
     Object history();
@@ -47,6 +52,15 @@ public final class PagedRead<R> {
     private static final long serialVersionUID = 1;
 
     RevisionLostException() {
+      super(null, null, false, false);
+    }
+  }
+
+  /** Other reads and revisions hold the part of the budget that this read needs. */
+  private static final class NoRoomException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    NoRoomException() {
       super(null, null, false, false);
     }
   }
@@ -103,7 +117,10 @@ public final class PagedRead<R> {
             .whenComplete(
                 (value, failure) -> {
                   claim.release();
-                  if (failure != null && !(cause(failure) instanceof RevisionLostException)) {
+                  if (failure != null && cause(failure) instanceof NoRoomException) {
+                    source.afterPause(++waits, () -> run(read));
+                  } else if (failure != null
+                      && !(cause(failure) instanceof RevisionLostException)) {
                     result.fail(explained(cause(failure)));
                   } else if (failure != null || !history.equals(source.history())) {
                     restarts++;
@@ -121,9 +138,10 @@ public final class PagedRead<R> {
     }
     String text =
         "the result is too large for one response, and its pages were not read within the timeout"
-            + " of the call; restarts after a compaction or a restore: %s; last page: %s";
+            + " of the call; restarts after a compaction or a restore: %s%s; last page: %s";
+    String waited = waits == 0 ? "" : "; it has waited for a part of " + budget.describe();
     return new EtcdException(
-        e.code(), e.error().orElse(null), text.formatted(restarts, e.getMessage()));
+        e.code(), e.error().orElse(null), text.formatted(restarts, waited, e.getMessage()));
   }
 
   private CompletableFuture<GetResult> pages(PagedRange range) {
@@ -143,13 +161,12 @@ public final class PagedRead<R> {
     boolean isLast = range.add(page);
     long bytes = bytesOfEarlierGets + range.bytes();
     if (!claim.resize(bytes)) {
-      // Only the first is transient.
-      String text =
-          budget.fitsAlone(bytes)
-              ? "other large results are in progress, and leave too little of %s"
-              : "the read exceeds %s; use scan";
-      throw new EtcdException(
-          StatusCode.RESOURCE_EXHAUSTED, null, text.formatted(budget.describe()));
+      throw budget.fitsAlone(bytes)
+          ? new NoRoomException()
+          : new EtcdException(
+              StatusCode.RESOURCE_EXHAUSTED,
+              null,
+              "the read exceeds " + budget.describe() + "; use scan");
     }
     bytesOfEarlierGets += isLast ? range.bytes() : 0;
     return isLast;

@@ -133,6 +133,12 @@ public final class Transport {
     return new UnaryCall<>(this, pool, spec, request, revision).onLoop().start(timeout);
   }
 
+  /** Runs a task on the client loop after the pause of a retry, or when the client is closed. */
+  public void afterPause(int failures, Duration max, Runnable task) {
+    long nanosMax = Math.max(0, max.toNanos());
+    env.loop().execute(() -> pauses.begin(Math.min(backoff.pauseNanos(failures), nanosMax), task));
+  }
+
   /** The login call, which has no token. It completes on the client loop. */
   <Q, P, R> ClientFuture<R> callWithoutToken(CallSpec<Q, P, R> spec, Q request) {
     return new UnaryCall<>(this, pool, spec, request, 0)

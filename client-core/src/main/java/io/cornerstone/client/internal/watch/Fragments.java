@@ -27,6 +27,11 @@ final class Fragments {
     return claim.resize(bytes);
   }
 
+  /** The heap of the events so far. */
+  long bytes() {
+    return bytes;
+  }
+
   /** Returns all events so far. Call it once. */
   List<Event> take() {
     claim.release();

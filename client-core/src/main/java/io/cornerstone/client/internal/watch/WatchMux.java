@@ -40,7 +40,8 @@ import org.jspecify.annotations.Nullable;
  * at that revision, and asks for fragments. It does not ask from the start, because the time that
  * etcd takes to split a message is quadratic in its events: minutes for 100,000 deletions. A proxy
  * ends the whole stream instead and does not name the watcher, so then all of them ask. A watcher
- * ends if its fragments exceed the {@link JoinBudget}.
+ * ends if its fragments exceed the whole {@link JoinBudget}, and pauses if others leave it too
+ * little.
  *
  * <p><b>Progress.</b> Progress notifications for the whole stream (watch id -1) are ignored,
  * because servers before 3.5.8 send them although watchers lag behind.
@@ -65,6 +66,9 @@ final class WatchMux {
 
     /** The watcher has ended. No call follows. */
     void ended(long watcher, WatchEnd end);
+
+    /** The watcher is paused, because others hold the memory that it needs. Resume it later. */
+    void postponed(long watcher);
 
     /** Requests another stream. */
     void restart(String reason);
@@ -246,9 +250,9 @@ final class WatchMux {
     watchers.values().forEach(entry -> entry.options = entry.options.withFragment());
   }
 
-  /** Whether any watcher allows fragments. */
+  /** Whether all watchers allow fragments. */
   boolean hasAskedForFragments() {
-    return watchers.values().stream().anyMatch(entry -> entry.options.fragment());
+    return watchers.values().stream().allMatch(entry -> entry.options.fragment());
   }
 
   void streamLost() {
@@ -351,7 +355,13 @@ final class WatchMux {
     if (entry.fragments == null) {
       entry.fragments = new Fragments(budget);
     }
-    if (!events.isEmpty() && !entry.fragments.add(events)) {
+    if (events.isEmpty() || entry.fragments.add(events)) {
+      return;
+    }
+    if (budget.fitsAlone(entry.fragments.bytes())) {
+      pause(entry.id);
+      output.postponed(entry.id);
+    } else {
       String reason = "revision " + revisionOf(events.get(0)) + " exceeds " + budget.describe();
       leaveStream(entry);
       end(entry, new WatchEnd.Refused(reason, Optional.empty()));

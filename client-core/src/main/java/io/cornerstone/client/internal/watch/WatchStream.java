@@ -39,6 +39,9 @@ final class WatchStream {
   private static final Logger LOG = LoggerFactory.getLogger(WatchStream.class);
   private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+  /** Each try sends a large revision again, so it takes a late pause of the backoff. */
+  private static final int POSTPONED_STEP = 6;
+
   private final Transport transport;
   private final Loop loop;
   private final AtomicLong lastId = new AtomicLong();
@@ -384,6 +387,13 @@ final class WatchStream {
         handle.onEnded(end);
         transport.observers().report(o -> o.watcherEnded(end));
       }
+    }
+
+    @Override
+    public void postponed(long watcher) {
+      WatcherHandle handle = moved(watcher);
+      transport.afterPause(
+          POSTPONED_STEP, transport.config().backoffMax(), () -> users.queueChanged(handle));
     }
 
     @Override

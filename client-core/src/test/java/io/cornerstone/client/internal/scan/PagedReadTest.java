@@ -35,6 +35,7 @@ class PagedReadTest implements PagedRead.Source {
   private final ClientFuture<GetResult> result = new ClientFuture<>(steps);
   private final List<GetOptions> pages = new ArrayList<>();
   private final JoinBudget budget = new JoinBudget(BUDGET_BYTES);
+  private final List<Runnable> paused = new ArrayList<>();
   private Object history = "first";
 
   @BeforeEach
@@ -126,10 +127,12 @@ class PagedReadTest implements PagedRead.Source {
     start(GetOptions.DEFAULT);
     PagedRead.get(this, new Op.Get(KeyRange.all(), GetOptions.DEFAULT), budget, other);
 
-    assertThatThrownBy(this::finish)
-        .cause()
-        .hasMessageContaining(BUDGET_BYTES + " bytes")
-        .matches(failure -> ((EtcdException) failure).isTransient());
+    steps.run();
+    assertThat(result).isNotDone();
+    assertThat(paused).hasSize(1);
+    paused.get(0).run();
+
+    assertThat(finish().kvs()).hasSize(KEYS);
     assertThat(other.join().kvs()).hasSize(KEYS);
   }
 
@@ -165,6 +168,11 @@ class PagedReadTest implements PagedRead.Source {
   @Override
   public CompletableFuture<TxnResult> txn(Op.Nested txn) {
     throw new UnsupportedOperationException("not needed");
+  }
+
+  @Override
+  public void afterPause(int attempts, Runnable task) {
+    paused.add(task);
   }
 
   @Override

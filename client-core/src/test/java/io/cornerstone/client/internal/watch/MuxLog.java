@@ -69,6 +69,11 @@ final class MuxLog implements WatchMux.Output {
   }
 
   @Override
+  public void postponed(long watcher) {
+    lines.add("w%d postponed".formatted(watcher));
+  }
+
+  @Override
   public void restart(String reason) {
     lines.add("restart");
   }

@@ -209,6 +209,11 @@ class WatchMuxPropertyTest {
     }
 
     @Override
+    public void postponed(long watcher) {
+      throw new AssertionError("the events of this test are small");
+    }
+
+    @Override
     public void restart(String reason) {
       restartWanted = true;
     }

@@ -110,6 +110,31 @@ class WatchMuxTest {
   }
 
   @Test
+  void pausesWhileOthersHoldTheBudget() {
+    JoinBudget.Claim other = budget.claim();
+    other.resize(BUDGET_BYTES);
+    open("a", 5);
+    events(1, true, 9, 9);
+    assertThat(log.take()).containsExactly("cancel 1", "w1 postponed");
+
+    other.release();
+    mux.resume(1);
+    created(2, 20);
+    events(2, true, 9, 9);
+    events(2, false, 9);
+    assertThat(log.take()).containsExactly("create 2 a from 5", "w1 events [9, 9, 9]");
+  }
+
+  @Test
+  void fragmentsMayHelpWhileAnyWatcherLacksThem() {
+    open("a", 5);
+    mux.askForFragments();
+    assertThat(mux.hasAskedForFragments()).isTrue();
+    add(2, "b", 5);
+    assertThat(mux.hasAskedForFragments()).isFalse();
+  }
+
+  @Test
   void releasesFragmentsHoweverTheyEnd() {
     List<Consumer<WatchMuxTest>> endings =
         List.of(
