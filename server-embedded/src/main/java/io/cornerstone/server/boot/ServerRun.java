@@ -376,14 +376,16 @@ public final class ServerRun {
       return;
     }
     stopThread.dismiss();
-    try (loops) {
-      try {
-        actions.run();
-      } finally {
-        closePorts();
-      }
+    try {
+      actions.run();
     } finally {
-      finish(() -> stopped.complete(null));
+      try {
+        attempt(this::closePorts);
+        attempt(loops::close);
+        finish(() -> stopped.complete(null));
+      } finally {
+        stopped.complete(null); // Also after an error, since nobody repeats this stop.
+      }
     }
   }
 

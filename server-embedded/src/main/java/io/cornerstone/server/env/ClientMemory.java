@@ -42,7 +42,7 @@ public final class ClientMemory {
   public boolean tryReserve(Use use, long bytes) {
     final long own = heldByUse.addAndGet(use.ordinal(), bytes);
     final long neededRoom = memory.heldByClients() + own / 3;
-    if (neededRoom <= memory.clientShareBytes() + borrowedBytes.get()) {
+    if (neededRoom <= memory.clientShareBytes() + memory.borrowedByClients()) {
       return true;
     }
     if (neededRoom <= memory.clientBytes()) {
@@ -61,11 +61,14 @@ public final class ClientMemory {
 
   public void release(Use use, long bytes) {
     heldByUse.addAndGet(use.ordinal(), -bytes);
-    if (borrowedBytes.get() > 0) {
+    if (memory.borrowedByClients() > 0) {
       final long held = memory.heldByClients();
-      final long beyondShare = Math.max(0, held + held / 3 - memory.clientShareBytes());
-      borrowedBytes.accumulateAndGet(beyondShare, Math::min);
+      memory.limitBorrowing(Math.max(0, held + held / 3 - memory.clientShareBytes()));
     }
+  }
+
+  void limitBorrowing(long bytesMax) {
+    borrowedBytes.accumulateAndGet(bytesMax, Math::min);
   }
 
   public long heldBytes() {
@@ -79,7 +82,7 @@ public final class ClientMemory {
   /** The most that a use may hold now. */
   public long bytesMax(Use use) {
     final long room =
-        Math.max(memory.clientBytes(), memory.clientShareBytes() + borrowedBytes.get());
+        Math.max(memory.clientBytes(), memory.clientShareBytes() + memory.borrowedByClients());
     final long others = memory.heldByClients() - heldByUse.get(use.ordinal());
     return Math.max(0, room - others) / 4 * 3;
   }

@@ -33,6 +33,8 @@ public final class MemoryBudget {
   /** Clients get a quarter of the budget; of a small one half, up to this. */
   private static final long CLIENT_BYTES_MIN = 32 * MIB;
 
+  private static final LongSupplier NO_INDEX = () -> 0;
+
   /** The budgets of the running members of this JVM that have the default. */
   @GuardedBy("MemoryBudget.class")
   private static MemoryBudget[] sharers = {};
@@ -44,7 +46,7 @@ public final class MemoryBudget {
   private volatile MemoryBudget[] group = {this}; // Those that share this budget.
 
   private final ClientMemory clients = new ClientMemory(this);
-  private volatile LongSupplier indexUse = () -> 0;
+  private volatile LongSupplier indexUse = NO_INDEX;
 
   /**
    * @param settingBytes at least {@link #BYTES_MIN}, or 0 for the default: half of the maximum heap
@@ -74,6 +76,7 @@ public final class MemoryBudget {
 
   /** Idempotent. */
   public void leave() {
+    indexUse = NO_INDEX; // Needs no heap, unlike the rest.
     synchronized (MemoryBudget.class) {
       regroup(Arrays.stream(sharers).filter(other -> other != this));
       group = new MemoryBudget[] {this};
@@ -146,6 +149,11 @@ public final class MemoryBudget {
     return pendingBytes() / 2;
   }
 
+  /** The beginnings of requests that wait for room, which are network buffers. */
+  public long waitingBytes() {
+    return totalBytes / 3 / group.length;
+  }
+
   /** Messages and parts of snapshots on their way to other members. */
   public long peerBytes() {
     return pendingBytes() / 4;
@@ -202,12 +210,19 @@ public final class MemoryBudget {
   }
 
   /** What each member has borrowed covers the clients of all. */
-  private long borrowedByClients() {
+  long borrowedByClients() {
     long bytes = 0;
     for (MemoryBudget member : group) {
       bytes = Math.max(bytes, member.clients.borrowedBytes());
     }
     return bytes;
+  }
+
+  /** Gives the index back what the clients have borrowed beyond this. */
+  void limitBorrowing(long bytesMax) {
+    for (MemoryBudget member : group) {
+      member.clients.limitBorrowing(bytesMax);
+    }
   }
 
   /** Names the limit that an index of this size has reached, and the remedies, for a message. */
@@ -219,14 +234,19 @@ public final class MemoryBudget {
             : ", since watchers, calls and connections have borrowed "
                 + lent
                 + " bytes; close some of those, ";
-    final long mib = budgetFor((usedBytes + lent) / 4 * 5) / MIB;
+    final long mib = budgetFor((usedBytes + takenByOtherMembers() + lent) / 4 * 5) / MIB;
+    final boolean isShared = group.length > 1;
+    final String remedy =
+        isShared
+            ? "run the JVM with -Xmx%sm".formatted(2 * mib)
+            : ("raise the budget to %s MiB: the default with -Xmx%sm, or with -Xmx%sm for each"
+                    + " embedded member")
+                .formatted(mib, (mib + 2) / 3 * 4 + PROGRAM_BYTES / MIB, 2 * mib);
     return "keys, revisions and leases have reached "
-        + describe(indexBytes(), "them")
-        + (group.length > 1 ? " beside the other members of this JVM" : "")
+        + describe(indexBytes(), isShared ? "them beside the other members of this JVM" : "them")
         + cause
-        + ("delete and compact, or raise the budget to %s MiB: the default with -Xmx%sm, or with"
-                + " -Xmx%sm for each embedded member")
-            .formatted(mib, (mib + 2) / 3 * 4 + PROGRAM_BYTES / MIB, 2 * mib);
+        + "delete and compact, or "
+        + remedy;
   }
 
   /**

@@ -92,6 +92,35 @@ class ServerRunIT {
   }
 
   @Test
+  void aKillThatLacksHeapStillReportsTheStop() {
+    ServerRun run =
+        ServerRun.start(
+            ServerConfig.DEFAULT,
+            new ServerSeams() {
+              @Override
+              public Scheduler scheduler(Scheduler threads) {
+                return new Scheduler() {
+                  @Override
+                  public SerialExecutor serial(String name) {
+                    return threads.serial(name);
+                  }
+
+                  @Override
+                  public void close() {
+                    threads.close();
+                    throw new OutOfMemoryError("on purpose");
+                  }
+                };
+              }
+            });
+    Waits.get(run.ready(), Duration.ofMinutes(1));
+
+    assertThatThrownBy(run::kill).hasMessage("on purpose");
+
+    assertThat(run.stopped()).isDone();
+  }
+
+  @Test
   void aServerThatLosesANetworkThreadReportsItsStop() {
     ServerRun run = ServerRun.start(ServerConfig.DEFAULT, new ServerSeams() {});
     Waits.get(run.ready(), Duration.ofMinutes(1));

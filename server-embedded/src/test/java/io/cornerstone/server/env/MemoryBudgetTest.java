@@ -58,6 +58,43 @@ class MemoryBudgetTest {
   }
 
   @Test
+  void whatTheClientsOfOneMemberHaveBorrowedIsRoomForThoseOfAll() {
+    first.share();
+    second.share();
+    final long index = first.indexBytes();
+    final long watchers = first.clients().bytesMax(Use.WATCHER);
+    assertThat(first.clients().tryReserve(Use.WATCHER, watchers)).isTrue();
+
+    first.lendTo(first::totalBytes);
+    assertThat(second.clients().tryReserve(Use.STREAM, 4096)).isTrue();
+    first.lendTo(() -> 0);
+    assertThat(second.clients().tryReserve(Use.STREAM, 4096)).isTrue();
+    first.clients().release(Use.WATCHER, watchers);
+
+    assertThat(first.indexBytes()).isEqualTo(index);
+  }
+
+  @Test
+  void theAdviceForASharedBudgetIsAHeapThatHoldsAllIndexes() {
+    first.share();
+    second.share();
+    final long index = first.indexBytes();
+    first.lendTo(() -> index);
+
+    final String heap = second.describeFullIndex(1).replaceAll(".*-Xmx(\\d+)m.*", "$1");
+
+    assertThat(Long.parseLong(heap) << 20).isGreaterThan(2 * first.totalBytes());
+  }
+
+  @Test
+  void membersThatShareTheBudgetDivideTheLineOfRequests() {
+    first.share();
+    final long alone = first.waitingBytes();
+    second.share();
+    assertThat(first.waitingBytes()).isEqualTo(alone / 2);
+  }
+
+  @Test
   void aBudgetThatIsSetIsNotShared() {
     final MemoryBudget set = new MemoryBudget(64L << 20);
     first.share();

@@ -183,6 +183,10 @@ final class LargeRevisions {
     }
 
     void tick() {
+      if (!hasSent && members.shouldLeave(source.member())) {
+        pass();
+        return;
+      }
       if (++idleTicks <= IDLE_TICKS_MAX) {
         return;
       }

@@ -15,9 +15,6 @@ import java.util.Set;
  * waits for a slow client can step aside, into a second room of the same size. Thread-safe.
  */
 final class RequestRoom {
-  /** The beginnings of waiting requests are network buffers: up to this part of the budget. */
-  private static final int WAITING_DIVISOR = 3;
-
   /** A request. Its methods are called on any thread. */
   interface Request {
     /** Its turn has come. */
@@ -26,9 +23,6 @@ final class RequestRoom {
     /** It has lost its place in the line. */
     void refuse();
   }
-
-  /** The line is this long for the first request of a sender, whom others cannot shut out. */
-  private static final int FIRST_WAITING_DIVISOR = 2;
 
   private final MemoryBudget memory;
   private final Object lock = new Object(); // Guards the counts, senders and places too.
@@ -49,7 +43,7 @@ final class RequestRoom {
   }
 
   long waitingBytesMax() {
-    return memory.totalBytes() / WAITING_DIVISOR;
+    return memory.waitingBytes();
   }
 
   long unannouncedBytesMax() {
@@ -160,10 +154,9 @@ final class RequestRoom {
     boolean await(long bytes, long buffered) {
       final List<Request> admitted;
       synchronized (lock) {
-        final long bytesMax =
-            sender.waiting.isEmpty()
-                ? memory.totalBytes() / FIRST_WAITING_DIVISOR
-                : waitingBytesMax();
+        // The line is half as long again for the first of a sender, whom others cannot shut out.
+        final long lineBytes = waitingBytesMax();
+        final long bytesMax = sender.waiting.isEmpty() ? lineBytes + lineBytes / 2 : lineBytes;
         if (buffered > 0 && waitingBytes + buffered > bytesMax) {
           return false;
         }

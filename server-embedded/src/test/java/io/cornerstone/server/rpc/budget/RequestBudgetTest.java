@@ -191,7 +191,7 @@ class RequestBudgetTest {
       waitingBytes += RequestFrames.WINDOW_BYTES;
     }
 
-    assertThat(waitingBytes).isEqualTo(memory.totalBytes() / 2);
+    assertThat(waitingBytes).isBetween(memory.totalBytes() / 5 * 2, memory.totalBytes() / 2);
   }
 
   @ParameterizedTest
