@@ -488,7 +488,7 @@ public final class RaftLoop {
   private void snapshotSent(long follower, SnapshotMeta meta, boolean delivered) {
     inbox.task(
         () -> {
-          snapshotSender.ended(follower);
+          snapshotSender.ended(follower, delivered);
           core.snapshotSent(follower, meta, delivered);
         });
   }

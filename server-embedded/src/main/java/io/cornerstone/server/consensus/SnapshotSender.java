@@ -28,7 +28,7 @@ final class SnapshotSender {
   }
 
   /** Keeps the log entries after an index. */
-  private record Hold(long index, long untilNanos) {}
+  private record Hold(long index, long untilNanos, boolean isDelivered) {}
 
   private final ApplyLoop apply;
   private final PeerNetwork peers;
@@ -48,17 +48,26 @@ final class SnapshotSender {
   }
 
   void send(long follower, long term) {
-    if (!underWay.add(follower)) {
+    if (underWay.contains(follower)) {
       return;
     }
-    holds.put(follower, new Hold(apply.replica().appliedIndex(), Long.MAX_VALUE));
+    final Hold last = holds.get(follower);
+    if (last != null && last.isDelivered() && !isOver(follower, last, clock.monotonicNanos())) {
+      log.warn(
+          "a follower needs another snapshot, since more was written during the last one than the"
+              + " log holds; write more slowly, or raise this member's memory budget: follower={}",
+          Long.toHexString(follower));
+    }
+    underWay.add(follower);
+    holds.put(follower, new Hold(apply.replica().appliedIndex(), Long.MAX_VALUE, false));
     apply.execute(() -> sendNow(follower, term));
   }
 
-  void ended(long follower) {
+  void ended(long follower, boolean isDelivered) {
     underWay.remove(follower);
     holds.computeIfPresent(
-        follower, (f, hold) -> new Hold(hold.index(), clock.monotonicNanos() + HOLD_NANOS));
+        follower,
+        (f, hold) -> new Hold(hold.index(), clock.monotonicNanos() + HOLD_NANOS, isDelivered));
   }
 
   /**

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.cornerstone.server.apply.Outcome;
 import io.cornerstone.server.env.MemoryBudget;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.member.MemberProbe;
 import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -46,13 +48,42 @@ class SlowFollowerTest {
     final Scenario story = withSmallestBudget(seed);
     final SimMember leader = story.leader();
     stallDisk(story, story.follower(), 20 * SimWorld.SECOND);
-    for (int i = 0; i < 14; i++) {
-      story.await(story.beginPutOf(leader, "k", newValue()));
-    }
+    outrunTheLog(story, leader);
     story.world().run(SimWorld.SECOND);
     final MemberProbe probe = story.life(leader).probe();
     assertThat((probe.status().lastIndex() - probe.firstIndex() + 1) * VALUE_BYTES)
         .isLessThan(new MemoryBudget(MemoryBudget.BYTES_MIN).logBytes());
+  }
+
+  @Test
+  void theLeaderWarnsIfWritesOutrunASnapshotAndTheFollowerCatchesUpAfterThem() {
+    final Scenario story = withSmallestBudget(1);
+    final SimMember leader = story.leader();
+    final SimMember follower = story.follower();
+    final List<String> lines = new ArrayList<>();
+    final ServerLog.Sink before =
+        ServerLog.copyTo((level, line, cause) -> lines.add(level + " " + line));
+    try {
+      story.isolate(follower);
+      outrunTheLog(story, leader);
+      story.world().heal();
+      stallDisk(story, follower, 5 * SimWorld.SECOND);
+      story.await("a snapshot", () -> lines.toString().contains("sending snapshot"));
+      assertThat(lines).noneMatch(line -> line.contains("another snapshot"));
+
+      outrunTheLog(story, leader);
+      story.healAndAgree();
+    } finally {
+      ServerLog.copyTo(before);
+    }
+
+    assertThat(lines).anyMatch(line -> line.matches("WARN .*another snapshot.*budget.*"));
+  }
+
+  private void outrunTheLog(Scenario story, SimMember leader) {
+    for (int i = 0; i < 14; i++) {
+      story.await(story.beginPutOf(leader, "k", newValue()));
+    }
   }
 
   private ByteString newValue() {
