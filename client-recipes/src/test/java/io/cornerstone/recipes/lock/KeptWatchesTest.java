@@ -159,7 +159,7 @@ class KeptWatchesTest {
           CompletableFuture<Hold> waiter = queue(own, "lock");
           world.advance(Duration.ofSeconds(afterSeconds));
 
-          detachKeysOfOther();
+          detachKeysOf(other);
 
           world.await(waiter);
         });
@@ -174,14 +174,56 @@ class KeptWatchesTest {
           CompletableFuture<Hold> waiter = new Semaphore(own, "lock", permits).acquire();
           world.advance(MOMENT.plusSeconds(afterSeconds));
 
-          detachKeysOfOther();
+          detachKeysOf(other);
 
           world.await(waiter);
         });
   }
 
-  private void detachKeysOfOther() {
-    var keys = world.await(client.kv().get(KeyRange.prefix("lock/" + other.leaseId().hex())));
+  @ParameterizedTest
+  @CsvSource({"1, 0", "1, 10", "2, 0", "2, 10"})
+  void aWaiterThatLosesItsLeaseDoesNotHoldBesideTheNext(int permits, int afterSeconds) {
+    simulate(
+        () -> {
+          Semaphore others = new Semaphore(other, "lock", permits);
+          var holds =
+              IntStream.range(0, permits).mapToObj(i -> world.await(others.acquire())).toList();
+          CompletableFuture<Hold> detached = new Semaphore(own, "lock", permits).acquire();
+          world.advance(Duration.ofMillis(500));
+          detachKeysOf(own);
+          CompletableFuture<Hold> next = others.acquire();
+          world.advance(Duration.ofMillis(500).plusSeconds(afterSeconds));
+
+          holds.get(0).release();
+
+          world.await(next);
+          world.advance(Duration.ofSeconds(1));
+          if (afterSeconds > 0 || detached.isCompletedExceptionally()) {
+            assertThat(detached).isCompletedExceptionally();
+          } else {
+            assertThat(world.await(detached).isHeld()).isFalse();
+          }
+        });
+  }
+
+  @Test
+  void aLongWaiterReceivesNoDataFromBelowTheName() {
+    simulate(
+        () -> {
+          heldByOther("lock");
+          queue(own, "lock");
+          world.advance(Duration.ofSeconds(10));
+          long before = world.await(ownClient.diagnose()).watches().received();
+
+          world.await(client.txn().then(Op.put("lock/42", "data")).commit());
+
+          world.advance(Duration.ofSeconds(1));
+          assertThat(world.await(ownClient.diagnose()).watches().received()).isEqualTo(before);
+        });
+  }
+
+  private void detachKeysOf(Session session) {
+    var keys = world.await(client.kv().get(KeyRange.prefix("lock/" + session.leaseId().hex())));
     var puts = keys.kvs().stream().map(kv -> Op.put(kv.key(), kv.value())).toList();
     world.await(client.txn().then(puts).commit());
   }

@@ -302,7 +302,7 @@ final class Contender<T> {
    */
   private void admitAfterWait() {
     if (queues.keySet().stream().anyMatch(rule -> rule.permits() > 1)) {
-      Txn touch = ifKeysExist().then(keys.stream().map(ContenderKey::put).toList());
+      Txn touch = ifKeysExist().then(keys.stream().map(ContenderKey::touch).toList());
       var unused = // After a refusal, the waiter continues when the key is deleted.
           Retry.untilAnswered(client, touch::commit, failure -> endedSession().isPresent());
     }

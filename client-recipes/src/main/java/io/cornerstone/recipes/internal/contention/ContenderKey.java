@@ -300,6 +300,11 @@ public final class ContenderKey {
     return Op.put(key, value, PutOptions.DEFAULT.withLease(session.leaseId()));
   }
 
+  /** Writes the existing key again. If it has lost its lease, it must not count again. */
+  Op touch() {
+    return Op.put(key, value, PutOptions.DEFAULT.withIgnoreLease());
+  }
+
   private void created(boolean isInDoubt) {
     state = State.PRESENT;
     isPutInDoubt |= isInDoubt;

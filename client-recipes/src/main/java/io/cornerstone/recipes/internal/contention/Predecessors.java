@@ -272,6 +272,11 @@ final class Predecessors {
         : Optional.empty();
   }
 
+  /** The rival directly before a blocked contender. */
+  KeyValue newestRival() {
+    return found.values().iterator().next();
+  }
+
   /** Takes the deletion of a key after {@link #readAt} into account. */
   void remove(Bytes key) {
     found.remove(key);

@@ -12,6 +12,7 @@ import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.internal.environment.WaiterFuture;
+import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.KeyWatch;
 import io.cornerstone.recipes.internal.Once;
 import io.cornerstone.recipes.internal.Retry;
@@ -197,9 +198,13 @@ final class QueuePosition {
     if (state != State.READING) {
       return;
     }
-    long found = seen.get(0).first().map(KeyValue::createRevision).orElse(0L);
-    if (createRevision > 0 && found != createRevision) {
+    Optional<KeyValue> key =
+        seen.get(0).first().filter(kv -> kv.createRevision() == createRevision);
+    if (createRevision > 0 && key.isEmpty()) {
       owner.onKeyDeleted();
+    } else if (key.isPresent() && !key.get().lease().equals(own.session().leaseId())) {
+      owner.onFailure( // The others no longer wait for this contender.
+          new HoldLostException("overwritten before it was held: " + own.key(), false));
     } else {
       next.accept(seen);
     }
@@ -288,6 +293,9 @@ final class QueuePosition {
     hasReadAgain = true;
     List<KeyValue> watched =
         count != null ? List.of() : predecessors.keysToWatch(own::isOfSameProcess);
+    if (isLongWait && rule.permits() == 1 && count == null) { // Puts in the range may be data.
+      watched = List.of(predecessors.newestRival());
+    }
     isNear = watched.isEmpty();
     boolean hasPuts = isLongWait || (!isNear && (rule.permits() > 1 || rule.readsValues()));
     if (!hasPuts && longWaitTimer == null) {
