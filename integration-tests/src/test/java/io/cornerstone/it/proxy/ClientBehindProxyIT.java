@@ -6,8 +6,6 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.watch.Watcher;
-import io.cornerstone.server.LimitConfig;
-import io.cornerstone.server.env.MemoryBudget;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,14 +17,7 @@ class ClientBehindProxyIT extends ProxyFixture {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aWatcherGetsARevisionThatIsTooLargeForOneMessage(boolean isProxySmall) {
-    LimitConfig small = LimitConfig.DEFAULT.withMemoryBudgetBytes(MemoryBudget.BYTES_MIN);
-    Chain chain =
-        isProxySmall
-            ? chain(ONE, CACHING.withClientLimits(small))
-            : chain(ONE.withServer(server -> server.withLimits(small)), CACHING);
-    for (int i = 0; i < 4; i++) {
-      chain.direct().put("a" + i, "x".repeat(1_200_000));
-    }
+    Chain chain = chainWithLargeValues(isProxySmall);
     Client client = closing(Client.connect(chain.proxy().endpoint()));
     List<Bytes> keys = new CopyOnWriteArrayList<>();
     Watcher watcher =

@@ -6,6 +6,8 @@ import io.cornerstone.cli.proxy.GrpcProxy;
 import io.cornerstone.cli.proxy.ProxyConfig;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.auth.Permission;
+import io.cornerstone.server.LimitConfig;
+import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.testkit.cluster.Backend;
 import io.cornerstone.testkit.cluster.Polling;
 import io.cornerstone.testkit.cluster.TestCluster;
@@ -86,5 +88,18 @@ abstract class ProxyFixture {
   @AfterEach
   final void closeAll() {
     assertAll(opened.stream().map(resource -> resource::close));
+  }
+
+  /** Has the keys a0 to a3, whose values together exceed a message of the proxy or the member. */
+  Chain chainWithLargeValues(boolean isProxySmall) {
+    LimitConfig small = LimitConfig.DEFAULT.withMemoryBudgetBytes(MemoryBudget.BYTES_MIN);
+    Chain chain =
+        isProxySmall
+            ? chain(ONE, CACHING.withClientLimits(small))
+            : chain(ONE.withServer(server -> server.withLimits(small)), CACHING);
+    for (int i = 0; i < 4; i++) {
+      chain.direct().put("a" + i, "x".repeat(1_200_000));
+    }
+    return chain;
   }
 }

@@ -118,14 +118,7 @@ class ProxyLimitsIT extends ProxyFixture {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aLargeRevisionIsRelayedInFragmentsWithNothingInBetween(boolean isProxySmall) {
-    LimitConfig small = LimitConfig.DEFAULT.withMemoryBudgetBytes(MemoryBudget.BYTES_MIN);
-    Chain chain =
-        isProxySmall
-            ? chain(ONE, CACHING.withClientLimits(small))
-            : chain(ONE.withServer(server -> server.withLimits(small)), CACHING);
-    for (int i = 0; i < 4; i++) {
-      chain.direct().put("a" + i, "x".repeat(1_200_000));
-    }
+    Chain chain = chainWithLargeValues(isProxySmall);
     var large = range("a", "b").setPrevKv(true).setFragment(true);
     var stream = chain.client().watch(large);
     stream.send(create(large.setWatchId(1))).take();
