@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -203,6 +204,28 @@ class KeptWatchesTest {
           } else {
             assertThat(world.await(detached).isHeld()).isFalse();
           }
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, MultiLock.NAMES_MAX})
+  void aMultiLockWhoseFreeNameLosesItsLeaseDoesNotHoldBesideTheNext(int names) {
+    simulate(
+        () -> {
+          Hold obstacle = heldByOther("name-1");
+          var others = IntStream.range(1, names).mapToObj(i -> "name-" + i);
+          CompletableFuture<Hold> detached =
+              new MultiLock(own, Stream.concat(others, Stream.of("lock")).toList()).acquire();
+          world.advance(Duration.ofMillis(500));
+          detachKeysOf(own);
+          Hold next = heldByOther("lock");
+
+          obstacle.release();
+
+          world.advance(Duration.ofSeconds(1));
+          assertThat(detached).isNotDone();
+          next.release();
+          assertThat(world.await(detached).isHeld()).isTrue();
         });
   }
 

@@ -30,6 +30,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * ENTERING    keys created                      QUEUED
  * QUEUED      room in all queues                DONE, admitted; several keys: CONFIRMING
  *             key deleted                       ENTERING; several keys: DONE, failed
- * CONFIRMING  all keys exist, or not            DONE, admitted or failed
+ * CONFIRMING  all keys are intact, or not       DONE, admitted or failed
  * PROBING, ENTERING   cancelled, late, session ended   WITHDRAWING, until the response; then DONE
  * others      the same, a refusal, or a try without room   DONE
  * </pre>
@@ -271,16 +272,24 @@ final class Contender<T> {
   /** A position checks one key, and only until it has room. */
   private void confirm() {
     moveTo(State.CONFIRMING);
+    // With two conditions for each key, the largest request would exceed a server's limit.
+    Txn reads = ifKeysExist().then(keys.stream().map(own -> Op.get(own.key())).toList());
     steps.whenDone(
-        Retry.untilAnswered(client, ifKeysExist()::commit, this::shouldAbort),
+        Retry.untilAnswered(client, reads::commit, this::shouldAbort),
         confirmed -> {
-          if (state == State.CONFIRMING && confirmed.succeeded()) {
+          if (state == State.CONFIRMING && confirmed.succeeded() && haveTheirLeases(confirmed)) {
             admitAfterWait();
           } else {
             fail(keyDeleted());
           }
         },
         this::fail);
+  }
+
+  /** Rivals do not wait for a key that someone has overwritten without its lease. */
+  private boolean haveTheirLeases(TxnResult read) {
+    return IntStream.range(0, keys.size())
+        .allMatch(i -> read.get(i).kvs().get(0).lease().equals(keys.get(i).session().leaseId()));
   }
 
   private Txn ifKeysExist() {
@@ -293,7 +302,8 @@ final class Contender<T> {
   }
 
   private HoldLostException keyDeleted() {
-    return new HoldLostException("deleted before it was held: " + keys.get(0).key(), false);
+    return new HoldLostException(
+        "deleted or overwritten before it was held: " + keys.get(0).key(), false);
   }
 
   /**
