@@ -6,6 +6,7 @@ import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.client.internal.history.History;
 import io.cornerstone.client.internal.history.HistoryChange;
 import io.cornerstone.client.internal.history.HistoryGate;
+import io.cornerstone.client.internal.scan.JoinBudget;
 import io.cornerstone.client.internal.transport.MessageStream;
 import io.cornerstone.client.internal.transport.StreamKeeper;
 import io.cornerstone.client.internal.transport.Transport;
@@ -214,6 +215,15 @@ final class WatchStream {
     timeAnswer();
   }
 
+  private boolean isWarningDue() {
+    long now = transport.env().clock().nanos();
+    boolean isDue = now - nextWarningNanos >= 0;
+    if (isDue) {
+      nextWarningNanos = now + WARNING_INTERVAL_NANOS;
+    }
+    return isDue;
+  }
+
   /** Passes stream events to the multiplexer. */
   private final class StreamHandler implements StreamKeeper.Handler<WatchResponse> {
     @Override
@@ -239,9 +249,7 @@ final class WatchStream {
 
     @Override
     public void onTooLarge(String reason) {
-      long now = transport.env().clock().nanos();
-      if (mux.hasAskedForFragments() && now - nextWarningNanos >= 0) {
-        nextWarningNanos = now + WARNING_INTERVAL_NANOS;
+      if (mux.hasAskedForFragments() && isWarningDue()) {
         LOG.warn(
             "a message of a watcher is too large, even in fragments; the watcher cannot continue"
                 + " until this limit is raised or its revision is compacted: {}",
@@ -392,6 +400,11 @@ final class WatchStream {
     @Override
     public void postponed(long watcher) {
       WatcherHandle handle = moved(watcher);
+      if (isWarningDue()) {
+        LOG.warn(
+            "a watcher waits, since its next revision does not fit beside others into {}",
+            JoinBudget.OF_JVM.describe());
+      }
       transport.afterPause(
           POSTPONED_STEP, transport.config().backoffMax(), () -> users.queueChanged(handle));
     }
