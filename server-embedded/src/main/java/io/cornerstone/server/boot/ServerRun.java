@@ -376,15 +376,19 @@ public final class ServerRun {
       return;
     }
     stopThread.dismiss();
+    // Each step runs also after an error, since nobody repeats this stop.
     try {
       actions.run();
     } finally {
       try {
         attempt(this::closePorts);
-        attempt(loops::close);
-        finish(() -> stopped.complete(null));
       } finally {
-        stopped.complete(null); // Also after an error, since nobody repeats this stop.
+        try {
+          attempt(loops::close);
+          finish(() -> stopped.complete(null));
+        } finally {
+          stopped.complete(null);
+        }
       }
     }
   }

@@ -12,6 +12,7 @@ import io.cornerstone.server.env.DiskFile;
 import io.cornerstone.server.env.FileDisk;
 import io.cornerstone.server.env.Scheduler;
 import io.cornerstone.server.env.SerialExecutor;
+import io.cornerstone.server.http.HttpExtension;
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
 import io.grpc.netty.shaded.io.netty.util.internal.ThreadExecutorMap;
 import java.io.IOException;
@@ -24,9 +25,11 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -121,6 +124,33 @@ class ServerRunIT {
   }
 
   @Test
+  void aKillThatLacksHeapForItsPortsStillEndsItsThreadsAndDeletesItsData() {
+    InvocationHandler lacksHeap =
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("leave")) {
+            throw new OutOfMemoryError("on purpose");
+          }
+          return "/extension";
+        };
+    ServerRun run =
+        ServerRun.start(
+            ServerConfig.DEFAULT,
+            new ServerSeams() {
+              @Override
+              public Optional<HttpExtension> httpExtension(HttpExtension.Host host) {
+                return Optional.of(proxy(HttpExtension.class, lacksHeap));
+              }
+            });
+    Waits.get(run.ready(), Duration.ofMinutes(1));
+
+    assertThatThrownBy(run::kill).hasMessage("on purpose");
+
+    assertThatThrownBy(() -> run.loops().onEachThread(() -> () -> {}))
+        .isInstanceOf(RejectedExecutionException.class);
+    assertThat(run.dataDir()).doesNotExist();
+  }
+
+  @Test
   void aServerThatLosesANetworkThreadReportsItsStop() {
     ServerRun run = ServerRun.start(ServerConfig.DEFAULT, new ServerSeams() {});
     Waits.get(run.ready(), Duration.ofMinutes(1));
@@ -158,6 +188,10 @@ class ServerRunIT {
           }
           return result;
         };
+    return proxy(type, handler);
+  }
+
+  private static <T> T proxy(Class<T> type, InvocationHandler handler) {
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
   }
 }
