@@ -8,9 +8,6 @@ import io.cornerstone.server.env.MemoryBudget;
 public final class LimitSettings {
   private static final long REQUEST_BYTES_LIMIT = (1 << 30) - 1;
 
-  /** The heap that the program needs without any data. The message of a full index assumes it. */
-  private static final long OWN_HEAP_BYTES = 32L << 20;
-
   private LimitSettings() {}
 
   /** Caps a limit above the largest useful value, which is no limit in practice. */
@@ -35,7 +32,7 @@ public final class LimitSettings {
   }
 
   static long defaultBudget(long heapBytes) {
-    return Math.max(MemoryBudget.BYTES_MIN, (heapBytes - OWN_HEAP_BYTES) / 4 * 3);
+    return Math.max(MemoryBudget.BYTES_MIN, (heapBytes - MemoryBudget.PROGRAM_BYTES) / 4 * 3);
   }
 
   private static int capped(long value, long max) {

@@ -46,7 +46,7 @@ public final class ClientMemory {
       return true;
     }
     if (neededRoom <= memory.clientBytes()) {
-      borrowedBytes.accumulateAndGet(neededRoom - memory.clientShareBytes(), Math::max);
+      borrow(neededRoom - memory.clientShareBytes());
       return true;
     }
     heldByUse.addAndGet(use.ordinal(), -bytes);
@@ -61,6 +61,15 @@ public final class ClientMemory {
 
   public void release(Use use, long bytes) {
     heldByUse.addAndGet(use.ordinal(), -bytes);
+    repay();
+  }
+
+  void borrow(long bytes) {
+    borrowedBytes.accumulateAndGet(bytes, Math::max);
+  }
+
+  /** Gives the index back what the clients no longer need. */
+  void repay() {
     if (memory.borrowedByClients() > 0) {
       final long held = memory.heldByClients();
       memory.limitBorrowing(Math.max(0, held + held / 3 - memory.clientShareBytes()));

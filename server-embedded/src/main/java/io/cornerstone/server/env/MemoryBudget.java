@@ -26,7 +26,7 @@ public final class MemoryBudget {
   private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
   /** The heap that the program needs beside its budget and the room for the collector. */
-  private static final long PROGRAM_BYTES = 32 * MIB;
+  public static final long PROGRAM_BYTES = 32 * MIB;
 
   private static final long WORK_BYTES_MIN = 11 * MIB;
 
@@ -78,7 +78,13 @@ public final class MemoryBudget {
   public void leave() {
     indexUse = NO_INDEX; // Needs no heap, unlike the rest.
     synchronized (MemoryBudget.class) {
+      for (MemoryBudget member : group) {
+        member.clients.borrow(clients.borrowedBytes()); // It covers their clients too.
+      }
       regroup(Arrays.stream(sharers).filter(other -> other != this));
+      if (sharers.length > 0) {
+        sharers[0].clients.repay();
+      }
       group = new MemoryBudget[] {this};
     }
   }

@@ -75,6 +75,23 @@ class MemoryBudgetTest {
   }
 
   @Test
+  void whatClientsHaveBorrowedOutlastsTheMemberThatBorrowedIt() {
+    first.share();
+    second.share();
+    final long watchers = first.clients().bytesMax(Use.WATCHER);
+    assertThat(first.clients().tryReserve(Use.WATCHER, watchers)).isTrue();
+    first.clients().release(Use.WATCHER, 4000);
+    assertThat(second.clients().tryReserve(Use.WATCHER, 3000)).isTrue();
+    second.clients().reserve(Use.WATCHER, watchers - 4000);
+    first.clients().release(Use.WATCHER, watchers - 4000);
+    second.lendTo(second::totalBytes);
+
+    first.leave();
+
+    assertThat(second.clients().tryReserve(Use.STREAM, 4096)).isTrue();
+  }
+
+  @Test
   void theAdviceForASharedBudgetIsAHeapThatHoldsAllIndexes() {
     first.share();
     second.share();
