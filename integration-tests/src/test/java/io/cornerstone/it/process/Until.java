@@ -14,13 +14,13 @@ final class Until {
 
   /** Waits until {@code condition} holds; on a timeout, the error contains {@code state}. */
   static void holds(String what, Duration timeout, BooleanSupplier condition, Supplier<?> state) {
-    for (long waited = 0; waited < timeout.toMillis(); waited += POLL_MILLIS) {
-      if (condition.getAsBoolean()) {
-        return;
+    final long deadline = System.nanoTime() + timeout.toNanos();
+    while (!condition.getAsBoolean()) {
+      if (System.nanoTime() - deadline > 0) {
+        throw new AssertionError(what + ": not after " + timeout + "; " + state.get());
       }
       pause();
     }
-    throw new AssertionError(what + ": not after " + timeout + "; " + state.get());
   }
 
   /** Waits between two attempts. */
