@@ -99,7 +99,6 @@ class MemorySoakIT {
         System.out.println("soak with seed " + SEED + ": passed round " + (round + 1));
       }
       workers.forEach(SoakWorker::close);
-      awaitCatchUp(cluster);
       writeOneValueEach();
       assertHealthy(cluster, proxy);
       cluster.members().forEach(ServerProcess::kill);
@@ -136,14 +135,6 @@ class MemorySoakIT {
           PATIENCE,
           () -> worker.put(routes.get(0)).thenApply(done -> worker.kept().size() > before).join(),
           () -> outcomes);
-    }
-  }
-
-  /** The log holds few of the largest writes, so each snapshot would be followed by another. */
-  private void awaitCatchUp(ProcessCluster cluster) {
-    RangeRequest any = RangeRequest.newBuilder().setKey(SoakWorker.bytes("none")).build();
-    for (URI member : cluster.endpoints()) {
-      retry(cluster, () -> member, channel -> kv(channel).range(any));
     }
   }
 

@@ -67,8 +67,7 @@ final class LogCutter {
     final long applied = apply.replica().appliedIndex();
     final long bytes = core.logBytes();
     final boolean isHeld =
-        bytes > retention.largeBytes()
-            && (waitsForFollower || snapshots.cutIndexMax() != Long.MAX_VALUE);
+        bytes > retention.largeBytes() && (waitsForFollower || !snapshots.heldIndexes().isEmpty());
     if (retention.isCutDue(applied - lastApplied, bytes, isHeld)) {
       isRunning = true;
       lastApplied = applied;
@@ -93,9 +92,14 @@ final class LogCutter {
             synced,
             lastApplied,
             core.status().lastIndex() - core.firstIndex() + 1,
-            core.logBytes(),
-            snapshots.cutIndexMax());
-    final long index = Math.min(unneeded, replicatedIndex(core));
+            core.logBytes());
+    long index = Math.min(unneeded, replicatedIndex(core));
+    for (long held : snapshots.heldIndexes()) {
+      if (held + 1 >= core.firstIndex()
+          && retention.holds(core.logBytes(held + 1, lastApplied + 1))) {
+        index = Math.min(index, held);
+      }
+    }
     waitsForFollower = index < unneeded;
     if (index >= core.firstIndex()) {
       writer.compact(new SnapshotMeta(new LogPosition(core.termAt(index), index), core.config()));

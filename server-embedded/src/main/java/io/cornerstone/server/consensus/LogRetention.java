@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  *
  * @param snapshotCount applied entries between two cuts
  * @param catchUpEntries entries that a cut keeps
- * @param heldBytesMax a log larger than this is cut even if a follower needs it
+ * @param heldBytesMax the most that is kept for a follower
  */
 public record LogRetention(long snapshotCount, long catchUpEntries, LongSupplier heldBytesMax) {
   private static final long LARGE_LOG_BYTES = 64L << 20;
@@ -44,27 +44,28 @@ public record LogRetention(long snapshotCount, long catchUpEntries, LongSupplier
    * since it does not have their results.
    */
   boolean waitsFor(long lackedEntries, LongSupplier lackedBytes) {
-    return lackedEntries <= catchUpEntries && lackedBytes.getAsLong() <= heldBytesMax.getAsLong();
+    return lackedEntries <= catchUpEntries && holds(lackedBytes.getAsLong());
+  }
+
+  /** Whether a cut keeps this much for a follower. */
+  boolean holds(long lackedBytes) {
+    return lackedBytes <= heldBytesMax.getAsLong();
   }
 
   /**
-   * The last index to drop from the log.
+   * The last index to drop from the log, unless a follower needs more.
    *
    * @param synced what the store holds durably
    * @param applied the applied index when the cut began
    * @param entries the number of entries in the log
-   * @param heldIndex a follower needs the entries after this index; {@link Long#MAX_VALUE} if none
-   *     does
    */
-  public long cutIndex(
-      LogPosition synced, long applied, long entries, long logBytes, long heldIndex) {
+  public long cutIndex(LogPosition synced, long applied, long entries, long logBytes) {
     long kept = catchUpEntries;
     if (logBytes > largeBytes()) {
       // By the average size. If the newest entries are larger, the next cut drops more.
       final long fitting = entries * (largeBytes() / 2) / logBytes;
       kept = Math.min(kept, Math.min(LARGE_LOG_ENTRIES, fitting));
     }
-    final long index = Math.min(synced.index(), applied - kept);
-    return logBytes > heldBytesMax.getAsLong() ? index : Math.min(index, heldIndex);
+    return Math.min(synced.index(), applied - kept);
   }
 }

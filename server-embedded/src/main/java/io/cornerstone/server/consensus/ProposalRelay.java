@@ -9,6 +9,7 @@ import io.cornerstone.server.raft.RaftCore;
 import io.cornerstone.server.raft.Role;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.function.LongUnaryOperator;
 
 /**
  * Passes proposals that followers forward during a transfer of the leadership on to the next
@@ -26,13 +27,19 @@ final class ProposalRelay {
   private final Clock clock;
   private final RaftOptions options;
   private final Refusals refusals;
+  private final LongUnaryOperator snapshotIndexes;
   private final long windowNanos;
   private final ArrayDeque<Held> held = new ArrayDeque<>();
   private long heldBytes;
   private boolean isOpen;
   private long transferSeenNanos;
 
-  ProposalRelay(Clock clock, RaftOptions options, Refusals refusals) {
+  /**
+   * @param snapshotIndexes see {@link SnapshotSender#heldIndex}
+   */
+  ProposalRelay(
+      Clock clock, RaftOptions options, Refusals refusals, LongUnaryOperator snapshotIndexes) {
+    this.snapshotIndexes = snapshotIndexes;
     this.options = options;
     this.refusals = refusals;
     this.clock = clock;
@@ -84,10 +91,31 @@ final class ProposalRelay {
     if (commands.isEmpty()) {
       return true;
     }
+    if (outrunSnapshot(core, from, commands)) {
+      refusals.refuse(from, commands, options.retention().largeBytes());
+      return true;
+    }
     final ProposalStatus fate = core.propose(commands);
     if (fate == ProposalStatus.TOO_MANY) {
       refusals.refuse(from, commands, options.memory().pendingBytes());
     }
     return fate != ProposalStatus.NO_LEADER;
+  }
+
+  /**
+   * Whether commands leave too little room in the log for a sender that catches up by a snapshot.
+   * They would time out, and the next attempts would do the same to its next snapshot.
+   */
+  private boolean outrunSnapshot(RaftCore core, long from, List<ByteString> commands) {
+    final long snapshot = snapshotIndexes.applyAsLong(from);
+    if (snapshot == Long.MAX_VALUE) {
+      return false;
+    }
+    final long room =
+        options.retention().largeBytes() - commands.stream().mapToLong(ByteString::size).sum();
+    return core.logBytes() > room
+        && core.progress().stream()
+            .filter(follower -> follower.memberId() == from && follower.matchIndex() <= snapshot)
+            .anyMatch(follower -> core.logBytes(snapshot + 1, Long.MAX_VALUE) > room);
   }
 }

@@ -101,7 +101,8 @@ public final class RaftLoop {
     this.meter = seams.meter();
     this.clock = seams.clock();
     this.requests = requests;
-    this.inbox = new Inbox(executor, this::turn, options.memory(), Refusals.of(peers, options));
+    final Refusals refusals = Refusals.of(peers, options);
+    this.inbox = new Inbox(executor, this::turn, options.memory(), refusals);
     this.core = startCore(seams, options, opened);
     final ApplyLoop.ConfigListener configListener = this::configApplied;
     this.writer =
@@ -117,10 +118,10 @@ public final class RaftLoop {
     this.apply = apply;
     this.peers = peers;
     this.proposals = new ProposalQueue(requests.commands(), peers::isConnected);
-    this.relay = new ProposalRelay(clock, options, Refusals.of(peers, options));
     this.reads = new ReadIndexQueue(requests.ids(), options.requestTimeout(), meter);
     this.leaders = new LeaderWatch(clock, options.electionTicks());
     this.snapshotSender = new SnapshotSender(apply, peers, clock, this::snapshotSent);
+    this.relay = new ProposalRelay(clock, options, refusals, snapshotSender::heldIndex);
     this.cutter =
         new LogCutter(
             options.retention(),

@@ -10,6 +10,7 @@ import io.cornerstone.server.store.DamagedStoreException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -70,14 +71,19 @@ final class SnapshotSender {
         (f, hold) -> new Hold(hold.index(), clock.monotonicNanos() + HOLD_NANOS, isDelivered));
   }
 
-  /**
-   * The log after this index is needed by followers; {@link Long#MAX_VALUE} if none needs it.
-   * {@link LogRetention} limits how much is kept.
-   */
-  long cutIndexMax() {
+  /** Followers need the log after these indexes. {@link LogRetention} limits how much is kept. */
+  List<Long> heldIndexes() {
     final long now = clock.monotonicNanos();
     holds.entrySet().removeIf(hold -> isOver(hold.getKey(), hold.getValue(), now));
-    return holds.values().stream().mapToLong(Hold::index).min().orElse(Long.MAX_VALUE);
+    return holds.values().stream().map(Hold::index).toList();
+  }
+
+  /** The index of a follower's current or recent snapshot; {@link Long#MAX_VALUE} if none. */
+  long heldIndex(long follower) {
+    final Hold hold = holds.get(follower);
+    return hold == null || isOver(follower, hold, clock.monotonicNanos())
+        ? Long.MAX_VALUE
+        : hold.index();
   }
 
   private boolean isOver(long follower, Hold hold, long nowNanos) {

@@ -15,30 +15,28 @@ class LogRetentionTest {
   void aCutLeavesEntriesForSlowFollowers() {
     assertThat(retention.isCutDue(9999, MIB, false)).isFalse();
     assertThat(retention.isCutDue(10_000, MIB, false)).isTrue();
-    assertThat(retention.cutIndex(SYNCED, 21_000, 10_000, MIB, Long.MAX_VALUE)).isEqualTo(16_000);
+    assertThat(retention.cutIndex(SYNCED, 21_000, 10_000, MIB)).isEqualTo(16_000);
   }
 
   @Test
   void aLargeLogIsCutSoonerAndKeepsLess() {
     assertThat(retention.isCutDue(100, 65 * MIB, false)).isTrue();
-    assertThat(retention.cutIndex(SYNCED, 21_000, 10_000, 65 * MIB, Long.MAX_VALUE))
-        .isEqualTo(20_000);
-    assertThat(retention.cutIndex(SYNCED, 20_050, 10_000, 65 * MIB, Long.MAX_VALUE))
-        .isEqualTo(19_950);
+    assertThat(retention.cutIndex(SYNCED, 21_000, 10_000, 65 * MIB)).isEqualTo(20_000);
+    assertThat(retention.cutIndex(SYNCED, 20_050, 10_000, 65 * MIB)).isEqualTo(19_950);
   }
 
   @Test
   void aFewLargeEntriesAreCutByTheirBytes() {
     final LogRetention small = new LogRetention(10_000, 5000, 16 * MIB);
     assertThat(small.isCutDue(9, 13 * MIB, false)).isTrue();
-    assertThat(small.cutIndex(SYNCED, 20_000, 9, 13 * MIB, Long.MAX_VALUE)).isEqualTo(19_996);
+    assertThat(small.cutIndex(SYNCED, 20_000, 9, 13 * MIB)).isEqualTo(19_996);
   }
 
   @Test
   void aSnapshotUnderWayHoldsTheLogUpToABound() {
     assertThat(retention.isCutDue(100, 65 * MIB, true)).isFalse();
-    assertThat(retention.cutIndex(SYNCED, 20_000, 10_000, 256 * MIB, 7)).isEqualTo(7);
+    assertThat(retention.holds(256 * MIB)).isTrue();
     assertThat(retention.isCutDue(100, 256 * MIB + 1, true)).isTrue();
-    assertThat(retention.cutIndex(SYNCED, 20_000, 10_000, 256 * MIB + 1, 7)).isEqualTo(19_900);
+    assertThat(retention.holds(256 * MIB + 1)).isFalse();
   }
 }

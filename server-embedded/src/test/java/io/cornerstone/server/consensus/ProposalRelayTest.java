@@ -46,7 +46,8 @@ class ProposalRelayTest {
               true,
               new LogRetention(1, 1, 1),
               MemoryBudget.ofHeap()),
-          (member, commands, limit) -> refused.put(member, commands));
+          (member, commands, limit) -> refused.put(member, commands),
+          member -> Long.MAX_VALUE);
 
   @Test
   void aProposalFromTheTurnInWhichTheTransferBeginsIsRelayedOnce() {

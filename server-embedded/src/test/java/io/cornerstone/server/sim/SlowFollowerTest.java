@@ -12,9 +12,11 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** With the smallest memory budget, the log holds only a few large entries. */
 class SlowFollowerTest {
@@ -48,7 +50,7 @@ class SlowFollowerTest {
     final Scenario story = withSmallestBudget(seed);
     final SimMember leader = story.leader();
     stallDisk(story, story.follower(), 20 * SimWorld.SECOND);
-    outrunTheLog(story, leader);
+    put(story, 14);
     story.world().run(SimWorld.SECOND);
     final MemberProbe probe = story.life(leader).probe();
     assertThat((probe.status().lastIndex() - probe.firstIndex() + 1) * VALUE_BYTES)
@@ -57,32 +59,61 @@ class SlowFollowerTest {
 
   @Test
   void theLeaderWarnsIfWritesOutrunASnapshotAndTheFollowerCatchesUpAfterThem() {
+    assertThat(logOfSlowSnapshot(14, (story, follower) -> put(story, 14)))
+        .anyMatch(line -> line.matches("WARN .*another snapshot.*budget.*"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {14, 15, 16})
+  void entriesFromBeforeASnapshotTakeNoRoomFromThoseAfterIt(int putsBefore) {
+    assertThat(logOfSlowSnapshot(putsBefore, (story, follower) -> put(story, 5)))
+        .noneMatch(line -> line.contains("another snapshot"));
+  }
+
+  /** Clients repeat writes that time out, which would keep the follower behind for ever. */
+  @Test
+  void writesThroughAFollowerDoNotOutrunItsSnapshot() {
+    final List<String> lines =
+        logOfSlowSnapshot(
+            14,
+            (story, follower) -> {
+              for (int second = 0; second < 18; second++) {
+                var unused = story.beginPutOf(follower, "k", newValue());
+                story.world().run(SimWorld.SECOND);
+              }
+            });
+
+    assertThat(lines)
+        .anyMatch(line -> line.contains("forwarded commands"))
+        .noneMatch(line -> line.contains("another snapshot"));
+  }
+
+  /** Returns what the members log until a follower that has missed some puts has caught up. */
+  private List<String> logOfSlowSnapshot(int missed, BiConsumer<Scenario, SimMember> meanwhile) {
     final Scenario story = withSmallestBudget(1);
-    final SimMember leader = story.leader();
     final SimMember follower = story.follower();
     final List<String> lines = new ArrayList<>();
     final ServerLog.Sink before =
         ServerLog.copyTo((level, line, cause) -> lines.add(level + " " + line));
     try {
       story.isolate(follower);
-      outrunTheLog(story, leader);
+      put(story, missed);
       story.world().heal();
-      stallDisk(story, follower, 5 * SimWorld.SECOND);
+      stallDisk(story, follower, 20 * SimWorld.SECOND);
       story.await("a snapshot", () -> lines.toString().contains("sending snapshot"));
       assertThat(lines).noneMatch(line -> line.contains("another snapshot"));
 
-      outrunTheLog(story, leader);
+      meanwhile.accept(story, follower);
       story.healAndAgree();
     } finally {
       ServerLog.copyTo(before);
     }
-
-    assertThat(lines).anyMatch(line -> line.matches("WARN .*another snapshot.*budget.*"));
+    return lines;
   }
 
-  private void outrunTheLog(Scenario story, SimMember leader) {
-    for (int i = 0; i < 14; i++) {
-      story.await(story.beginPutOf(leader, "k", newValue()));
+  private void put(Scenario story, int count) {
+    for (int i = 0; i < count; i++) {
+      story.await(story.beginPutOf(story.leader(), "k", newValue()));
     }
   }
 
