@@ -153,6 +153,10 @@ final class FleetRun {
       return false;
     }
     final List<Member> voters = member.members().stream().filter(m -> !m.getIsLearner()).toList();
+    // A sole voter needs its learner from the promotion on, which rests on a report of the past.
+    if (voters.size() == 1 && lost.state().filter(InstanceState::isMember).isPresent()) {
+      return false;
+    }
     final long left =
         voters.stream()
             .flatMap(voter -> fleet.running(voter.getID()).stream())
