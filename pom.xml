@@ -45,8 +45,12 @@
     <it.forks>3</it.forks>
     <!-- The JUnit tags that are left out. -->
     <test.excluded>long</test.excluded>
+    <!-- 1: only the JVM's first compiler, which is faster for short runs. 4: also the optimizing one. -->
+    <test.compilers>1</test.compilers>
+    <!-- Otherwise Surefire walks the stack for each line of output, to tell classes apart that never run at the same time. -->
+    <surefire.stackTraceMaxFrames>0</surefire.stackTraceMaxFrames>
     <!-- Each TLS context puts its key into a key store in memory; encrypting it there takes longer than the handshakes. -->
-    <test.jvm>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -Dorg.slf4j.simpleLogger.showDateTime=true -Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS</test.jvm>
+    <test.jvm>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compilers} -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -Dorg.slf4j.simpleLogger.showDateTime=true -Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS</test.jvm>
 
     <!-- The packages that the jars of Javadoc leave out. -->
     <javadoc.hidden>*.internal:*.internal.*:io.cornerstone.server.*</javadoc.hidden>

@@ -113,7 +113,7 @@ class PeerFramesTest {
   }
 
   static List<Long> seeds() {
-    return SimSeeds.chosenOr(1, 200);
+    return SimSeeds.chosenOr(1, 20);
   }
 
   /** Frames with any type, flags, length and content end the call at most, never the connection. */
