@@ -62,7 +62,7 @@ abstract class AfterHold implements JointAcquirer.Entry {
 
       @Override
       Hold admitted(Session blocker, List<OwnedKey> keys) {
-        JointHold hold = new JointHold(session.client(), keys, blocker::closeAsync);
+        JointHold hold = new JointHold(session.client(), keys, false, blocker::closeAsync);
         hold.onLost(cause -> blocker.detach());
         return hold;
       }

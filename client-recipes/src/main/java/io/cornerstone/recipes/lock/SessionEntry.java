@@ -31,6 +31,6 @@ record SessionEntry(Session session, List<QueueRule> rules) implements JointAcqu
 
   @Override
   public Hold admitted(List<OwnedKey> keys) {
-    return new JointHold(session.client(), keys, () -> {});
+    return new JointHold(session.client(), keys, rules.get(0).permits() > 1, () -> {});
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.LossCause;
@@ -213,9 +214,7 @@ class KeptWatchesTest {
     simulate(
         () -> {
           Hold obstacle = heldByOther("name-1");
-          var others = IntStream.range(1, names).mapToObj(i -> "name-" + i);
-          CompletableFuture<Hold> detached =
-              new MultiLock(own, Stream.concat(others, Stream.of("lock")).toList()).acquire();
+          CompletableFuture<Hold> detached = multiLock(names).acquire();
           world.advance(Duration.ofMillis(500));
           detachKeysOf(own);
           Hold next = heldByOther("lock");
@@ -227,6 +226,25 @@ class KeptWatchesTest {
           next.release();
           assertThat(world.await(detached).isHeld()).isTrue();
         });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, MultiLock.NAMES_MAX})
+  void aMultiLockWhoseKeyLosesItsLeaseGuardsNoWrite(int names) {
+    simulate(
+        () -> {
+          List<Compare> guard = world.await(multiLock(names).acquire()).compares();
+          assertThat(world.await(client.txn().when(guard).commit()).succeeded()).isTrue();
+
+          detachKeysOf(own);
+
+          assertThat(world.await(client.txn().when(guard).commit()).succeeded()).isFalse();
+        });
+  }
+
+  private MultiLock multiLock(int names) {
+    Stream<String> others = IntStream.range(1, names).mapToObj(i -> "name-" + i);
+    return new MultiLock(own, Stream.concat(others, Stream.of("lock")).toList());
   }
 
   @Test

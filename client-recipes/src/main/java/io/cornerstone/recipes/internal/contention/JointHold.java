@@ -26,13 +26,16 @@ public final class JointHold extends AbstractHold {
 
   private final Client client;
   private final List<OwnedKey> keys;
+  private final boolean arePermits;
   private final Runnable afterRelease;
 
   /**
    * @param keys at least one
+   * @param arePermits whether the keys may be written again, as those of permits are after a wait
    * @param afterRelease runs after each call of {@link #release}, when the keys are deleted
    */
-  public JointHold(Client client, List<OwnedKey> keys, Runnable afterRelease) {
+  public JointHold(Client client, List<OwnedKey> keys, boolean arePermits, Runnable afterRelease) {
+    this.arePermits = arePermits;
     this.client = client;
     this.keys = List.copyOf(keys);
     this.afterRelease = afterRelease;
@@ -53,10 +56,14 @@ public final class JointHold extends AbstractHold {
     if (keys.size() <= KEYS_COMPARED_IN_FULL_MAX) {
       return keys.stream().flatMap(key -> key.compares().stream()).toList();
     }
-    // The create revision shows each deletion, but not that another client has changed the lease.
-    return keys.stream()
-        .map(key -> Compare.createRevision(key.key(), Relation.EQUAL, key.fencingToken()))
-        .toList();
+    return keys.stream().map(this::isIntact).toList();
+  }
+
+  /** The create revision shows each deletion, but not that another client has changed the lease. */
+  private Compare isIntact(OwnedKey key) {
+    return arePermits
+        ? Compare.createRevision(key.key(), Relation.EQUAL, key.fencingToken())
+        : Compare.modRevision(key.key(), Relation.EQUAL, key.fencingToken());
   }
 
   @Override
