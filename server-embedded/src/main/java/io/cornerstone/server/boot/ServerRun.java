@@ -371,24 +371,28 @@ public final class ServerRun {
 
   /** Ends the server, or waits for the end if another thread has begun it. */
   private void end(Runnable actions) {
+    final List<Runnable> steps =
+        List.of(
+            actions,
+            () -> attempt(this::closePorts),
+            () -> attempt(loops::close),
+            () -> finish(() -> {}),
+            () -> stopped.complete(null));
     if (!isEnding.compareAndSet(false, true)) {
       stopped.handle((done, failure) -> done).join();
       return;
     }
     stopThread.dismiss();
-    // Each step runs also after an error, since nobody repeats this stop.
-    try {
-      actions.run();
-    } finally {
+    runAll(steps, 0);
+  }
+
+  /** Runs each step also after an error, since nobody repeats this stop. */
+  private static void runAll(List<Runnable> steps, int from) {
+    if (from < steps.size()) {
       try {
-        attempt(this::closePorts);
+        steps.get(from).run();
       } finally {
-        try {
-          attempt(loops::close);
-          finish(() -> stopped.complete(null));
-        } finally {
-          stopped.complete(null);
-        }
+        runAll(steps, from + 1);
       }
     }
   }
