@@ -92,7 +92,7 @@ final class ProposalRelay {
       return true;
     }
     if (outrunSnapshot(core, from, commands)) {
-      refusals.refuse(from, commands, options.retention().largeBytes());
+      refusals.refuse(from, commands, roomAfterSnapshot());
       return true;
     }
     final ProposalStatus fate = core.propose(commands);
@@ -108,14 +108,19 @@ final class ProposalRelay {
    */
   private boolean outrunSnapshot(RaftCore core, long from, List<ByteString> commands) {
     final long snapshot = snapshotIndexes.applyAsLong(from);
-    if (snapshot == Long.MAX_VALUE) {
+    if (snapshot == Long.MAX_VALUE
+        || core.progress().stream()
+            .noneMatch(one -> one.memberId() == from && one.matchIndex() <= snapshot)) {
       return false;
     }
-    final long room =
-        options.retention().largeBytes() - commands.stream().mapToLong(ByteString::size).sum();
-    return core.logBytes() > room
-        && core.progress().stream()
-            .filter(follower -> follower.memberId() == from && follower.matchIndex() <= snapshot)
-            .anyMatch(follower -> core.logBytes(snapshot + 1, Long.MAX_VALUE) > room);
+    // The entries before the snapshot are the fewer ones to add up.
+    final long lacked = core.logBytes() - core.logBytes(core.firstIndex(), snapshot + 1);
+    return lacked > 0
+        && lacked + commands.stream().mapToLong(ByteString::size).sum() > roomAfterSnapshot();
+  }
+
+  /** A quarter is left to the writes through other members. */
+  private long roomAfterSnapshot() {
+    return options.retention().heldBytesMax().getAsLong() / 4 * 3;
   }
 }

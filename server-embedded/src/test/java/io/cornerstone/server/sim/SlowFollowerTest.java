@@ -88,6 +88,20 @@ class SlowFollowerTest {
         .noneMatch(line -> line.contains("another snapshot"));
   }
 
+  @Test
+  void aFollowerThatHasItsSnapshotTakesTheLargestWrite() {
+    final Scenario story = withSmallestBudget(1);
+    final SimMember follower = story.follower();
+    story.isolate(follower);
+    put(story, 14);
+    story.world().heal();
+    story.world().run(5 * SimWorld.SECOND);
+
+    final ByteString largest = ByteString.copyFrom(new byte[3 << 19]);
+
+    assertThat(story.await(story.beginPutOf(follower, "k", largest)).error()).isNull();
+  }
+
   /** Returns what the members log until a follower that has missed some puts has caught up. */
   private List<String> logOfSlowSnapshot(int missed, BiConsumer<Scenario, SimMember> meanwhile) {
     final Scenario story = withSmallestBudget(1);
