@@ -48,7 +48,10 @@ class RealEtcdRulesIT {
 
   private void compare(Input input, int expected) throws IOException {
     assertThat(ours(input)).as("ours: %s", input).isEqualTo(expected);
-    assertThat(RealEtcdStart.verdict(input)).as("etcd: %s", input).isEqualTo(expected);
+    // A complete start of etcd is slow, and only confirms the expectation.
+    if (expected != RealEtcdStart.RUNS || Boolean.getBoolean("cornerstone.long")) {
+      assertThat(RealEtcdStart.verdict(input)).as("etcd: %s", input).isEqualTo(expected);
+    }
   }
 
   private Input withArguments(String arguments) throws IOException {

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class V2ConformanceIT {
   private static final Path RESOURCES = Path.of("src/test/resources/v2");
   private static final Path CASES = RESOURCES.resolve("cases.txt");
+  private static final boolean IS_LONG = Boolean.getBoolean("cornerstone.long");
   private static final String OURS = "  ours: ";
 
   @TempDir Path dir;
@@ -40,6 +41,7 @@ class V2ConformanceIT {
 
   @Test
   void etcdAnswersAsTheTableSays() throws IOException {
+    assumeTrue(IS_LONG || System.getProperty("rewrite") != null, "left to the long run");
     try (EtcdWithV2 etcd = new EtcdWithV2(dir, "one")) {
       List<String> answered = answered(Files.readAllLines(CASES), etcd.ready(), false);
       if (System.getProperty("rewrite") != null) {
@@ -76,7 +78,7 @@ class V2ConformanceIT {
         EmbeddedServer server = server()) {
       CaseRun expected = new CaseRun(etcd.ready());
       CaseRun actual = new CaseRun(V2Http.of(server));
-      for (int i = 0; i < Integer.getInteger("operations", 300); i++) {
+      for (int i = 0; i < Integer.getInteger("operations", IS_LONG ? 300 : 100); i++) {
         String request = request(random);
         assertThat(actual.run(request))
             .as("cornerstone.seed %d, request %d: %s", seed, i, request)

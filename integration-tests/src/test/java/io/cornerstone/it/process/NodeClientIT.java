@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs a third-party client in another language, {@code etcd3} for Node.js, with keys,
  * transactions, leases, watches, locks, elections and users. The same script runs against the
- * executable jar and a real etcd.
+ * executable jar, and in the long run also against a real etcd.
  *
  * <p>Skipped if {@code node} or {@code npm} is missing, or if npm cannot download the client.
  */
@@ -41,7 +41,7 @@ class NodeClientIT {
     }
     String npm =
         ("cd '%s' && node --version"
-                + " && exec npm install --no-audit --no-fund --ignore-scripts"
+                + " && exec npm install --no-audit --no-fund --ignore-scripts --prefer-offline"
                 + " --fetch-retries=0 --fetch-timeout=30000 --prefix . %s")
             .formatted(directory, CLIENT);
     CommandResult result = inShell(npm, INSTALL_TIMEOUT);
@@ -49,8 +49,12 @@ class NodeClientIT {
         result.exitCode() == 0, "skipped, npm cannot install " + CLIENT + ": " + result.both());
   }
 
+  static List<Target> targets() {
+    return Target.withEtcdIf(Boolean.getBoolean("cornerstone.long"));
+  }
+
   @ParameterizedTest
-  @EnumSource(Target.class)
+  @MethodSource("targets")
   void theClientWorks(Target target) {
     try (ServerProcess server = target.startQuickly()) {
       String run =

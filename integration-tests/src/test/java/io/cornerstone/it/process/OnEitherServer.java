@@ -3,6 +3,7 @@ package io.cornerstone.it.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.testkit.cluster.ServerProcess;
+import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,11 +12,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Base class of tests that run etcdctl on the executable jar, and then again on a real etcd. */
+/**
+ * Base class of tests that run etcdctl on the executable jar, and in the long run again on a real
+ * etcd. That run finds a subclass by its tag "long".
+ */
 @ParameterizedClass
-@EnumSource(Target.class)
+@MethodSource("targets")
 abstract class OnEitherServer {
   private static final Pattern REVISION = Pattern.compile("\"revision\":(\\d+)");
 
@@ -29,6 +33,10 @@ abstract class OnEitherServer {
   OnEitherServer(Target target) {
     this.ctl =
         new Etcdctl(Target.etcdOrSkip(), Objects.requireNonNull(server, target.name()).clientUrl());
+  }
+
+  static List<Target> targets() {
+    return Target.withEtcdIf(Boolean.getBoolean("cornerstone.long"));
   }
 
   @BeforeParameterizedClassInvocation(injectArguments = true)

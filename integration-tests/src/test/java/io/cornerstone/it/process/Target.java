@@ -30,6 +30,14 @@ enum Target {
   };
 
   /**
+   * Returns the servers for tests with fixed expectations. A run on etcd only confirms those, so it
+   * is left to the long run.
+   */
+  static List<Target> withEtcdIf(boolean isLong) {
+    return isLong ? List.of(values()) : List.of(CORNERSTONE);
+  }
+
+  /**
    * Starts a single member with cheap password hashes and a short election timeout, since etcd
    * waits for that timeout at every start. The minimum lease TTL is then one second instead of two.
    */
