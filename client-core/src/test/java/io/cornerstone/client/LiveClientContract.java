@@ -306,7 +306,7 @@ public abstract class LiveClientContract {
   }
 
   @Test
-  void keepsALeaseAliveBeyondItsTtl() {
+  protected void keepsALeaseAliveBeyondItsTtl() {
     KeepAlive kept = await(client.leases().grantAndKeepAlive(Duration.ofSeconds(4), state -> {}));
     assertThat(kept.state()).isEqualTo(new LeaseState.Active());
     long created =

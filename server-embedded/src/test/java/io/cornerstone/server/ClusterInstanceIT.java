@@ -26,6 +26,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -120,6 +121,7 @@ class ClusterInstanceIT {
   }
 
   @Test
+  @Tag("long")
   void aLostMajorityIsRecoveredFromOneVoter() {
     final JoinConfig join = list(FreePorts.some(3));
     final List<ClusterInstance> first = startReady(3, join, i -> config("m" + i));

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -146,6 +147,7 @@ class OneMemberIT {
   }
 
   @Test
+  @Tag("long")
   void leasesExpireAndAreKeptAlive() {
     try (EmbeddedServer server = EmbeddedServer.start(ServerConfig.DEFAULT);
         ClientStub client = new ClientStub(server.clientUrls().get(0))) {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -111,6 +112,7 @@ class ThreeMembersIT {
   }
 
   @Test
+  @Tag("long")
   void nothingIsAcknowledgedWithoutAQuorum() {
     try (Cluster cluster = Cluster.start(temp, 3, config -> config)) {
       final int leader = cluster.awaitLeader();
@@ -135,16 +137,30 @@ class ThreeMembersIT {
       final int leader = cluster.awaitLeader();
       final int follower = (leader + 1) % 3;
       final long kept = cluster.client(follower).grant(600).getID();
-      final long dying = cluster.client(follower).grant(5).getID();
       cluster.client(follower).put("kept", "1", kept);
-      cluster.client(follower).put("dying", "1", dying);
       assertThat(cluster.client(follower).keepAlive(kept).getTTL()).isEqualTo(600);
       assertThat(cluster.client(follower).timeToLive(kept).getGrantedTTL()).isEqualTo(600);
       cluster.kill(leader);
       cluster.awaitLeader();
       assertThat(cluster.client(follower).keepAlive(kept).getTTL()).isEqualTo(600);
-      Waits.until("expiry", () -> cluster.client(follower).get("dying").isEmpty());
       assertThat(cluster.client(follower).get("kept")).contains("1");
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void theNextLeaderExpiresALease() {
+    try (Cluster cluster = Cluster.start(temp, 3, config -> config)) {
+      final int leader = cluster.awaitLeader();
+      final ClientStub follower = cluster.client((leader + 1) % 3);
+      follower.put("kept", "1", follower.grant(600).getID());
+      follower.put("dying", "1", follower.grant(5).getID());
+
+      cluster.kill(leader);
+      cluster.awaitLeader();
+
+      Waits.until("expiry", () -> follower.get("dying").isEmpty());
+      assertThat(follower.get("kept")).contains("1");
     }
   }
 

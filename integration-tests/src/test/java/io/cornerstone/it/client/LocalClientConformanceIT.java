@@ -7,6 +7,8 @@ import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.junit.Isolation;
 import io.cornerstone.testkit.junit.WithCluster;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Runs the tests of keys, watches and leases on a client without a socket. */
 @WithCluster(isolation = Isolation.CLUSTER, backend = "jvm")
@@ -25,5 +27,13 @@ class LocalClientConformanceIT extends LiveClientContract {
   @Override
   protected Client newClient(ClientConfig config) {
     return cluster.member(0).server().newClient(config);
+  }
+
+  /** Waits for real TTLs, which {@link ClientConformanceIT} does in each build. */
+  @Test
+  @Tag("long")
+  @Override
+  protected void keepsALeaseAliveBeyondItsTtl() {
+    super.keepsALeaseAliveBeyondItsTtl();
   }
 }

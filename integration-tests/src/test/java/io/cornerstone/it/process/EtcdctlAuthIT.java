@@ -2,6 +2,7 @@ package io.cornerstone.it.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -14,6 +15,7 @@ class EtcdctlAuthIT extends OnBothServers {
   private static final String BOB = "--user=bob:bob-pw ";
 
   @Test
+  @Tag("long")
   void usersAndRoles() {
     same(
         "auth enable",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -15,9 +16,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EtcdctlFormatsIT extends OnBothServers {
   private static final String LEASE = "7";
 
+  /** JSON shows all that a server has sent; the other formats show parts of it. */
+  static List<String> formats() {
+    return Boolean.getBoolean("cornerstone.long")
+        ? List.of("simple", "json", "fields", "table")
+        : List.of("json");
+  }
+
   /** The commands are split at single spaces. */
   @ParameterizedTest
-  @ValueSource(strings = {"simple", "json", "fields", "table"})
+  @MethodSource("formats")
   void printsTheSameInEveryFormat(String format) {
     List<String> commands =
         List.of(

@@ -38,7 +38,6 @@ class SnapshotFilesIT {
   @CsvSource({
     "CORNERSTONE, ETCD",
     "ETCD, CORNERSTONE",
-    "CORNERSTONE, CORNERSTONE",
   })
   void restoresASnapshotOfTheOtherServer(Target from, Target to) {
     Path file = temp.resolve("snapshot.db");
@@ -54,6 +53,12 @@ class SnapshotFilesIT {
       assertThat(ctl.out("put", "new", "value")).isEqualTo("OK\n");
       assertThat(ctl.out("get", "new", "--print-value-only")).isEqualTo("value\n");
     }
+  }
+
+  @Test
+  @Tag("long")
+  void restoresItsOwnSnapshot() {
+    restoresASnapshotOfTheOtherServer(Target.CORNERSTONE, Target.CORNERSTONE);
   }
 
   @Test
