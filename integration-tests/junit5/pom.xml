@@ -47,7 +47,6 @@
         <configuration>
           <testIncludes>
             <testInclude>**/testkit/junit/*.java</testInclude>
-            <testInclude>**/testkit/cluster/TestClusterIT.java</testInclude>
             <testInclude>**/testkit/cluster/TlsClusterIT.java</testInclude>
           </testIncludes>
         </configuration>

@@ -43,7 +43,7 @@ class ContainerLikeIT {
         start(
             "server",
             """
-            program --name größe --log-level error --cert-file s.crt --key-file s.key \\
+            program --name größe --log-level error --bcrypt-cost 4 --cert-file s.crt --key-file s.key \\
               --listen-client-urls https://127.0.0.1:%1$s --advertise-client-urls https://etcd_1:%1$s \\
               --listen-peer-urls http://127.0.0.1:%2$s --initial-advertise-peer-urls http://etcd_1:%2$s
             """
@@ -100,6 +100,7 @@ class ContainerLikeIT {
         """
         program() {
           exec "$JAVA" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djdk.net.hosts.file=hosts \\
+            -Dkeystore.pkcs12.keyPbeIterationCount=1 \\
             -Duser.language=ar -Duser.country=EG io.cornerstone.cli.server.Main "$@"
         }
         """;

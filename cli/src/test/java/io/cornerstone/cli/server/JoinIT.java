@@ -59,6 +59,8 @@ class JoinIT {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx128m",
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Dkeystore.pkcs12.keyPbeIterationCount=1",
                 "-cp",
                 System.getProperty("java.class.path"),
                 Main.class.getName(),

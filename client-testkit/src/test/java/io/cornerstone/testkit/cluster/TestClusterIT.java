@@ -2,6 +2,7 @@ package io.cornerstone.testkit.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
@@ -29,6 +30,9 @@ class TestClusterIT {
   @MethodSource("backends")
   void survivesTheLossOfItsLeader(String backend) {
     MachineBackends.assumeUsable(backend);
+    assumeTrue(
+        !backend.startsWith("process") || Boolean.getBoolean("cornerstone.long"),
+        "four starts of a JVM are left to the long run");
     TestClusterConfig config = PATIENT.withMembers(3).withBackend(Backend.parse(backend));
     try (TestCluster cluster = TestCluster.start(config);
         Client client = cluster.newClient()) {

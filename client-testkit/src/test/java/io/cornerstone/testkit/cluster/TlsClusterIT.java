@@ -29,16 +29,18 @@ class TlsClusterIT {
   @ParameterizedTest
   @MethodSource("backends")
   void membersAndClientsConnectByTls(String backend) throws IOException {
-    TestClusterConfig plain = ENCRYPTED.withMembers(3).withBackend(Backend.parse(backend));
+    // Each process of the program is a JVM, which is slow to start.
+    int members = backend.startsWith("process") && !Boolean.getBoolean("cornerstone.long") ? 1 : 3;
+    TestClusterConfig plain = ENCRYPTED.withMembers(members).withBackend(Backend.parse(backend));
     TestClusterConfig config = backend.equals("jvm") ? plain : plain.withFlags("--log-level=debug");
     List<String> key = Files.readAllLines(TestCertificates.member().key().orElseThrow());
     try (TestCluster cluster = TestCluster.start(config);
         Client client = cluster.newClient()) {
-      assertThat(cluster.endpoints()).hasSize(3).allMatch(url -> url.startsWith("https://"));
+      assertThat(cluster.endpoints()).hasSize(members).allMatch(url -> url.startsWith("https://"));
       client.kv().put("k", "v").join();
       cluster.awaitAllApplied(); // The member list of etcd 3.4 is not linearizable.
       assertThat(client.cluster().memberList().join().members())
-          .hasSize(3)
+          .hasSize(members)
           .allMatch(member -> member.peerUrls().get(0).startsWith("https://"))
           .allMatch(member -> member.clientUrls().get(0).startsWith("https://"));
       for (TestMember member : cluster.members()) {

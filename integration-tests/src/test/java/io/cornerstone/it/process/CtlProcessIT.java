@@ -1,8 +1,12 @@
 package io.cornerstone.it.process;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.cli.utl.UtlCommand;
 import io.cornerstone.testkit.cluster.ServerProcess;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +35,7 @@ class CtlProcessIT {
   @BeforeEach
   void fill() {
     for (String word : new String[] {"put k 1", "put ü/x ä", "del k", "put last 4"}) {
-      CommandResult result = new CtlInProcess(endpoint()).run("", Map.of(), word.split(" "));
+      CommandResult result = ctlHere(word.split(" "));
       assertThat(result.exitCode()).as(word).isZero();
     }
   }
@@ -67,27 +71,28 @@ class CtlProcessIT {
       assertThat(holder.awaitOutput(1, PATIENCE)).startsWith("held/");
       assertThat(holder.stop(PATIENCE).exitCode()).isZero();
     }
-    assertThat(ctl("get", "held/", "--prefix").out()).isEmpty();
+    assertThat(ctlHere("get", "held/", "--prefix").out()).isEmpty();
   }
 
   @Test
   void hashesAreTheSameOnlineInASnapshotAndInTheDataDirectory() {
-    assertThat(ctl("compaction", "3", "--physical").exitCode()).isZero();
-    String online = hash(ctl("endpoint", "hashkv", "-w=json"));
+    assertThat(ctlHere("compaction", "3", "--physical").exitCode()).isZero();
+    String online = hash(ctlHere("endpoint", "hashkv", "-w=json"));
     Path file = temp.resolve("snapshot.db");
-    CommandResult saved = ctl("snapshot", "save", file.toString());
+    CommandResult saved = ctlHere("snapshot", "save", file.toString());
     assertThat(saved.out()).isEqualTo("Snapshot saved at " + file + "\n");
     assertThat(hash(utl("hashkv", file.toString(), "-w=json"))).isEqualTo(online);
-    assertThat(utl("snapshot", "status", file.toString()).out()).matches("[0-9a-f]+, 5, .*\n");
-    assertThat(utl("hashkv", server.dataDir().toString()).exitCode())
+    assertThat(utlHere("snapshot", "status", file.toString()).out()).matches("[0-9a-f]+, 5, .*\n");
+    assertThat(utlHere("hashkv", server.dataDir().toString()).exitCode())
         .as("while the server is running")
         .isEqualTo(1);
     server.stop();
-    CommandResult defragmented = utl("defrag", "--data-dir=" + server.dataDir());
+    CommandResult defragmented = utlHere("defrag", "--data-dir=" + server.dataDir());
     assertThat(defragmented.out()).startsWith("Finished defragmenting directory ");
-    assertThat(hash(utl("hashkv", server.dataDir().toString(), "-w", "json"))).isEqualTo(online);
+    assertThat(hash(utlHere("hashkv", server.dataDir().toString(), "-w", "json")))
+        .isEqualTo(online);
     server.restart();
-    assertThat(ctl("get", "last", "--print-value-only").out()).isEqualTo("4\n");
+    assertThat(ctlHere("get", "last", "--print-value-only").out()).isEqualTo("4\n");
   }
 
   private static String hash(CommandResult result) {
@@ -99,6 +104,22 @@ class CtlProcessIT {
   private CommandResult ctl(String... arguments) {
     List<String> command = command("ctl", arguments);
     return RunningCommand.run(command, with(Map.of("ETCDCTL_ENDPOINTS", endpoint())), "", PATIENCE);
+  }
+
+  /** For steps that do not depend on a process of their own. */
+  private CommandResult ctlHere(String... arguments) {
+    return new CtlInProcess(endpoint()).run("", Map.of(), arguments);
+  }
+
+  private static CommandResult utlHere(String... arguments) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    ByteArrayOutputStream err = new ByteArrayOutputStream();
+    int exitCode =
+        UtlCommand.run(
+            List.of(arguments),
+            new PrintStream(out, true, UTF_8),
+            new PrintStream(err, true, UTF_8));
+    return new CommandResult(exitCode, out.toString(UTF_8), err.toString(UTF_8));
   }
 
   private static Map<String, String> with(Map<String, String> environment) {

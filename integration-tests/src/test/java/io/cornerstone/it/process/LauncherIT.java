@@ -135,7 +135,7 @@ class LauncherIT {
   private List<String> shell(String first) {
     List<String> command =
         new ArrayList<>(List.of("/bin/sh", "-c", first + " && exec \"$@\"", "sh"));
-    command.addAll(launcher.command());
+    command.addAll(Target.launcher().command());
     return command;
   }
 
