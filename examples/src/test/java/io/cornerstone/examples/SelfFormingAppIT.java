@@ -30,7 +30,7 @@ class SelfFormingAppIT {
   }
 
   @Test
-  void electsALeaderAndSurvivesItsKill(@TempDir Path directory) throws Exception {
+  void electsALeaderAndSurvivesItsEnd(@TempDir Path directory) throws Exception {
     String addresses =
         Stream.generate(() -> "127.0.0.1:" + Ports.free())
             .limit(3)
@@ -41,7 +41,11 @@ class SelfFormingAppIT {
 
     Process first = nextLeader();
     assertThat(leaders).isEmpty();
-    first.destroyForcibly();
+    if (Boolean.getBoolean("cornerstone.long")) {
+      first.destroyForcibly(); // The successor waits for the TTL of its session.
+    } else {
+      first.toHandle().destroy();
+    }
 
     assertThat(nextLeader()).isNotSameAs(first);
   }
@@ -56,6 +60,7 @@ class SelfFormingAppIT {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx128m",
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-Djava.io.tmpdir=" + directory,
                 "-cp",
                 System.getProperty("java.class.path"),
