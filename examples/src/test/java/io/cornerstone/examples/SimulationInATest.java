@@ -30,7 +30,8 @@ import org.junit.jupiter.api.Test;
 class SimulationInATest {
   @Test
   void everyInvoiceHasANumberOfItsOwn() {
-    Simulation.run(world -> runInvoices(world, true));
+    int seeds = Boolean.getBoolean("cornerstone.long") ? 10 : 2;
+    Simulation.run(seeds, world -> runInvoices(world, true));
   }
 
   /** The bug: without its fencing token, a lock does not protect what is written under it. */

@@ -36,6 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The v2 API on three members. */
 @Timeout(300)
 class V2ClusterIT {
+  private static final int WRITES = Boolean.getBoolean("cornerstone.long") ? 600 : 200;
+
   private final ShiftedClock clock = new ShiftedClock();
   private final List<EmbeddedServer> servers = new ArrayList<>();
 
@@ -83,7 +85,7 @@ class V2ClusterIT {
         reply -> assertThat(events.put(reply.index(), reply.body().strip())).isNull();
     record.accept(members.get(0).ok("PUT /counter value=0"));
     V2Http.inParallel(
-        600,
+        WRITES,
         i -> {
           V2Http http = members.get(i % 3);
           Reply reply =
@@ -96,7 +98,8 @@ class V2ClusterIT {
             record.accept(reply);
           }
         });
-    assertThat(members.get(1).ok("GET /counter?quorum=true").value()).isEqualTo("30");
+    assertThat(members.get(1).ok("GET /counter?quorum=true").value())
+        .isEqualTo(Integer.toString(WRITES / 20));
     record.accept(members.get(0).ok("POST /queue"));
 
     List<JsonElement> queue = new ArrayList<>();

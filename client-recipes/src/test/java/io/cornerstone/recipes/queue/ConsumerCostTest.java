@@ -17,6 +17,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The cost of a take does not grow with the consumers, the deliveries or the items. */
@@ -87,8 +88,12 @@ class ConsumerCostTest {
         });
   }
 
+  static List<Integer> numbersOfConsumers() {
+    return Boolean.getBoolean("cornerstone.long") ? List.of(2, 20, 64) : List.of(2, 20);
+  }
+
   @ParameterizedTest
-  @ValueSource(ints = {2, 20, 64})
+  @MethodSource("numbersOfConsumers")
   void busyConsumersSeldomLoseAndDownloadOnlyTheirOwnPayloads(int consumers) {
     run(
         bench -> {

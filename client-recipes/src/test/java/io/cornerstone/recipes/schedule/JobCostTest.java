@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Requests grow with the number of runs. Watchers and threads do not grow with that of jobs. */
 class JobCostTest {
@@ -54,8 +54,12 @@ class JobCostTest {
     }
   }
 
+  static List<Integer> numbersOfJobs() {
+    return List.of(100, Boolean.getBoolean("cornerstone.long") ? 1_000 : 300);
+  }
+
   @ParameterizedTest
-  @ValueSource(ints = {100, 1_000})
+  @MethodSource("numbersOfJobs")
   void jobsThatAreDueTogetherSpreadAndCostAFewRequestsEach(int jobs) {
     Stage.run(
         stage -> {

@@ -27,7 +27,8 @@ import org.junit.jupiter.api.TestReporter;
  * must be as before. {@code -Dcornerstone.clusters=500} starts more than a build does.
  */
 class ClustersLeaveNothingIT {
-  private static final int CLUSTERS = Integer.getInteger("cornerstone.clusters", 20);
+  private static final int CLUSTERS =
+      Integer.getInteger("cornerstone.clusters", Boolean.getBoolean("cornerstone.long") ? 20 : 12);
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final TestClusterConfig ONE =
       TestClusterConfig.DEFAULT.withBackend(new Backend.InJvm());
