@@ -45,6 +45,20 @@ class ReleasedInstancesIT {
   }
 
   @Test
+  void anInstanceWithANameTakesOverFromTheRelease() throws IOException {
+    // The only voter waits for its successor for 20 election timeouts at most.
+    Pod old = shop.start(released, 1, "disk1", "--bootstrap-expect=1", "--election-timeout=2000");
+    shop.mark();
+
+    List<Pod> today = shop.startEmpty(List.of(2), "--bootstrap-expect=1", "--cluster-name=shop");
+    shop.awaitReady(today);
+    shop.stop(List.of(old));
+
+    shop.checkMark(today);
+  }
+
+  @Test
+  @Tag("long")
   void aRollingDeploymentUpgradesAndAddsAName() throws IOException {
     for (int host = 1; host <= 3; host++) {
       shop.start(released, host, "disk" + host);
@@ -81,6 +95,7 @@ class ReleasedInstancesIT {
   }
 
   @Test
+  @Tag("long")
   void instancesOfBothFormOneCluster() throws IOException {
     shop.start(released, 1, "disk1");
     List<Pod> today = shop.startEmpty(List.of(2, 3));

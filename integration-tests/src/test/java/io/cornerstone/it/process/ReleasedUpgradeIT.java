@@ -17,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ReleasedUpgradeIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
+  private static final int GOING_BACK = Boolean.getBoolean("cornerstone.long") ? 3 : 1;
+
   /** Runs the command in the file that has the name of the member, which is the first flag. */
   private static final String SELECT = "IFS='\n'; exec $(cat \"$0/${1#--name=}\") \"$@\"";
 
@@ -39,12 +41,14 @@ class ReleasedUpgradeIT {
             ProcessCluster.start(
                 selected, 3, "--snapshot-count=20", "--snapshot-catchup-entries=10");
         WritingClient client = WritingClient.start("k/", cluster.endpoints())) {
-      for (ServerBinary program : List.of(Target.checkoutJar(), released)) {
-        for (ServerProcess member : cluster.members()) {
-          replace(member, program, client);
-        }
-        Agreement.assertEqualHistories(cluster.members());
+      for (ServerProcess member : cluster.members()) {
+        replace(member, Target.checkoutJar(), client);
       }
+      Agreement.assertEqualHistories(cluster.members());
+      for (ServerProcess member : cluster.members().subList(0, GOING_BACK)) {
+        replace(member, released, client);
+      }
+      Agreement.assertEqualHistories(cluster.members());
       client.close();
       Agreement.assertEveryMemberHas(cluster, client.acknowledged());
       assertThat(cluster.members())
