@@ -37,6 +37,7 @@ final class Recovery {
   private boolean awaitsLeases; // One of the requests states no TTL.
   private long since; // Answers to calls from before the request do not count.
   private long waitFrom;
+  private long quietUntil; // Nothing is decided while a leader replies.
 
   Recovery(Affiliation own, Surroundings around, Binding binding, Effects effects) {
     this.own = own;
@@ -57,6 +58,7 @@ final class Recovery {
       stage = Stage.WAITING;
       since = now;
       waitFrom = now;
+      quietUntil = now;
     }
   }
 
@@ -78,7 +80,11 @@ final class Recovery {
     if (stage == Stage.DECIDED && own.phase() == Phase.MEMBER) {
       end(RecoveryResult.success("recovered the cluster from the data of " + leader.url()));
     } else if (stage == Stage.WAITING && sentAt - since >= 0) {
-      end(RecoveryResult.success("nothing to recover: " + leader.url() + " leads the cluster"));
+      // A leader replies for a while after its last quorum, which may have preceded the request.
+      quietUntil = sentAt + around.timing().fresh();
+      if (sentAt - since > around.timing().fresh()) {
+        end(RecoveryResult.success("nothing to recover: " + leader.url() + " leads the cluster"));
+      }
     }
   }
 
@@ -94,7 +100,7 @@ final class Recovery {
    * @param ttl the longest TTL of the leases that this instance knows
    */
   void tick(Report current, long ttl, long now) {
-    if (stage != Stage.WAITING) {
+    if (stage != Stage.WAITING || now - quietUntil < 0) {
       return;
     }
     final List<Report> holders = holders(now);

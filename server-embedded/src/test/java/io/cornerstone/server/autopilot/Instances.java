@@ -65,6 +65,11 @@ abstract class Instances {
       return this;
     }
 
+    /** No quorum confirms its leadership any more, which it does not know yet. */
+    void losesItsQuorum() {
+      view = null;
+    }
+
     Optional<Change> change() {
       return view == null ? Optional.empty() : autopilot.leads(view, now);
     }

@@ -109,6 +109,18 @@ class RecoveryTest extends Instances {
   }
 
   @Test
+  void aLeaderWhoseLastQuorumPrecedesTheRequestDoesNotEndIt() {
+    final Instance leader =
+        survivor("b", 2, members(), LOG)
+            .leads(new LeaderView(1, 1, members(), members(), Set.of(), Map.of()));
+    final Instance asked = member("a", 7, 1);
+    pass(1);
+    leader.losesItsQuorum();
+    recover(30, asked);
+    assertThat(asked.recoveries.toString()).doesNotContain("leads the cluster");
+  }
+
+  @Test
   void aMajorityThatAnswersEndsTheRequest() {
     final Instance asked = survivor("a", 1, members(), LOG);
     survivor("b", 2, members(), LOG);
