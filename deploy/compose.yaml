@@ -16,7 +16,7 @@ x-environment: &environment
   ETCD_LISTEN_CLIENT_URLS: https://0.0.0.0:2379
 
 x-healthcheck: &healthcheck
-  test: [CMD, /opt/cornerstone/cornerstone, ctl, --endpoints, "127.0.0.1:2379", --secret-file, /run/secrets/join-secret, endpoint, health]
+  test: [CMD, /opt/cornerstone/cornerstone, ctl, --endpoints, "127.0.0.1:2379", --secret-file, /run/secrets/join-secret, --command-timeout, 10s, endpoint, health]
   interval: 15s
   timeout: 15s
   start_period: 1m
