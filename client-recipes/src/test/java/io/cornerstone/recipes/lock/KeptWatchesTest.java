@@ -306,7 +306,8 @@ class KeptWatchesTest {
 
           answer.complete(null);
 
-          world.await(waiter);
+          world.advance(Duration.ofSeconds(1)); // A long wait would read again anyway.
+          assertThat(waiter).isCompleted();
           assertThat(tapped.calls).hasSize(requests);
         });
   }
@@ -344,7 +345,8 @@ class KeptWatchesTest {
 
           older.subList(0, 4).forEach(next -> world.await(world.await(next).release()));
 
-          world.await(waiter);
+          world.advance(Duration.ofSeconds(1)); // A long wait would read again anyway.
+          assertThat(waiter).isCompleted();
         });
   }
 

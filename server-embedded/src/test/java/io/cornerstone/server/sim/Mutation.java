@@ -43,6 +43,8 @@ record Mutation(String name, List<Tests> tests, List<Edit> edits) {
     BINDING("binding", "io.cornerstone.server.autopilot.BindingTest"),
     /** Scripted starts of copied data directories. */
     COPIES("copies", "io.cornerstone.server.autopilot.CopiedDirectoryTest"),
+    /** Scripted stops of a member. */
+    STOPS("stops", "io.cornerstone.server.sim.StoppingMemberTest"),
     /** The recorded Raft scripts. */
     SCRIPTS("script", "io.cornerstone.server.raft.RaftScriptTest");
 

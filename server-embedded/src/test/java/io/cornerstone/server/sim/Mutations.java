@@ -133,11 +133,12 @@ final class Mutations {
                           + "    disk.syncDirectory(root);\n"
                           + "    disk.delete(unnamed);\n",
                       "    disk.delete(directory);\n"))),
-          Mutation.of(
+          new Mutation(
               "the log is closed during a sync",
-              "member/MemberParts.java",
-              "return ownsFiles;",
-              "return true;"));
+              List.of(Mutation.Tests.STOPS),
+              List.of(
+                  new Mutation.Edit(
+                      "member/MemberParts.java", "return ownsFiles;", "return true;"))));
 
   private static final List<Mutation> OF_MEMBERSHIP =
       List.of(
