@@ -82,7 +82,8 @@ final class Recovery {
     } else if (stage == Stage.WAITING && sentAt - since >= 0) {
       // A leader replies for a while after its last quorum, which may have preceded the request.
       quietUntil = sentAt + around.timing().fresh();
-      if (sentAt - since > around.timing().fresh()) {
+      waitFrom = sentAt - waitFrom > 0 ? sentAt : waitFrom; // It may have renewed a lease.
+      if (sentAt - since > around.timing().fresh() + around.timing().election()) {
         end(RecoveryResult.success("nothing to recover: " + leader.url() + " leads the cluster"));
       }
     }

@@ -111,13 +111,30 @@ class RecoveryTest extends Instances {
   @Test
   void aLeaderWhoseLastQuorumPrecedesTheRequestDoesNotEndIt() {
     final Instance leader =
-        survivor("b", 2, members(), LOG)
-            .leads(new LeaderView(1, 1, members(), members(), Set.of(), Map.of()));
-    final Instance asked = member("a", 7, 1);
+        survivor("b", 2, FIVE, LOG).leads(new LeaderView(1, 1, FIVE, FIVE, Set.of(), Map.of()));
+    final Instance asked = survivor("a", 1, FIVE, LOG);
     pass(1);
     leader.losesItsQuorum();
-    recover(30, asked);
-    assertThat(asked.recoveries.toString()).doesNotContain("leads the cluster");
+    recover(3, asked);
+    leader.runs(FIVE, LOG, 0);
+    pass(30);
+    assertThat(asked.actions).containsOnlyOnce("recover");
+  }
+
+  /** The leader may renew a lease as long as it replies. */
+  @Test
+  void theWaitForLocksBeginsWithTheLastReplyOfALeader() {
+    survivor("b", 2, members(), LOG)
+        .leads(new LeaderView(1, 1, members(), members(), Set.of(), Map.of()));
+    final Instance left = member("a", 7, 1).runs(members(), LOG, 30 * TIMING.election());
+    pass(2);
+    recover(2, left);
+    reachable.remove("b");
+    pass(29);
+    assertThat(left.actions).doesNotContain("recover");
+
+    pass(2);
+    assertThat(left.actions).containsOnlyOnce("recover");
   }
 
   @Test
