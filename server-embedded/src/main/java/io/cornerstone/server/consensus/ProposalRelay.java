@@ -113,10 +113,12 @@ final class ProposalRelay {
             .noneMatch(one -> one.memberId() == from && one.matchIndex() <= snapshot)) {
       return false;
     }
-    // The entries before the snapshot are the fewer ones to add up.
-    final long lacked = core.logBytes() - core.logBytes(core.firstIndex(), snapshot + 1);
-    return lacked > 0
-        && lacked + commands.stream().mapToLong(ByteString::size).sum() > roomAfterSnapshot();
+    // The largest command may exceed the room, and passes if the follower lacks nothing.
+    final long room =
+        Math.max(0, roomAfterSnapshot() - commands.stream().mapToLong(ByteString::size).sum());
+    // In a log that large, the entries before the snapshot are usually the fewer ones to add up.
+    return core.logBytes() > room
+        && core.logBytes() - core.logBytes(core.firstIndex(), snapshot + 1) > room;
   }
 
   /** A quarter is left to the writes through other members. */
