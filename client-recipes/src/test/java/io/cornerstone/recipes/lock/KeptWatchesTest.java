@@ -306,7 +306,7 @@ class KeptWatchesTest {
 
           answer.complete(null);
 
-          world.advance(Duration.ofSeconds(1)); // A long wait would read again anyway.
+          world.advance(MOMENT); // A long wait would read again anyway.
           assertThat(waiter).isCompleted();
           assertThat(tapped.calls).hasSize(requests);
         });

@@ -83,6 +83,9 @@ class StoppingMemberTest {
                 }
               });
       assertThat(error(member.put("b", ""))).isEqualTo(EtcdError.STOPPED);
+      assertThatThrownBy(this::start)
+          .as("the directory stays locked")
+          .isInstanceOf(IOException.class);
       disk = disk.kill();
       assertThat(start().get("a").join().count()).isEqualTo(1);
     }
