@@ -139,7 +139,7 @@
             </executions>
           </plugin>
           <plugin>
-            <!-- The program is built after this module; integration-tests/junit5 runs these tests on it. -->
+            <!-- The program is built after this module; integration-tests/junit5 and the long run test on it. -->
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>

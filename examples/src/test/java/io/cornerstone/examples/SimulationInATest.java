@@ -30,8 +30,7 @@ import org.junit.jupiter.api.Test;
 class SimulationInATest {
   @Test
   void everyInvoiceHasANumberOfItsOwn() {
-    int seeds = Boolean.getBoolean("cornerstone.long") ? 10 : 2;
-    Simulation.run(seeds, world -> runInvoices(world, true));
+    Simulation.run(3, world -> runInvoices(world, true));
   }
 
   /** The bug: without its fencing token, a lock does not protect what is written under it. */
