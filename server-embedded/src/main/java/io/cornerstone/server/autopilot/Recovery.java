@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The recovery from a lost majority, by the command or by a forced start.
@@ -37,6 +38,8 @@ final class Recovery {
   private boolean awaitsLeases; // One of the requests states no TTL.
   private long since; // Answers to calls from before the request do not count.
   private long waitFrom;
+  private @Nullable RecoveryResult recovered; // The result of the last recovery.
+  private long recoveredAt;
   private long quietUntil; // Nothing is decided while a leader replies.
 
   Recovery(Affiliation own, Surroundings around, Binding binding, Effects effects) {
@@ -78,15 +81,24 @@ final class Recovery {
 
   void leaderReplied(Report leader, long sentAt) {
     if (stage == Stage.DECIDED && own.phase() == Phase.MEMBER) {
-      end(RecoveryResult.success("recovered the cluster from the data of " + leader.url()));
+      recovered = RecoveryResult.success("recovered the cluster from the data of " + leader.url());
+      recoveredAt = sentAt;
+      end(recovered);
     } else if (stage == Stage.WAITING && sentAt - since >= 0) {
       // A leader replies for a while after its last quorum, which may have preceded the request.
       quietUntil = sentAt + around.timing().fresh();
       waitFrom = sentAt - waitFrom > 0 ? sentAt : waitFrom; // It may have renewed a lease.
       if (sentAt - since > around.timing().fresh() + around.timing().election()) {
-        end(RecoveryResult.success("nothing to recover: " + leader.url() + " leads the cluster"));
+        end(needless(leader.url() + " leads the cluster"));
       }
     }
+  }
+
+  /** A recovery drops the connection of its command, whose next call may come after the end. */
+  private RecoveryResult needless(String reason) {
+    return recovered != null && since - recoveredAt <= around.timing().dead()
+        ? recovered
+        : RecoveryResult.success("nothing to recover: " + reason);
   }
 
   /** The end of {@link Effects#recover}. */
@@ -213,9 +225,8 @@ final class Recovery {
             .filter(one -> MemberInfo.contains(voters, one.id()))
             .filter(one -> MemberInfo.contains(one.members(), one.id())) // Else it was removed.
             .count();
-    final String text = "nothing to recover: %d of %d voters answer";
     return running > voters.size() / 2
-        ? Optional.of(RecoveryResult.success(text.formatted(running, voters.size())))
+        ? Optional.of(needless("%d of %d voters answer".formatted(running, voters.size())))
         : Optional.empty();
   }
 

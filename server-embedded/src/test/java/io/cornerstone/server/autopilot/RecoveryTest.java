@@ -137,6 +137,24 @@ class RecoveryTest extends Instances {
     assertThat(left.actions).containsOnlyOnce("recover");
   }
 
+  /** The recovery drops the connection of the command, which asks again. */
+  @Test
+  void aRequestRightAfterARecoveryGetsItsResult() {
+    final Instance left = survivor("a", 1, members(), LOG);
+    recover(11, left);
+    left.autopilot.recovered(true);
+    final List<MemberInfo> alone = members().subList(0, 1);
+    left.leads(new LeaderView(2, 1, alone, members(), Set.of(), Map.of()));
+    pass(1);
+
+    recover(20, left);
+    recover(20, left);
+
+    assertThat(left.recoveries).hasSize(3);
+    assertThat(left.recoveries.get(1)).isEqualTo(left.recoveries.get(0));
+    assertThat(left.recoveries.get(2)).asString().contains("nothing to recover");
+  }
+
   @Test
   void aMajorityThatAnswersEndsTheRequest() {
     final Instance asked = survivor("a", 1, members(), LOG);
