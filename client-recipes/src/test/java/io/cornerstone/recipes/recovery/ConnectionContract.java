@@ -185,7 +185,9 @@ abstract class ConnectionContract {
             .redirectErrorStream(true)
             .start();
     try {
-      return new String(process.getInputStream().readAllBytes(), UTF_8);
+      // From Java 24 on, the JVM names the libraries that use native code or Unsafe.
+      return new String(process.getInputStream().readAllBytes(), UTF_8)
+          .replaceAll("(?m)^WARNING: .*(called by|maintainers of).*", "");
     } finally {
       process.destroyForcibly();
     }

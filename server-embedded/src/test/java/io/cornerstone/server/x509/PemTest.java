@@ -8,6 +8,7 @@ import io.cornerstone.internal.input.PemFile;
 import io.cornerstone.internal.input.TlsManagers;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.ByteBuffer;
@@ -19,6 +20,7 @@ import java.security.KeyPairGenerator;
 import java.security.KeyStore.PrivateKeyEntry;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
+import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.interfaces.ECPrivateKey;
 import java.time.Duration;
@@ -205,8 +207,20 @@ class PemTest {
     String cut = whole.substring(0, 150) + "\n";
     for (String text : List.of(whole + cut, cut + whole)) {
       Path file = write("ca", text);
-      assertThatThrownBy(() -> TlsManagers.trustFile(file))
-          .hasMessageContainingAll(file.toString(), "incomplete");
+      if (jdkReads(file)) { // Java 25 accepts more than Java 17.
+        assertThat(TlsManagers.trustFile(file).getAcceptedIssuers()).hasSize(1);
+      } else {
+        assertThatThrownBy(() -> TlsManagers.trustFile(file))
+            .hasMessageContainingAll(file.toString(), "incomplete");
+      }
+    }
+  }
+
+  private static boolean jdkReads(Path file) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      return !CertificateFactory.getInstance("X.509").generateCertificates(in).isEmpty();
+    } catch (CertificateException e) {
+      return false;
     }
   }
 
