@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,7 +125,6 @@ class RealEtcdRulesIT {
         "--auto-compaction-mode=daily",
         "--auto-compaction-retention=abc",
         "--auto-compaction-retention=1d",
-        "--discovery=http://127.0.0.1:1",
         "--discovery-srv=example.invalid",
         "--initial-cluster=foo",
         "--initial-cluster=other=http://127.0.0.1:1",
@@ -138,6 +138,14 @@ class RealEtcdRulesIT {
       })
   void bothRejectTheValue(String arguments) throws IOException {
     compare(withArguments(arguments), ExitCode.FAILED);
+  }
+
+  /** etcd 3.7 no longer knows the flag, and so has another exit code. */
+  @Test
+  void bothRejectDiscoveryBesideAnInitialCluster() throws IOException {
+    Input input = withArguments("--discovery=http://127.0.0.1:1");
+    assertThat(ours(input)).isEqualTo(ExitCode.FAILED);
+    assertThat(RealEtcdStart.verdict(input)).isIn(1, 2);
   }
 
   @ParameterizedTest

@@ -102,7 +102,10 @@ enum Target {
       command.addAll(
           1,
           Runtime.version().feature() >= 25
-              ? List.of("-XX:AOTCache=" + archive(), "-Xlog:cds*=off,aot*=off")
+              ? List.of(
+                  "-XX:AOTCache=" + archive(),
+                  "-Xlog:cds*=off,aot*=off",
+                  "--sun-misc-unsafe-memory-access=allow") // As the launcher does.
               : List.of("-XX:SharedArchiveFile=" + archive(), "-Xlog:cds*=off"));
       return new ServerBinary("cornerstone", command);
     }
