@@ -295,7 +295,7 @@ public final class Autopilot {
   private void follow(Report leader, LeaderReply reply, long sentAt, long now) {
     link.replied(leader, reply, now);
     notices.leaderFound();
-    recovery.leaderReplied(leader, sentAt);
+    recovery.leaderReplied(leader, sentAt, now);
     if (reply.about() != own.id()) {
       return;
     }

@@ -5,7 +5,6 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The recovery from a lost majority, by the command or by a forced start.
@@ -38,8 +37,7 @@ final class Recovery {
   private boolean awaitsLeases; // One of the requests states no TTL.
   private long since; // Answers to calls from before the request do not count.
   private long waitFrom;
-  private @Nullable RecoveryResult recovered; // The result of the last recovery.
-  private long recoveredAt;
+  private long askedAt; // The latest request.
   private long quietUntil; // Nothing is decided while a leader replies.
 
   Recovery(Affiliation own, Surroundings around, Binding binding, Effects effects) {
@@ -50,6 +48,7 @@ final class Recovery {
   }
 
   void request(RecoveryRequest next, long now) {
+    askedAt = now;
     if (stage == Stage.IDLE || request.isForcedStart()) {
       request = next;
       awaitsLeases = next.lockTtl() == 0;
@@ -79,26 +78,22 @@ final class Recovery {
     }
   }
 
-  void leaderReplied(Report leader, long sentAt) {
+  /** The leader has replied at some moment from {@code sentAt} until {@code now}. */
+  void leaderReplied(Report leader, long sentAt, long now) {
     if (stage == Stage.DECIDED && own.phase() == Phase.MEMBER) {
-      recovered = RecoveryResult.success("recovered the cluster from the data of " + leader.url());
-      recoveredAt = sentAt;
-      end(recovered);
-    } else if (stage == Stage.WAITING && sentAt - since >= 0) {
+      end(RecoveryResult.success("recovered the cluster from the data of " + leader.url()));
+    } else if (stage == Stage.WAITING) {
+      quietUntil = now + around.timing().fresh();
+      waitFrom = now; // It may have renewed a lease.
       // A leader replies for a while after its last quorum, which may have preceded the request.
-      quietUntil = sentAt + around.timing().fresh();
-      waitFrom = sentAt - waitFrom > 0 ? sentAt : waitFrom; // It may have renewed a lease.
-      if (sentAt - since > around.timing().fresh() + around.timing().election()) {
+      if (sentAt - askedAt > around.timing().fresh() + around.timing().election()) {
         end(needless(leader.url() + " leads the cluster"));
       }
     }
   }
 
-  /** A recovery drops the connection of its command, whose next call may come after the end. */
-  private RecoveryResult needless(String reason) {
-    return recovered != null && since - recoveredAt <= around.timing().dead()
-        ? recovered
-        : RecoveryResult.success("nothing to recover: " + reason);
+  private static RecoveryResult needless(String reason) {
+    return RecoveryResult.success("nothing to recover: " + reason);
   }
 
   /** The end of {@link Effects#recover}. */

@@ -254,8 +254,8 @@ public final class InstanceRun {
     return loop.called(caller);
   }
 
-  private CompletableFuture<RecoveryResult> recover(Duration lockTtl) {
-    return loop.recover(lockTtl);
+  private CompletableFuture<RecoveryResult> recover(String commandId, Duration lockTtl) {
+    return loop.recover(commandId, lockTtl);
   }
 
   private String peerUrl() {

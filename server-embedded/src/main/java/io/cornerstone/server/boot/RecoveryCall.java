@@ -28,14 +28,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /**
  * The call on the peer port that asks an instance to recover from a lost majority. The request has
- * the cluster name and the TTL of the locks in seconds, and the answer has the fields of a {@link
- * RecoveryResult}.
+ * the cluster name, the TTL of the locks in seconds and the id of the command. The answer has the
+ * fields of a {@link RecoveryResult}.
  */
 public final class RecoveryCall {
   private static final String SERVICE = "cornerstone.peer.Recovery";
@@ -54,6 +55,7 @@ public final class RecoveryCall {
   private final EventLoops loops;
   private final String clusterName;
   private final Duration lockTtl;
+  private final String commandId = UUID.randomUUID().toString();
 
   private RecoveryCall(EventLoops loops, String clusterName, Duration lockTtl) {
     this.loops = loops;
@@ -62,13 +64,15 @@ public final class RecoveryCall {
   }
 
   static ServerServiceDefinition service(
-      String ownName, Function<Duration, CompletableFuture<RecoveryResult>> handler) {
+      String ownName, BiFunction<String, Duration, CompletableFuture<RecoveryResult>> handler) {
     final ServerCalls.UnaryMethod<ListValue, ListValue> method =
         (fields, answers) -> {
           final String name = fields.getValues(0).getStringValue();
           if (ownName.isEmpty() || name.isEmpty() || ownName.equals(name)) {
             final CompletableFuture<RecoveryResult> request =
-                handler.apply(Duration.ofSeconds((int) fields.getValues(1).getNumberValue()));
+                handler.apply(
+                    fields.getValues(2).getStringValue(),
+                    Duration.ofSeconds((int) fields.getValues(1).getNumberValue()));
             ((ServerCallStreamObserver<ListValue>) answers)
                 .setOnCancelHandler(() -> request.cancel(false));
             var unused =
@@ -169,6 +173,7 @@ public final class RecoveryCall {
               ListValue.newBuilder()
                   .addValues(Value.newBuilder().setStringValue(clusterName))
                   .addValues(Value.newBuilder().setNumberValue(Math.ceil(lockTtl.toMillis() / 1e3)))
+                  .addValues(Value.newBuilder().setStringValue(commandId))
                   .build());
       return new RecoveryResult(
           answer.getValues(0).getBoolValue(),

@@ -22,7 +22,6 @@ import io.cornerstone.server.raft.Role;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -59,7 +58,7 @@ public final class AutopilotLoop {
   private final MemberWatch watch;
   private final OriginSearch origins;
   private final Autopilot autopilot;
-  private final List<CompletableFuture<RecoveryResult>> recoveries = new ArrayList<>();
+  private final RecoveryCallers recoveries = new RecoveryCallers();
   private final CompletableFuture<Void> left = new CompletableFuture<>();
 
   private @Nullable CompletableFuture<?> leaderWork; // A view or a change in progress.
@@ -176,21 +175,23 @@ public final class AutopilotLoop {
   /**
    * Recovers from a lost majority, if this instance is the one to do it. May be cancelled.
    *
+   * @param commandId the same in all calls of one command
    * @param lockTtl the longest TTL of a lock; zero to take it from the leases
    */
-  public CompletableFuture<RecoveryResult> recover(Duration lockTtl) {
+  public CompletableFuture<RecoveryResult> recover(String commandId, Duration lockTtl) {
     final CompletableFuture<RecoveryResult> result = new CompletableFuture<>();
     thread.execute(
         () -> {
-          recoveries.add(result);
-          autopilot.recover(RecoveryRequest.ofCommand(lockTtl.toNanos()), now());
+          if (recoveries.add(commandId, result)) {
+            autopilot.recover(RecoveryRequest.ofCommand(lockTtl.toNanos()), now());
+          }
         });
     var unused = result.whenComplete((done, cancelled) -> thread.execute(() -> withdraw(result)));
     return result;
   }
 
   private void withdraw(CompletableFuture<RecoveryResult> request) {
-    if (recoveries.remove(request) && recoveries.isEmpty()) {
+    if (recoveries.remove(request)) {
       autopilot.withdrawRecovery();
     }
   }
@@ -373,6 +374,7 @@ public final class AutopilotLoop {
     public void recover(long memberId) {
       log.warn("this member becomes the only voter of its cluster: name={}", self.name());
       useUpForce(); // The instance may stop before the request ends.
+      recoveries.recoveryBegan();
       keeper.recover(
           memberId,
           origins.revision(),
@@ -383,8 +385,7 @@ public final class AutopilotLoop {
     public void recoveryEnded(RecoveryResult result) {
       log.warn("the request to recover has ended: {}: name={}", result.text(), self.name());
       useUpForce();
-      recoveries.forEach(waiting -> waiting.complete(result));
-      recoveries.clear();
+      recoveries.requestEnded(result);
     }
 
     private void useUpForce() {

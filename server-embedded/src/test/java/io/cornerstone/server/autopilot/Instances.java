@@ -23,6 +23,7 @@ abstract class Instances {
   Seeds seeds = new Seeds(URLS, true); // Of the instances that are created next.
   String clusterName = ""; // Likewise.
   long now;
+  boolean holdsCalls; // They wait for deliver().
 
   private final Deque<Runnable> calls = new ArrayDeque<>();
   private final Random random = new Random(1);
@@ -178,7 +179,9 @@ abstract class Instances {
         instance.change().ifPresent(instance.changes::add);
         instance.autopilot.tick(now);
       }
-      deliver();
+      if (!holdsCalls) {
+        deliver();
+      }
     }
   }
 

@@ -137,9 +137,41 @@ class RecoveryTest extends Instances {
     assertThat(left.actions).containsOnlyOnce("recover");
   }
 
-  /** The recovery drops the connection of the command, which asks again. */
   @Test
-  void aRequestRightAfterARecoveryGetsItsResult() {
+  void theWaitForLocksBeginsWhenASlowReplyArrives() {
+    survivor("b", 2, members(), LOG)
+        .leads(new LeaderView(1, 1, members(), members(), Set.of(), Map.of()));
+    final Instance left = member("a", 7, 1).runs(members(), LOG, 30 * TIMING.election());
+    pass(2);
+    left.autopilot.recover(COMMAND, now);
+    holdsCalls = true;
+    pass(2);
+    deliver();
+    holdsCalls = false;
+    reachable.remove("b");
+    pass(30);
+    assertThat(left.actions).doesNotContain("recover");
+
+    pass(1);
+    assertThat(left.actions).containsOnlyOnce("recover");
+  }
+
+  @Test
+  void aLeaderWhoseLastQuorumPrecedesASecondRequestDoesNotEndIt() {
+    final Instance leader =
+        survivor("b", 2, FIVE, LOG).leads(new LeaderView(1, 1, FIVE, FIVE, Set.of(), Map.of()));
+    final Instance asked = survivor("a", 1, FIVE, LOG);
+    recover(2, asked);
+    leader.losesItsQuorum();
+    recover(3, asked);
+    leader.runs(FIVE, LOG, 0);
+    pass(30);
+
+    assertThat(asked.actions).containsOnlyOnce("recover");
+  }
+
+  @Test
+  void aRequestRightAfterARecoveryHasNothingToRecover() {
     final Instance left = survivor("a", 1, members(), LOG);
     recover(11, left);
     left.autopilot.recovered(true);
@@ -148,11 +180,10 @@ class RecoveryTest extends Instances {
     pass(1);
 
     recover(20, left);
-    recover(20, left);
 
-    assertThat(left.recoveries).hasSize(3);
-    assertThat(left.recoveries.get(1)).isEqualTo(left.recoveries.get(0));
-    assertThat(left.recoveries.get(2)).asString().contains("nothing to recover");
+    assertThat(left.recoveries).hasSize(2);
+    assertThat(left.recoveries.get(0).text()).startsWith("recovered");
+    assertThat(left.recoveries.get(1)).asString().contains("nothing to recover");
   }
 
   @Test

@@ -125,7 +125,7 @@ class AutopilotLoopTest {
     runTasks();
     assertThat(directory.resolve("instance.forced")).doesNotExist();
 
-    create(files(null), true).recover(Duration.ZERO).cancel(false);
+    create(files(null), true).recover("command", Duration.ZERO).cancel(false);
     runTasks();
     assertThat(directory.resolve("instance.forced")).exists();
 

@@ -1,14 +1,18 @@
 package io.cornerstone.server.sim;
 
 import static io.cornerstone.testkit.simulation.internal.env.SimEvents.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.server.autopilot.RecoveryResult;
 import io.cornerstone.server.autopilot.Seeds;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An instance with force-new-cluster stops between the decision to recover and its first lead. */
+/** A recovery whose instance stops, or whose command loses its connection, after the decision. */
 class ForcedStartTest {
   private static final List<String> URLS = List.of("http://a:1", "http://b:1", "http://c:1");
 
@@ -18,14 +22,34 @@ class ForcedStartTest {
           site,
           new SimInstance.Settings("shop", "", 3, any -> new Seeds(URLS, true), Optional.empty()));
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aDecidedRecoveryUsesUpTheSetting(boolean crashes) {
+  private SimInstance stoppedSurvivor() {
     final List<SimInstance> all = URLS.stream().map(fleet::add).toList();
     all.forEach(SimInstance::start);
     site.await("the cluster", () -> all.stream().allMatch(SimInstance::isReady));
     all.forEach(one -> one.kill(false));
-    final SimInstance survivor = all.get(0);
+    return all.get(0);
+  }
+
+  @Test
+  void onlyTheCommandThatHasCausedARecoveryIsToldOfIt() {
+    final SimInstance survivor = stoppedSurvivor();
+    survivor.start();
+    site.await("its member", () -> survivor.member().isPresent());
+
+    assertThat(text(survivor.recover())).startsWith("recovered");
+    assertThat(text(survivor.repeatRecover())).startsWith("recovered");
+    assertThat(text(survivor.recover())).startsWith("nothing to recover");
+  }
+
+  private String text(CompletableFuture<RecoveryResult> call) {
+    site.await("the answer", call::isDone);
+    return call.join().text();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aDecidedRecoveryUsesUpTheSetting(boolean crashes) {
+    final SimInstance survivor = stoppedSurvivor();
     survivor.setForced(true);
     survivor.start();
     site.await("its member", () -> survivor.member().isPresent());

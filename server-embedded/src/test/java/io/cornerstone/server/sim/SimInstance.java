@@ -78,6 +78,7 @@ final class SimInstance {
   private SimDisk disk = new SimDisk();
   private String url;
   private @Nullable Life life;
+  private int commands;
   private @Nullable InstanceState state;
 
   SimInstance(String name, String url, Fleet fleet) {
@@ -156,7 +157,13 @@ final class SimInstance {
 
   CompletableFuture<RecoveryResult> recover() {
     site.trace(name + " is asked to recover");
-    return Objects.requireNonNull(life).loop.recover(Duration.ZERO);
+    commands++;
+    return repeatRecover();
+  }
+
+  /** The last command calls again, as it does after the loss of its connection. */
+  CompletableFuture<RecoveryResult> repeatRecover() {
+    return Objects.requireNonNull(life).loop.recover("command " + commands, Duration.ZERO);
   }
 
   /** Takes a copy of another machine's disk, as a snapshot of its volume is. */
