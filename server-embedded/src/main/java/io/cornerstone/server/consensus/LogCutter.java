@@ -117,8 +117,7 @@ final class LogCutter {
               : follower.nextIndex();
       if (follower.recentlyActive()
           && next >= core.firstIndex()
-          && retention.waitsFor(
-              lastApplied + 1 - next, () -> core.logBytes(next, lastApplied + 1))) {
+          && retention.waitsFor(lastApplied + 1 - next, core.logBytes(next, lastApplied + 1))) {
         index = Math.min(index, next - 1);
       }
     }

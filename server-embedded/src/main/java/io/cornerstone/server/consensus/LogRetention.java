@@ -43,8 +43,8 @@ public record LogRetention(long snapshotCount, long catchUpEntries, LongSupplier
    * large. Commands that were proposed at that follower would time out if a snapshot replaced them,
    * since it does not have their results.
    */
-  boolean waitsFor(long lackedEntries, LongSupplier lackedBytes) {
-    return lackedEntries <= catchUpEntries && holds(lackedBytes.getAsLong());
+  boolean waitsFor(long lackedEntries, long lackedBytes) {
+    return lackedEntries <= catchUpEntries && holds(lackedBytes);
   }
 
   /** Whether a cut keeps this much for a follower. */

@@ -116,9 +116,7 @@ final class ProposalRelay {
     // The largest command may exceed the room, and passes if the follower lacks nothing.
     final long room =
         Math.max(0, roomAfterSnapshot() - commands.stream().mapToLong(ByteString::size).sum());
-    // In a log that large, the entries before the snapshot are usually the fewer ones to add up.
-    return core.logBytes() > room
-        && core.logBytes() - core.logBytes(core.firstIndex(), snapshot + 1) > room;
+    return core.logBytes(snapshot + 1, Long.MAX_VALUE) > room;
   }
 
   /** A quarter is left to the writes through other members. */

@@ -21,7 +21,8 @@ final class EntryRing {
   private @Nullable Entry[] slots = new @Nullable Entry[INITIAL_CAPACITY]; // A power of two.
   private long firstIndex;
   private int size;
-  private long bytes;
+  private long[] offsets = new long[INITIAL_CAPACITY]; // By slot: the bytes of all earlier entries.
+  private long endOffset;
 
   EntryRing(long firstIndex) {
     this.firstIndex = firstIndex;
@@ -47,7 +48,17 @@ final class EntryRing {
   }
 
   long bytes() {
-    return bytes;
+    return bytes(firstIndex, endIndex());
+  }
+
+  /** The size of those entries in [from, until) that are here. Takes constant time. */
+  long bytes(long from, long until) {
+    return from < until ? offset(until) - offset(from) : 0;
+  }
+
+  private long offset(long index) {
+    long present = Math.max(index, firstIndex);
+    return present < endIndex() ? offsets[slot(present)] : endOffset;
   }
 
   Entry get(long index) {
@@ -67,11 +78,14 @@ final class EntryRing {
     }
     slots[slot(entry.index())] = entry;
     size++;
-    bytes += weigh(entry);
+    offsets[slot(entry.index())] = endOffset;
+    endOffset += weigh(entry);
   }
 
   /** Removes the entries at {@code index} and after it. */
   void removeFrom(long index) {
+    Invariant.check(index >= firstIndex, "entry %d is before the first one, %d", index, firstIndex);
+    endOffset = offset(index);
     while (endIndex() > index) {
       clear(endIndex() - 1);
       size--;
@@ -115,15 +129,17 @@ final class EntryRing {
   }
 
   private void clear(long index) {
-    bytes -= weigh(get(index));
     slots[slot(index)] = null;
   }
 
   private void resize(int capacity) {
     @Nullable Entry[] old = slots;
+    long[] oldOffsets = offsets;
     slots = new @Nullable Entry[capacity];
+    offsets = new long[capacity];
     for (long index = firstIndex; index < endIndex(); index++) {
       slots[slot(index)] = old[(int) index & old.length - 1];
+      offsets[slot(index)] = oldOffsets[(int) index & old.length - 1];
     }
   }
 }

@@ -305,7 +305,7 @@ public final class RaftCore {
     return log.bytes();
   }
 
-  /** The memory used by those entries in [from, until) that are in the log. Takes linear time. */
+  /** The memory used by those entries in [from, until) that are in the log. */
   public long logBytes(long from, long until) {
     return log.bytes(from, until);
   }

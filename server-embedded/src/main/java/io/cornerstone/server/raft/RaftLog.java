@@ -95,12 +95,7 @@ final class RaftLog {
   }
 
   long bytes(long from, long until) {
-    long end = Math.min(until, entries.endIndex());
-    long bytes = 0;
-    for (long index = Math.max(from, firstIndex()); index < end; index++) {
-      bytes += EntryRing.weigh(entries.get(index));
-    }
-    return bytes;
+    return entries.bytes(from, until);
   }
 
   LogPosition last() {

@@ -42,6 +42,14 @@ class EntryRingTest {
       if (step % 50 == 0) {
         assertThat(ring.slice(first, ring.endIndex())).isEqualTo(model);
         assertThat(ring.bytes()).isEqualTo(model.stream().mapToLong(EntryRing::weigh).sum());
+        long from = first - 2 + random.nextInt(model.size() + 4);
+        long until = first - 2 + random.nextInt(model.size() + 4);
+        assertThat(ring.bytes(from, until))
+            .isEqualTo(
+                model.stream()
+                    .filter(one -> from <= one.index() && one.index() < until)
+                    .mapToLong(EntryRing::weigh)
+                    .sum());
       }
     }
   }
