@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A cache of blocks that were read from files. It has a fixed size and no locks: the position of a
- * block determines its slot, and the last block that was read replaces the previous one. Blocks
- * never change, so they are never invalidated.
+ * block determines its set of two slots, where it replaces the older entry. A race can lose an
+ * entry. Blocks never change, so they are never invalidated.
  */
 final class BlockCache {
   /** 32 MiB, but at most an eighth of the heap. */
@@ -14,6 +14,8 @@ final class BlockCache {
 
   /** Longer blocks contain one large value and are not cached. */
   private static final int BLOCK_BYTES_MAX = 8 << 10;
+
+  private static final int WAYS = 2;
 
   private record Entry(long segmentSerial, int block, byte[] bytes) {}
 
@@ -23,7 +25,7 @@ final class BlockCache {
    * @param bytesMax maximum size; 0 disables the cache
    */
   BlockCache(long bytesMax) {
-    long places = Math.min(bytesMax / BLOCK_BYTES_MAX, 1 << 24);
+    long places = Math.min(bytesMax / BLOCK_BYTES_MAX, 1 << 24) / WAYS * WAYS;
     this.entries = new AtomicReferenceArray<>((int) places);
   }
 
@@ -31,22 +33,28 @@ final class BlockCache {
     if (entries.length() == 0) {
       return null;
     }
-    Entry entry = entries.get(place(segmentSerial, block));
-    boolean hit = entry != null && entry.segmentSerial == segmentSerial && entry.block == block;
-    return hit ? entry.bytes : null;
+    int place = place(segmentSerial, block);
+    for (int way = 0; way < WAYS; way++) {
+      Entry entry = entries.get(place + way);
+      if (entry != null && entry.segmentSerial == segmentSerial && entry.block == block) {
+        return entry.bytes;
+      }
+    }
+    return null;
   }
 
   void add(long segmentSerial, int block, byte[] bytes) {
     if (entries.length() > 0 && bytes.length <= BLOCK_BYTES_MAX) {
-      entries.set(place(segmentSerial, block), new Entry(segmentSerial, block, bytes));
+      int place = place(segmentSerial, block);
+      entries.set(place + 1, entries.getAndSet(place, new Entry(segmentSerial, block, bytes)));
     }
   }
 
   /**
-   * Consecutive blocks get consecutive slots, so the recent part of a segment never evicts itself.
+   * Consecutive blocks get consecutive sets, so the recent part of a segment never evicts itself.
    */
   private int place(long segmentSerial, int block) {
     int first = (int) (segmentSerial * 0x9E3779B97F4A7C15L >>> 36);
-    return Math.floorMod(first + block, entries.length());
+    return Math.floorMod(first + block, entries.length() / WAYS) * WAYS;
   }
 }
