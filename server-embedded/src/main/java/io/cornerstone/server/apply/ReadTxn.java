@@ -51,7 +51,8 @@ final class ReadTxn implements TxnPlan.Step {
   }
 
   private RangeResult page(RangeRequest request) {
-    return store.page(request.toBuilder().setRevision(revision).build());
+    final RangeRequest pinned = request.toBuilder().setRevision(revision).build();
+    return store.range(pinned, false, allowance.withoutBytes());
   }
 
   private RangeResult range(RangeRequest request) {

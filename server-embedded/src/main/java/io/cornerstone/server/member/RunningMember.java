@@ -29,13 +29,13 @@ import io.cornerstone.server.membership.MembershipChanges;
 import io.cornerstone.server.mvcc.Engine;
 import io.cornerstone.server.mvcc.KvHash;
 import io.cornerstone.server.mvcc.RangeResult;
+import io.cornerstone.server.mvcc.ReadAllowance;
 import io.cornerstone.server.peer.PeerIdentity;
 import io.cornerstone.server.peer.PeerNetwork;
 import io.cornerstone.server.peer.PeerNetworks;
 import io.cornerstone.server.raft.RaftStatus;
 import io.cornerstone.server.replica.AppliedMeter;
 import io.cornerstone.server.replica.MeteredView;
-import io.cornerstone.server.replica.ReadPlaces;
 import io.cornerstone.server.replica.Replica;
 import io.cornerstone.server.replica.StateSnapshot;
 import io.cornerstone.server.request.OpenCalls;
@@ -109,7 +109,7 @@ public final class RunningMember implements MemberApi {
     this.proposer =
         new Proposer(
             raft, replica, requests, new VersionGate(parts.versions().known(), gated), clock);
-    this.readMemory = new ReadMemory(options.limits(), () -> replica.store().currentRevision());
+    this.readMemory = new ReadMemory(options.limits(), reads::read);
     this.index = new IndexGuard(this, replica, reads, options.limits().memory());
     this.local = new LocalMember(identity, options.name(), raft, replica, proposer, reads);
     final LeaderCalls leader =
@@ -261,19 +261,19 @@ public final class RunningMember implements MemberApi {
   private CompletableFuture<RangeResult> range(
       RangeRequest request, boolean countsAll, Identity caller) {
     return readMemory.start(
-        () -> ReadPlaces.of(request, replica.store()),
-        (where, read) -> reads.read(!request.getSerializable(), where, read),
+        !request.getSerializable(),
         limit -> timed(() -> replica.applier().range(request, countsAll, caller, limit)));
   }
 
   private RangeResult timed(Supplier<RangeResult> computation) {
     final long before = clock.monotonicNanos();
-    RangeResult result = null;
     try {
-      result = computation.get();
+      final RangeResult result = computation.get();
+      meter.store().ranged(true, clock.monotonicNanos() - before);
       return result;
-    } finally {
-      meter.store().ranged(result != null, clock.monotonicNanos() - before);
+    } catch (RefusedException | ReadAllowance.ExceededException e) {
+      meter.store().ranged(false, clock.monotonicNanos() - before);
+      throw e;
     }
   }
 
@@ -281,8 +281,7 @@ public final class RunningMember implements MemberApi {
   public CompletableFuture<Outcome> readTxn(
       TxnRequest request, boolean linearizable, Identity identity) {
     return readMemory.start(
-        () -> ReadPlaces.of(request, replica.store()),
-        (where, read) -> reads.read(linearizable, where, read),
+        linearizable,
         limit -> ran(successful(replica.applier().readTxn(request, identity, limit))));
   }
 

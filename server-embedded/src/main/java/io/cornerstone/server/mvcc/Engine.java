@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the revisions: an append-only log of changes, and a few small sorted maps (buckets) for
@@ -20,7 +21,7 @@ import java.util.SortedMap;
  * <p>I/O errors are thrown as {@link UncheckedIOException} and stop the member. Reading a closed
  * engine throws {@link ClosedEngineException}.
  */
-public interface Engine extends AutoCloseable {
+public interface Engine extends ChangeReader, AutoCloseable {
   /** One change. A tombstone has only its key and mod revision set. */
   record Change(Revision revision, boolean tombstone, KeyValue kv) {
     public Event event() {
@@ -44,22 +45,9 @@ public interface Engine extends AutoCloseable {
    */
   record StoredChange(boolean tombstone, ByteString kv) {}
 
-  /** Returns the change at exactly this revision, which must exist and not be marked dead. */
-  StoredChange stored(Revision revision);
-
-  /** Like {@link #stored}, but decodes the change. */
-  default Change get(Revision revision) {
-    StoredChange stored = stored(revision);
-    try {
-      return new Change(revision, stored.tombstone(), KeyValue.parseFrom(stored.kv()));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  /** Whether {@link #get} would need no file now. Any thread. */
-  default boolean isInMemory(Revision revision) {
-    return true;
+  /** Like {@link #stored}, but returns null unless the change is in memory. */
+  default @Nullable StoredChange storedInMemory(Revision revision) {
+    return stored(revision);
   }
 
   /** Visits the live changes with {@code from <= revision < until} in order. */

@@ -35,16 +35,16 @@ final class Match {
     return revision.main();
   }
 
-  long createRevision(Engine engine) {
+  long createRevision(ChangeReader engine) {
     return latest != null ? latest.createRevision() : numbers(engine).getCreateRevision();
   }
 
-  long version(Engine engine) {
+  long version(ChangeReader engine) {
     return latest != null ? latest.version() : numbers(engine).getVersion();
   }
 
   /** Reads from the engine only for an older version or a key with a lease. */
-  KeyValue withoutValue(Engine engine) {
+  KeyValue withoutValue(ChangeReader engine) {
     if (latest == null || latest.isLeased()) {
       // Not kv(), which would keep the value in memory.
       return engine.get(revision).kv().toBuilder().clearValue().build();
@@ -58,7 +58,7 @@ final class Match {
   }
 
   /** Keeps neither key nor value, so that filters and sorts need little memory. */
-  private KeyValue numbers(Engine engine) {
+  private KeyValue numbers(ChangeReader engine) {
     KeyValue read = numbers;
     if (read == null) {
       read = engine.get(revision).kv().toBuilder().clearKey().clearValue().build();
@@ -67,7 +67,7 @@ final class Match {
     return read;
   }
 
-  KeyValue kv(Engine engine) {
+  KeyValue kv(ChangeReader engine) {
     KeyValue read = kv;
     if (read == null) {
       read = engine.get(revision).kv();

@@ -122,36 +122,6 @@ public final class MvccStore {
     tree.release();
   }
 
-  /**
-   * Returns how many keys of the index a read visits, deleted ones included. Returns more than
-   * {@code keysMax} if these are more, or if a value needs a file. A hint, which may be outdated at
-   * once. Any thread.
-   *
-   * @param revision 0 or less for the latest
-   */
-  public int keysInMemory(ByteString key, ByteString rangeEnd, long revision, int keysMax) {
-    final long at = revision > 0 ? revision : currentRevision;
-    final int[] keys = {0};
-    final KeyTree.Visitor count =
-        entry -> {
-          final Match match = entry.matchAt(at);
-          keys[0] += match == null || engine.isInMemory(match.revision()) ? 1 : keysMax + 1;
-          return keys[0] <= keysMax;
-        };
-    try {
-      if (rangeEnd.isEmpty()) {
-        final KeyEntry entry = tree.get(key.toByteArray());
-        final boolean unused = entry != null && count.visit(entry);
-      } else {
-        final KeyRange range = KeyRange.of(key, rangeEnd);
-        tree.scan(range.from(), range.until(), count);
-      }
-      return keys[0];
-    } catch (Engine.ClosedEngineException e) {
-      return keysMax + 1;
-    }
-  }
-
   void keyAdded() {
     keys.increment();
   }

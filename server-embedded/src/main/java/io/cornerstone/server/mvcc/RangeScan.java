@@ -17,7 +17,7 @@ import java.util.List;
  * matches, and only then reads the values to return. The caller must check before and after that
  * the revision is not compacted.
  */
-final class RangeScan {
+final class RangeScan implements ChangeReader {
   /** The estimated heap of a match, apart from its key and value. */
   private static final int MATCH_BYTES = 64;
 
@@ -44,7 +44,7 @@ final class RangeScan {
     this.keptMax = keptMax(request);
   }
 
-  /** Makes {@link #run} report the memory that it keeps. */
+  /** Makes {@link #run} report its work, and the memory that it keeps. */
   RangeScan within(ReadAllowance limit) {
     allowance = limit;
     return this;
@@ -62,6 +62,7 @@ final class RangeScan {
    * @param current the revision to report as the store's current one
    */
   RangeResult run(long current) {
+    allowance.step();
     final KeyRange range = KeyRange.of(request.getKey(), request.getRangeEnd());
     if (range.isSingle()) {
       final KeyEntry entry = tree.get(range.from());
@@ -95,7 +96,7 @@ final class RangeScan {
             final boolean isReturned = !hasLimit() || count <= request.getLimit();
             bytes[0] += keyValueOverheadBytes;
             if (sortsValues || (isReturned && !request.getKeysOnly())) {
-              bytes[0] += engine.stored(match.revision()).kv().size();
+              bytes[0] += stored(match.revision()).kv().size();
             } else if (isReturned) {
               bytes[0] += entry.key().length;
             }
@@ -105,7 +106,19 @@ final class RangeScan {
     return bytes[0];
   }
 
+  @Override
+  public Engine.StoredChange stored(Revision at) {
+    final Engine.StoredChange change = engine.storedInMemory(at);
+    if (change != null) {
+      allowance.readMemory(change.kv().size());
+      return change;
+    }
+    allowance.readFile();
+    return engine.stored(at);
+  }
+
   private boolean take(KeyEntry entry) {
+    allowance.step();
     if (request.getCountOnly() || more) {
       count += entry.existsAt(revision) ? 1 : 0;
       return true;
@@ -125,7 +138,7 @@ final class RangeScan {
       more = true; // The remaining keys are only counted.
     } else {
       if (request.getSortTarget() == SortTarget.VALUE) {
-        allowance.take(match.kv(engine).getSerializedSize());
+        allowance.take(match.kv(this).getSerializedSize());
       }
       allowance.take(MATCH_BYTES);
       matches.add(match);
@@ -164,7 +177,7 @@ final class RangeScan {
     return isWithin(match.modRevision(), request.getMinModRevision(), request.getMaxModRevision())
         && (!filtersCreation(request)
             || isWithin(
-                match.createRevision(engine),
+                match.createRevision(this),
                 request.getMinCreateRevision(),
                 request.getMaxCreateRevision()));
   }
@@ -191,7 +204,7 @@ final class RangeScan {
     }
     final List<KeyValue> kvs = new ArrayList<>(chosen.size());
     for (Match match : chosen) {
-      final KeyValue kv = match.withoutValue(engine);
+      final KeyValue kv = match.withoutValue(this);
       allowance.take(kv.getSerializedSize());
       kvs.add(kv);
     }
@@ -199,7 +212,7 @@ final class RangeScan {
   }
 
   private ByteString encoded(Match match) {
-    final ByteString kv = engine.stored(match.revision()).kv();
+    final ByteString kv = stored(match.revision()).kv();
     allowance.take(kv.size());
     return kv;
   }
@@ -216,12 +229,12 @@ final class RangeScan {
 
   private Comparator<Match> comparator() {
     return switch (request.getSortTarget()) {
-      case VERSION -> Comparator.comparingLong(match -> match.version(engine));
-      case CREATE -> Comparator.comparingLong(match -> match.createRevision(engine));
+      case VERSION -> Comparator.comparingLong(match -> match.version(this));
+      case CREATE -> Comparator.comparingLong(match -> match.createRevision(this));
       case MOD -> Comparator.comparingLong(Match::modRevision);
       case VALUE ->
           Comparator.comparing(
-              match -> match.kv(engine).getValue(), ByteString.unsignedLexicographicalComparator());
+              match -> match.kv(this).getValue(), ByteString.unsignedLexicographicalComparator());
       case KEY, UNRECOGNIZED -> throw new IllegalStateException("unexpected sort target");
     };
   }

@@ -63,9 +63,14 @@ public final class Reads {
         "no revision " + revision.main() + "." + revision.sub() + " in the store");
   }
 
-  boolean isInMemory(Revision revision) {
+  @Nullable StoredChange getInMemory(Revision revision) {
+    checkOpen();
     Segment segment = segments.floor(revision);
-    return segment != null && segment.isInMemory(revision);
+    try {
+      return segment == null ? null : segment.getInMemory(revision);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   void scan(Revision from, Revision until, ChangeVisitor visitor) {

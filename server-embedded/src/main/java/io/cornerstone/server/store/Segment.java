@@ -82,12 +82,24 @@ final class Segment {
 
   /** The change at exactly this revision; null if there is none. */
   @Nullable StoredChange get(Revision revision) throws IOException {
+    return find(revision, true);
+  }
+
+  /** Also null if its block is neither in the tail nor in the cache. Needs no reference. */
+  @Nullable StoredChange getInMemory(Revision revision) throws IOException {
+    return find(revision, false);
+  }
+
+  private @Nullable StoredChange find(Revision revision, boolean mayReadFile) throws IOException {
     long limit = end;
     int block = index.floor(revision);
     if (block < 0 || index.start(block) >= limit) {
       return null;
     }
-    Slice slice = block(block, limit);
+    Slice slice = mayReadFile ? block(block, limit) : blockInMemory(block, limit);
+    if (slice == null) {
+      return null;
+    }
     int at = Records.seek(slice.bytes, slice.from, slice.until, revision);
     while (at < slice.until) {
       int length = soundLength(slice, at);
@@ -110,14 +122,6 @@ final class Segment {
     return blockBytes > 4 * BlockIndex.BLOCK_BYTES && length < blockBytes / 2
         ? stored(Arrays.copyOfRange(slice.bytes, at, at + length), 0, length)
         : stored(slice.bytes, at, length);
-  }
-
-  /** Whether the block of a revision is in the tail or the cache. Needs no reference. */
-  boolean isInMemory(Revision revision) {
-    int block = index.floor(revision);
-    return block >= 0
-        && ((tail != null && tail.find(index.start(block)) != null)
-            || cache.find(serial, block) != null);
   }
 
   /**
@@ -185,6 +189,15 @@ final class Segment {
   }
 
   private Slice block(int block, long limit) throws IOException {
+    Slice slice = blockInMemory(block, limit);
+    if (slice == null) {
+      slice = run(block, block + 1, limit);
+      cache.add(serial, block, slice.bytes);
+    }
+    return slice;
+  }
+
+  private @Nullable Slice blockInMemory(int block, long limit) {
     long start = index.start(block);
     int length = (int) Math.min(index.length(block), limit - start);
     Tail.Chunk chunk = tail == null ? null : tail.find(start);
@@ -195,11 +208,7 @@ final class Segment {
     byte[] bytes = cache.find(serial, block);
     // A shorter block is possible: it was read while it was still growing and moved from memory to
     // the file.
-    if (bytes == null || bytes.length < length) {
-      bytes = read(start, length);
-      cache.add(serial, block, bytes);
-    }
-    return new Slice(bytes, 0, length, start);
+    return bytes == null || bytes.length < length ? null : new Slice(bytes, 0, length, start);
   }
 
   private byte[] read(long start, int length) throws IOException {

@@ -160,8 +160,8 @@ public final class SegmentEngine implements Engine {
   }
 
   @Override
-  public boolean isInMemory(Revision revision) {
-    return reads.isInMemory(revision);
+  public @Nullable StoredChange storedInMemory(Revision revision) {
+    return reads.getInMemory(revision);
   }
 
   @Override

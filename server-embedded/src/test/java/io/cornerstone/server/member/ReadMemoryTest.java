@@ -14,30 +14,29 @@ class ReadMemoryTest {
   private static final MemberLimits LIMITS = new MemberLimits(1024, 128, 1 << 20);
   private static final long LARGE = LIMITS.memory().responseBytes() / 2;
 
-  private long revision = 1;
-  private Place place = Place.ANY;
-  private final ReadMemory memory = new ReadMemory(LIMITS, () -> revision);
-  private final Queue<PendingRead<Long>> waiting = new ArrayDeque<>();
+  private final ReadMemory memory = new ReadMemory(LIMITS, this::dispatch);
+  private int readIndexRounds;
+  private final Queue<PendingRead<?>> waiting = new ArrayDeque<>();
 
   private CompletableFuture<Long> start(long bytes) {
     return memory.start(
-        () -> place,
-        this::dispatch,
+        true,
         allowance -> {
           allowance.take(bytes);
           return bytes;
         });
   }
 
-  private CompletableFuture<Long> dispatch(Place where, Supplier<Long> computation) {
-    final PendingRead<Long> read =
-        new PendingRead<>(where, computation, 0, new CompletableFuture<>());
+  private <T> CompletableFuture<T> dispatch(
+      boolean linearizable, Place where, Supplier<T> computation) {
+    readIndexRounds += linearizable ? 1 : 0;
+    final PendingRead<T> read = new PendingRead<>(where, computation, 0, new CompletableFuture<>());
     waiting.add(read);
     return read.result();
   }
 
   private Place runNext() {
-    final PendingRead<Long> read = waiting.remove();
+    final PendingRead<?> read = waiting.remove();
     read.run(
         fault -> {
           throw new AssertionError(fault);
@@ -48,7 +47,6 @@ class ReadMemoryTest {
   @Test
   void aSmallReadRunsOnce() {
     final CompletableFuture<Long> result = start(10);
-    revision++;
 
     assertThat(runNext()).isEqualTo(Place.ANY);
     assertThat(result).isCompletedWithValue(10L);
@@ -65,8 +63,8 @@ class ReadMemoryTest {
   }
 
   @Test
-  void aShortReadTakesNoMoreThanTheLargestKeyValue() {
-    final CompletableFuture<Long> result = start(2L * LIMITS.requestBytesMax() + 1);
+  void aShortReadTakesLittleMemory() {
+    final CompletableFuture<Long> result = start(ShortRead.BYTES_MAX + 1);
 
     runNext();
 
@@ -76,16 +74,13 @@ class ReadMemoryTest {
   }
 
   @Test
-  void aReadThatHasBecomeLongWhileItWaitedMovesToAReaderThread() {
-    final CompletableFuture<Long> result = start(0); // A count takes no memory.
-    revision++;
-    place = Place.READER;
-
+  void aReadThatMovesWaitsForOneReadIndex() {
+    final CompletableFuture<Long> result = start(LARGE);
+    assertThat(readIndexRounds).isOne();
     runNext();
-
-    assertThat(result).isNotDone();
-    assertThat(runNext()).isEqualTo(Place.READER);
+    runNext();
     assertThat(result).isCompleted();
+    assertThat(readIndexRounds).isOne();
   }
 
   @Test

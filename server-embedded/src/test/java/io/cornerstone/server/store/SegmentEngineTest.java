@@ -74,12 +74,12 @@ final class SegmentEngineTest {
     SegmentEngine engine = open(SegmentEngine.Options.DEFAULT);
     put(engine, "a");
     Revision first = new Revision(1, 0);
-    assertThat(engine.isInMemory(first)).isTrue();
+    assertThat(engine.storedInMemory(first)).isNotNull().isEqualTo(engine.stored(first));
     put(engine, "b".repeat(2 << 20));
     commit(engine);
-    assertThat(engine.isInMemory(first)).isFalse();
+    assertThat(engine.storedInMemory(first)).isNull();
     assertThat(engine.get(first)).isEqualTo(written.get(0));
-    assertThat(engine.isInMemory(first)).isTrue();
+    assertThat(engine.storedInMemory(first)).isNotNull().isEqualTo(engine.stored(first));
   }
 
   @Test
