@@ -19,7 +19,6 @@ import io.cornerstone.server.mvcc.RangeResult;
 import io.cornerstone.server.rpc.budget.Received;
 import io.cornerstone.server.rpc.budget.Reply;
 import io.cornerstone.server.rpc.call.Statuses;
-import io.cornerstone.server.rpc.call.UnaryCall;
 import io.cornerstone.server.rpc.caller.Callers;
 import io.cornerstone.server.rpc.check.AdmissionCheck;
 import io.cornerstone.server.rpc.check.KvValidation;
@@ -56,7 +55,7 @@ final class KvService implements BindableService {
     return ServerServiceDefinition.builder(KVGrpc.SERVICE_NAME)
         .addMethod(
             range.toBuilder(range.getRequestMarshaller(), Reply.MARSHALLER).build(),
-            ServerCalls.asyncUnaryCall(this::range))
+            ReplySender.serving(this::range, this::rangeReply))
         .addMethod(
             KVGrpc.getRangeStreamMethod(), ServerCalls.asyncServerStreamingCall(this::rangeStream))
         .addMethod(write(KVGrpc.getPutMethod(), PutRequest.parser(), this::put))
@@ -66,14 +65,9 @@ final class KvService implements BindableService {
         .build();
   }
 
-  private void range(RangeRequest request, StreamObserver<Reply> observer) {
-    UnaryCall.answerWith(
-        observer,
-        () -> {
-          KvValidation.check(request);
-          return Callers.act(caller -> member.range(request, caller));
-        },
-        this::rangeReply);
+  private CompletableFuture<RangeResult> range(RangeRequest request) {
+    KvValidation.check(request);
+    return Callers.act(caller -> member.range(request, caller));
   }
 
   /** Returns a range in several parts. etcd offers this from 3.7 on. */
@@ -100,9 +94,7 @@ final class KvService implements BindableService {
       Function<Received<Q>, CompletableFuture<Outcome>> handler) {
     return ServerMethodDefinition.create(
         method.toBuilder(Received.marshaller(parser), Reply.MARSHALLER).build(),
-        ServerCalls.asyncUnaryCall(
-            (request, observer) ->
-                UnaryCall.answerWith(observer, () -> handler.apply(request), this::reply)));
+        ReplySender.serving(handler, this::reply));
   }
 
   private Reply reply(Outcome outcome) {

@@ -1,7 +1,7 @@
 package io.cornerstone.server.rpc.budget;
 
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
-import io.grpc.netty.shaded.io.netty.buffer.ByteBufHolder;
+import io.grpc.netty.shaded.io.netty.buffer.DefaultByteBufHolder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.channel.ChannelPromise;
@@ -23,7 +23,8 @@ public final class BatchUnwrapper extends ChannelOutboundHandlerAdapter {
 
   @Override
   public void write(ChannelHandlerContext context, Object command, ChannelPromise promise) {
-    if (command instanceof ByteBufHolder frame) {
+    // Not the interface: on Java 17, such a check writes to memory that all event loops share.
+    if (command instanceof DefaultByteBufHolder frame) {
       final ByteBuf bytes = frame.content();
       if (!hasSeenMessage) {
         hasSeenMessage = isPlainMessage(bytes);

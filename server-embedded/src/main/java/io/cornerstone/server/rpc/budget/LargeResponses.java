@@ -115,6 +115,7 @@ public final class LargeResponses implements ServerInterceptor {
   /** One run of the handler of a call. */
   private final class Attempt<Q, R> extends SimpleForwardingServerCall<Q, R> {
     private final Context context = Context.current();
+    private final @Nullable ClientSocket socket = getAttributes().get(ClientSocket.KEY);
     private final Metadata headers;
     private final ServerCallHandler<Q, R> handler;
     // The bytes of a small response, negated if they are part of a backlog; ENDED after the call.
@@ -130,7 +131,7 @@ public final class LargeResponses implements ServerInterceptor {
       this.headers = headers;
       this.handler = handler;
       this.backlog =
-          isUnary() || call.getAttributes().get(ClientSocket.KEY) == null
+          isUnary() || socket == null
               ? null
               : new StreamBacklog(streamBytes, budget, call::isReady);
     }
@@ -140,8 +141,8 @@ public final class LargeResponses implements ServerInterceptor {
         return handler.startCall(this, headers);
       }
       super.setOnReadyThreshold(StreamBacklog.DRAINED_BYTES);
-      final ClientSocket socket = Objects.requireNonNull(getAttributes().get(ClientSocket.KEY));
-      final EventRoom room = new EventRoom(budget, backlog, socket, context);
+      final EventRoom room =
+          new EventRoom(budget, backlog, Objects.requireNonNull(socket), context);
       return Callers.in(
           context.withValue(EventRoom.KEY, room), () -> handler.startCall(this, headers));
     }
@@ -168,7 +169,6 @@ public final class LargeResponses implements ServerInterceptor {
         return;
       }
       final int size = size(message);
-      final ClientSocket socket = getAttributes().get(ClientSocket.KEY);
       if (socket == null || admitSmall(socket, size)) {
         super.sendMessage(message);
         releaseIfSent();
@@ -211,8 +211,7 @@ public final class LargeResponses implements ServerInterceptor {
         backlog.end();
       }
       final long counted = smallBytes.getAndSet(ENDED);
-      final ClientSocket socket = counted == 0 ? null : getAttributes().get(ClientSocket.KEY);
-      if (socket != null && counted != ENDED) {
+      if (socket != null && counted != 0 && counted != ENDED) {
         count(socket, -Math.abs(counted), counted < 0);
       }
     }

@@ -16,6 +16,11 @@ public final class UnaryCall {
     CompletableFuture<T> handle();
   }
 
+  /** Chooses the thread for {@link UnaryCall#send}. */
+  public interface Sender<R> {
+    void send(StreamObserver<R> observer, R response);
+  }
+
   private UnaryCall() {}
 
   /**
@@ -28,7 +33,7 @@ public final class UnaryCall {
   /** Like {@link #answer(StreamObserver, Handler)}, with a different conversion of failures. */
   public static <T> void answer(
       StreamObserver<T> observer, Function<Throwable, Status> statuses, Handler<T> handler) {
-    answer(observer, statuses, handler, response -> response);
+    answer(observer, statuses, handler, response -> response, UnaryCall::send);
   }
 
   /**
@@ -38,15 +43,16 @@ public final class UnaryCall {
    * @param toResponse may refuse the call by throwing an exception
    */
   public static <T, R> void answerWith(
-      StreamObserver<R> observer, Handler<T> handler, Function<T, R> toResponse) {
-    answer(observer, Statuses::of, handler, toResponse);
+      StreamObserver<R> observer, Handler<T> handler, Function<T, R> toResponse, Sender<R> sender) {
+    answer(observer, Statuses::of, handler, toResponse, sender);
   }
 
   private static <T, R> void answer(
       StreamObserver<R> observer,
       Function<Throwable, Status> statuses,
       Handler<T> handler,
-      Function<T, R> toResponse) {
+      Function<T, R> toResponse,
+      Sender<R> sender) {
     if (observer instanceof ServerCallStreamObserver<R> call) {
       // With a cancel handler, responses to cancelled calls are discarded instead of throwing.
       call.setOnCancelHandler(NOTHING);
@@ -60,10 +66,16 @@ public final class UnaryCall {
     }
     var unused =
         future.whenComplete(
-            (result, failure) -> complete(observer, statuses, toResponse, result, failure));
+            (result, failure) -> {
+              R response = responseOrFail(observer, statuses, toResponse, result, failure);
+              if (response != null) {
+                sender.send(observer, response);
+              }
+            });
   }
 
-  private static <T, R> void complete(
+  /** Returns null if it has ended the call with an error. */
+  private static <T, R> @Nullable R responseOrFail(
       StreamObserver<R> observer,
       Function<Throwable, Status> statuses,
       Function<T, R> toResponse,
@@ -72,15 +84,18 @@ public final class UnaryCall {
     if (result == null) {
       Throwable reason = failure == null ? new NullPointerException("no response") : failure;
       fail(observer, statuses.apply(reason));
-      return;
+      return null;
     }
-    R response;
     try {
-      response = toResponse.apply(result);
+      return toResponse.apply(result);
     } catch (RuntimeException | Error e) {
       fail(observer, statuses.apply(e));
-      return;
+      return null;
     }
+  }
+
+  /** Sends the response and ends the call, on the current thread. */
+  public static <R> void send(StreamObserver<R> observer, R response) {
     observer.onNext(response);
     observer.onCompleted();
   }
