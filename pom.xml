@@ -50,7 +50,8 @@
     <!-- Otherwise Surefire walks the stack for each line of output, to tell classes apart that never run at the same time. -->
     <surefire.stackTraceMaxFrames>0</surefire.stackTraceMaxFrames>
     <!-- Each TLS context puts its key into a key store in memory; encrypting it there takes longer than the handshakes. -->
-    <test.jvm>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compilers} -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -Dorg.slf4j.simpleLogger.showDateTime=true -Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS</test.jvm>
+    <!-- A heap that need not grow, and huge pages on Linux, save a tenth of the time. -->
+    <test.jvm>-Xms512m -Xmn256m -Xmx1g -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compilers} -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -Dorg.slf4j.simpleLogger.showDateTime=true -Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS</test.jvm>
 
     <!-- The packages that the jars of Javadoc leave out. -->
     <javadoc.hidden>*.internal:*.internal.*:io.cornerstone.server.*</javadoc.hidden>

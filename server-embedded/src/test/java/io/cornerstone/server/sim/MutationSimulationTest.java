@@ -10,13 +10,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs tests of the build against one mutated server after another, each in its own process.
+ * Runs tests of the build against mutated servers, two at a time and each in its own process.
  * Enabled by {@code -Dmutations}. The tests must detect every mutation and must pass without one.
  */
 @EnabledIfSystemProperty(named = "mutations", matches = ".*")
@@ -31,17 +34,19 @@ class MutationSimulationTest {
   @Test
   void theBuildDetectsEveryMutation(@TempDir Path directory) {
     final String only = System.getProperty("mutations", "");
-    final List<String> missed = new ArrayList<>();
-    for (int i = 0; i < Mutations.ALL.size(); i++) {
-      if (Mutations.ALL.get(i).name().contains(only)) {
-        final Outcome outcome = run(Mutations.ALL.get(i), directory.resolve("m" + i));
-        print(outcome);
-        if (outcome.finding().isEmpty()) {
-          missed.add(outcome.name());
-        }
+    final List<CompletableFuture<Outcome>> runs = new ArrayList<>();
+    final ExecutorService threads = Executors.newFixedThreadPool(2);
+    for (Mutation mutation : Mutations.ALL) {
+      if (mutation.name().contains(only)) {
+        final Path own = directory.resolve("m" + runs.size());
+        runs.add(CompletableFuture.supplyAsync(() -> print(run(mutation, own)), threads));
       }
     }
-    assertThat(missed).as("mutations that were not found").isEmpty();
+    threads.shutdown();
+    CompletableFuture.allOf(runs.toArray(CompletableFuture<?>[]::new)).join();
+    assertThat(runs.stream().map(CompletableFuture::join).filter(one -> one.finding().isEmpty()))
+        .as("mutations that were not found")
+        .isEmpty();
   }
 
   @Test
@@ -51,12 +56,13 @@ class MutationSimulationTest {
     assertThat(outcome.finding()).isEmpty();
   }
 
-  private static void print(Outcome outcome) {
+  private static Outcome print(Outcome outcome) {
     System.out.printf(
         "| %s | %s | %.0f s |%n",
         outcome.name(),
         outcome.finding().isEmpty() ? "not found" : outcome.finding(),
         outcome.seconds());
+    return outcome;
   }
 
   private Outcome run(Mutation mutation, Path directory) {
