@@ -65,6 +65,17 @@ class BurstIT {
     }
   }
 
+  @Test
+  void anOrderlyStopLeavesNoPutOfABurstInDoubt(@TempDir Path root) throws Exception {
+    try (Cluster own =
+        Cluster.start(
+            root,
+            1,
+            config -> config.withLimits(config.limits().withMemoryBudgetBytes(32 << 20)))) {
+      Burst.assertNoneInDoubt(own.client(0).kv().getChannel(), own.member(0)::close);
+    }
+  }
+
   private void assertAllSucceed(String prefix, int puts, IntFunction<Future<?>> put)
       throws Exception {
     final List<Future<?>> open = new ArrayList<>();

@@ -95,7 +95,7 @@ public final class GrpcProxy implements AutoCloseable {
     if (isClosed.getAndSet(true)) {
       return;
     }
-    ports.close();
+    ports.drain();
     deregister.run();
     scheduler.close();
     // Clients retry after a lost connection, whereas some give up after a cancelled call.

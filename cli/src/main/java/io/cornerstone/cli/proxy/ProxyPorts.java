@@ -6,6 +6,7 @@ import io.cornerstone.server.LimitConfig;
 import io.cornerstone.server.ServerStartException;
 import io.cornerstone.server.TlsConfig;
 import io.cornerstone.server.boot.LateServices;
+import io.cornerstone.server.env.ClientMemory;
 import io.cornerstone.server.env.ClientMemory.Use;
 import io.cornerstone.server.env.Scheduler;
 import io.cornerstone.server.http.SharedPort;
@@ -28,16 +29,22 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The listeners of a proxy. */
 final class ProxyPorts {
   private static final long CLOSE_MILLIS = 200;
+
+  // In rounds of CLOSE_MILLIS; the times are those of a member.
+  private static final int SERVING_ROUNDS = 10;
+  private static final int LAST_ANSWERS_ROUNDS = 5;
 
   private final ProxyConfig.Settings settings;
   private final EventLoops loops;
   private final AcceptGate gate = new AcceptGate();
   private final List<Server> servers = new ArrayList<>();
   private final List<String> urls = new ArrayList<>();
+  private @Nullable ClientMemory clients; // Null until the ports are bound.
 
   ProxyPorts(ProxyConfig.Settings settings, EventLoops loops) {
     this.settings = settings;
@@ -46,6 +53,7 @@ final class ProxyPorts {
 
   /** Binds the ports. Connections wait until {@link #open}. */
   void bind(ProxyServices services, ProxyPages pages, Scheduler scheduler) throws IOException {
+    clients = services.clients();
     TlsConfig tls = settings.clientTls;
     // Client certificate settings also enable TLS, so a missing server certificate is an error.
     boolean hasTls =
@@ -127,9 +135,29 @@ final class ProxyPorts {
     gate.open();
   }
 
+  /** Closes, and goes on until the open unary calls are answered, or refused without an effect. */
+  void drain() {
+    close();
+    if (clients != null) {
+      awaitCalls(clients, SERVING_ROUNDS - 1);
+      clients.refuseLargeRequests();
+      awaitCalls(clients, LAST_ANSWERS_ROUNDS);
+    }
+  }
+
+  private void awaitCalls(ClientMemory open, int rounds) {
+    for (int round = 0; round < rounds && open.hasCalls(); round++) {
+      awaitEnd();
+    }
+  }
+
   /** Asks clients to connect elsewhere, and waits briefly for calls in progress. */
   void close() {
     servers.forEach(Server::shutdown);
+    awaitEnd();
+  }
+
+  private void awaitEnd() {
     try {
       for (Server server : servers) {
         server.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS);

@@ -37,10 +37,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -50,8 +48,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ServerRun {
   private static final ServerLog log = ServerLog.of(ServerRun.class);
-  private static final Duration HAND_OVER_MAX = Duration.ofSeconds(7);
-  private static final Duration LAST_ANSWERS_MAX = Duration.ofSeconds(2);
 
   /**
    * Without a leader, the listeners for clients open after this time: the member can report its
@@ -193,36 +189,9 @@ public final class ServerRun {
   public void close() {
     end(
         () -> {
-          handOver();
-          clientPorts.leave();
-          awaitAnswers();
+          Drain.run(config, member, clientPorts);
           member.close(); // Before the listeners, so that waiting callers get the reason.
         });
-  }
-
-  /** Transfers the leadership, which is faster than an election after a timeout. */
-  private void handOver() {
-    final Duration two =
-        config.raft().electionTimeout().multipliedBy(2); // The first attempt may fail.
-    final Duration timeout = two.compareTo(HAND_OVER_MAX) < 0 ? two : HAND_OVER_MAX;
-    try {
-      var unused = member.handOver().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } catch (ExecutionException | TimeoutException e) {
-      log.warn("leadership not handed over: name={}", config.name());
-    }
-  }
-
-  /** Waits for the calls in progress, since clients do not repeat a write. */
-  private void awaitAnswers() {
-    try {
-      var unused = member.idle().get(LAST_ANSWERS_MAX.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } catch (ExecutionException | TimeoutException e) {
-      log.warn("calls are not answered as the member stops: name={}", config.name());
-    }
   }
 
   /** Stops like a crash of the process: nothing is flushed or answered. Idempotent. */

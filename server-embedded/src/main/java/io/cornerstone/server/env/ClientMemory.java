@@ -29,6 +29,7 @@ public final class ClientMemory {
   private final MemoryBudget memory;
   private final AtomicLongArray heldByUse = new AtomicLongArray(Use.values().length);
   private final RefusalLog refusals;
+  private volatile boolean admitsLargeRequests = true;
 
   /** The room beyond the share that clients have got. A growing index cannot take it back. */
   private final AtomicLong borrowedBytes = new AtomicLong();
@@ -78,6 +79,20 @@ public final class ClientMemory {
 
   void limitBorrowing(long bytesMax) {
     borrowedBytes.accumulateAndGet(bytesMax, Math::min);
+  }
+
+  /** Whether a {@link Use#CALL} is open, from its first header until its response is written. */
+  public boolean hasCalls() {
+    return heldByUse.get(Use.CALL.ordinal()) > 0;
+  }
+
+  /** For good: the server is about to stop, and requests that still wait would not be answered. */
+  public void refuseLargeRequests() {
+    admitsLargeRequests = false;
+  }
+
+  public boolean admitsLargeRequests() {
+    return admitsLargeRequests;
   }
 
   public long heldBytes() {

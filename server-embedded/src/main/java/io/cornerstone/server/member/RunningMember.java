@@ -221,7 +221,8 @@ public final class RunningMember implements MemberApi {
   }
 
   private void awaitIdle(CompletableFuture<Void> result) {
-    if (requests.isEmpty() || raftStatus().leader() == 0) {
+    if ((requests.isEmpty() && !limits().memory().clients().hasCalls())
+        || raftStatus().leader() == 0) {
       result.complete(null);
     } else {
       parts.raft().schedule(options.heartbeatInterval().dividedBy(4), () -> awaitIdle(result));

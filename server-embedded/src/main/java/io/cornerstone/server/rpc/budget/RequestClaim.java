@@ -143,6 +143,7 @@ final class RequestClaim implements RequestRoom.Request {
   }
 
   private void startArrival() {
+    refuseIfStopping();
     if (isOver) {
       return;
     }
@@ -151,6 +152,13 @@ final class RequestClaim implements RequestRoom.Request {
     }
     checkLater();
     read();
+  }
+
+  /** Its room passes to the next request in the line, which is then refused too. */
+  private void refuseIfStopping() {
+    if (place != null && !limits.clients.admitsLargeRequests()) {
+      refuse();
+    }
   }
 
   private void read() {
@@ -209,6 +217,7 @@ final class RequestClaim implements RequestRoom.Request {
 
   /** Returns false if the half-close must not be handled. */
   boolean handle() {
+    refuseIfStopping();
     isHandled = call.getMethodDescriptor().getType().clientSendsOneMessage();
     return !isOver;
   }

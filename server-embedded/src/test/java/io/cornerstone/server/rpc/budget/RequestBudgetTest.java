@@ -144,6 +144,25 @@ class RequestBudgetTest {
   }
 
   @Test
+  void beforeAStopOnlyLargeRequestsThatHaveHadNoEffectAreRefused() {
+    Arriving<PutRequest, ?> handled = put(all / 2);
+    handled.complete(PUT);
+    Arriving<PutRequest, ?> arriving = put(all / 2);
+    Arriving<PutRequest, ?> second = announce(client, all);
+    Arriving<PutRequest, ?> third = announce(client, all);
+    Arriving<PutRequest, ?> small = put(10);
+
+    memory.clients().refuseLargeRequests();
+    arriving.complete(PUT);
+    small.complete(PUT);
+    handled.listener.onComplete();
+
+    assertThat(reading(second, third)).containsOnly(false);
+    assertThat(List.of(arriving, second, third)).allMatch(one -> one.isRefused() && !one.hasRun);
+    assertThat(List.of(handled, small)).allMatch(one -> !one.isRefused() && one.hasRun);
+  }
+
+  @Test
   void connectionsTakeTurns() {
     Arriving<PutRequest, ?> first = announce(client, all);
     Arriving<PutRequest, ?> second = announce(client, all);
@@ -302,6 +321,7 @@ class RequestBudgetTest {
     final RecordedCall<Q, R> call;
     final ServerCall.Listener<Q> listener;
     int handled;
+    boolean hasRun; // A unary method runs at the half-close.
 
     Arriving(MethodDescriptor<Q, R> method, long bytes) {
       this(method, client, RequestBudget.TRACERS);
@@ -318,6 +338,11 @@ class RequestBudgetTest {
             @Override
             public void onMessage(Q message) {
               handled++;
+            }
+
+            @Override
+            public void onHalfClose() {
+              hasRun = true;
             }
           };
       Context context = tracer.filterContext(Context.ROOT);
