@@ -112,7 +112,7 @@ class OrchestratedProcessesIT {
 
     Pod copy = shop.start(Application.current(), 4, "copy");
     shop.checkMark(List.of(original));
-    assertThat(copy.output()).contains("is also used by https://" + original.address());
+    assertThat(copy.output()).contains("runs elsewhere; its data here is set aside");
     assertThat(original.output()).doesNotContain("is deleted");
 
     shop.stop(List.of(original));
