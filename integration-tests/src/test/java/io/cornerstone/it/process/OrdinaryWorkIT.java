@@ -31,9 +31,9 @@ import org.opentest4j.TestAbortedException;
 
 /**
  * {@link OrdinaryWork} succeeds on a member with 256 MB of heap, as a process and embedded, with
- * the client's default settings. The etcd on the {@code PATH} shows whether the work is ordinary:
- * if a step fails there, and then the same or a later one on our member, the test has no result and
- * is aborted. It passes only if all steps succeed on our member.
+ * the client's default settings. If a step fails, the etcd on the {@code PATH} shows whether the
+ * work is ordinary: if the same or an earlier step fails there, the test has no result and is
+ * aborted. It passes only if all steps succeed on our member.
  */
 class OrdinaryWorkIT {
   private static final String HEAP = "-Xmx256m";
@@ -71,13 +71,14 @@ class OrdinaryWorkIT {
   }
 
   private static void compare(long seed, Consumer<OrdinaryWork> work, Runnable embedded) {
-    Optional<Throwable> onEtcd =
-        RealEtcd.find().map(etcd -> catchThrowable(() -> runOn(ServerBinary.of(etcd), seed, work)));
-    onEtcd.ifPresent(failure -> System.out.println(failure + ": " + failure.getCause()));
     try {
       runOn(Target.launcher("off"), seed, work);
       embedded.run();
     } catch (AssertionError ours) {
+      Optional<Throwable> onEtcd =
+          RealEtcd.find()
+              .map(etcd -> catchThrowable(() -> runOn(ServerBinary.of(etcd), seed, work)));
+      onEtcd.ifPresent(failure -> System.out.println(failure + ": " + failure.getCause()));
       OptionalInt limit = onEtcd.map(OrdinaryWorkIT::failedStep).orElse(OptionalInt.empty());
       if (limit.isPresent() && failedStep(ours).orElse(-1) >= limit.getAsInt()) {
         throw new TestAbortedException("etcd failed too, at step " + limit.getAsInt(), ours);
