@@ -44,13 +44,14 @@ jobs:
       - name: Run the checks
         shell: bash
         env:
+          FAIL_ON_SKIP: 1
           STEPS: ${{ github.event_name == 'schedule' && 'long' || inputs.steps }}
         run: |
           git config --global --add safe.directory "$PWD"
           export JAVA_25_HOME=$JAVA_HOME_25_X64
           read -ra steps <<<"$STEPS"
           .ci/run "${steps[@]}"
-      - if: failure()
+      - if: failure() || cancelled()
         uses: actions/upload-artifact@v4
         with:
           name: logs

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs {@link CoordinatorLoad} in a JVM of its own, whose heap no other test changes. That is a JDK
- * 25 or later if the build runs on one, or one is installed beside the JDK of the build.
+ * 25 or later if the build runs on one, JAVA_25_HOME names one, or one is installed beside the JDK
+ * of the build.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("long")
@@ -96,6 +97,10 @@ class CoordinatorScaleIT {
   }
 
   private static Optional<Path> newJdk() throws IOException {
+    String named = System.getenv().getOrDefault("JAVA_25_HOME", "");
+    if (!named.isEmpty()) {
+      return Optional.of(Path.of(named));
+    }
     try (Stream<Path> beside = Files.list(OWN_JDK.resolve("..").toRealPath())) {
       for (Path jdk : Stream.concat(Stream.of(OWN_JDK), beside.sorted()).toList()) {
         Path release = jdk.resolve("release");

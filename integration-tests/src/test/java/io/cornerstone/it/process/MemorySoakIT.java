@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
  * clients and kills. No process dies by itself, each refusal has a limit as its reason, no
  * acknowledged write is lost, and each directory opens again.
  *
- * <p>The long run has one round; {@link UnreadResponsesIT} and {@link LargeRevisionIT} are its
+ * <p>It has one round by default; {@link UnreadResponsesIT} and {@link LargeRevisionIT} are its
  * short forms. {@code -Dcornerstone.soak.rounds=50 -Dcornerstone.seed=7} runs for longer, with
  * other requests, and also fills the index. {@code -Dcornerstone.soak.jvm} adds flags for the JVMs.
  */

@@ -10,9 +10,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * The main class of the process that runs a mutated server. Exits with 1 at the first failing test.
+ * The main class of the process that runs a mutated server. Exits with {@link #DETECTED} at the
+ * first failing test.
  */
 final class MutantRun {
+  /** Not 1, with which a JVM ends that cannot run the tests. */
+  static final int DETECTED = 42;
+
   private MutantRun() {}
 
   /** Takes the names of the {@link Mutation.Tests} to run, in order. */
@@ -25,6 +29,8 @@ final class MutantRun {
         } else {
           runClass(tests.className());
         }
+      } catch (LinkageError | ReflectiveOperationException e) {
+        throw new IllegalStateException("cannot run " + tests.title(), e);
       } catch (Throwable e) {
         end(tests, firstLine(e));
       }
@@ -34,7 +40,7 @@ final class MutantRun {
 
   private static void end(Mutation.Tests tests, String finding) {
     System.out.println(tests.title() + ", " + finding);
-    System.exit(1);
+    System.exit(DETECTED);
   }
 
   private static void runCluster() {

@@ -100,6 +100,9 @@ class MutationSimulationTest {
       final String last =
           Files.readString(output, StandardCharsets.UTF_8).lines().reduce("", (a, b) -> b);
       assertThat(hasEnded).as("%s ends within %d s", mutation.name(), SECONDS_MAX).isTrue();
+      assertThat(process.exitValue())
+          .as("%s: %s", mutation.name(), Files.readString(output))
+          .isEqualTo(MutantRun.DETECTED);
       return new Outcome(mutation.name(), last, seconds);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
