@@ -13,9 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Feeds random and damaged input to the parsers of command line, environment and configuration
@@ -121,7 +122,7 @@ class FlagFuzzTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2})
+  @MethodSource("seeds")
   void argumentsAndVariables(long seed) {
     Random random = new Random(seed);
     List<Flag<?>> flags =
@@ -155,7 +156,7 @@ class FlagFuzzTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {3, 4})
+  @MethodSource("seeds")
   void damagedFiles(long seed) {
     Random random = new Random(seed);
     for (int i = 0; i < INPUTS; i++) {
@@ -172,7 +173,7 @@ class FlagFuzzTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {5, 6})
+  @MethodSource("seeds")
   void filesWithAnyKeyAndValue(long seed) {
     Random random = new Random(seed);
     List<Flag<?>> flags = List.copyOf(ServerFlags.table().all());
@@ -225,5 +226,10 @@ class FlagFuzzTest {
     System.out.printf("%s, seed %d: %d accepted, %d rejected%n", kind, seed, taken, refused);
     assertThat(taken).isPositive();
     assertThat(refused).isPositive();
+  }
+
+  static LongStream seeds() {
+    long first = Long.getLong("cornerstone.seed", 1);
+    return LongStream.range(first, first + 2);
   }
 }

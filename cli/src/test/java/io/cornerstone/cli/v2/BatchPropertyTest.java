@@ -48,7 +48,8 @@ class BatchPropertyTest {
 
   @Test
   void theSizeOfBatchesDoesNotChangeResults() {
-    for (int seed = 0; seed < 20; seed++) {
+    final int firstSeed = Integer.getInteger("cornerstone.seed", 0);
+    for (int seed = firstSeed; seed < firstSeed + 20; seed++) {
       assertThat(run(seed, 60)).as("seed %d", seed).isEqualTo(run(seed, 1));
     }
   }

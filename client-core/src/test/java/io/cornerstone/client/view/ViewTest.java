@@ -39,7 +39,7 @@ class ViewTest {
 
   @Test
   void mapsRangesWithinThePrefix() {
-    Random random = new Random(7);
+    Random random = new Random(Long.getLong("cornerstone.seed", 7));
     for (int round = 0; round < 2000; round++) {
       Prefix prefix = new Prefix(bytes(random, 1 + random.nextInt(2)));
       KeyRange range = range(random);

@@ -133,7 +133,7 @@ class BlockedLocksIT {
   @Test
   void contendersWithOverlappingNamesNeverBlockEachOtherForEver() throws Exception {
     List<String> names = List.of("multi-a", "multi-b", "multi-c");
-    SplittableRandom random = new SplittableRandom(7);
+    SplittableRandom random = new SplittableRandom(Long.getLong("cornerstone.seed", 7));
     List<CompletableFuture<Void>> rounds = new ArrayList<>();
     for (int i = 0; i < 60; i++) {
       String left = names.get(random.nextInt(3));

@@ -112,7 +112,8 @@ class RandomHistoryTest {
       Model<?, Invocation> reference,
       Function<SplittableRandom, Pair> operations) {
     int explained = 0;
-    for (int seed = 0; seed < HISTORIES; seed++) {
+    final int firstSeed = Integer.getInteger("cornerstone.seed", 0);
+    for (int seed = firstSeed; seed < firstSeed + HISTORIES; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       List<Call<Invocation>> calls = new ArrayList<>();
       for (int left = 2 + random.nextInt(5); left > 0; left--) {

@@ -94,7 +94,7 @@ abstract class CacheContract {
 
   @Test
   void equalsALinearizableListAfterRandomWrites() {
-    Random random = new Random(7);
+    Random random = new Random(Long.getLong("cornerstone.seed", 7));
     CacheLog log = new CacheLog();
     Client client = target().client();
     try (Cache<String> cache = open()) {

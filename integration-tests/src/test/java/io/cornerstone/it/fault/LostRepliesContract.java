@@ -42,7 +42,8 @@ abstract class LostRepliesContract {
   private static final int KEYS = 10;
   private static final Duration PATIENT = Duration.ofSeconds(25);
 
-  private final SplittableRandom random = new SplittableRandom(20);
+  private final SplittableRandom random =
+      new SplittableRandom(Long.getLong("cornerstone.seed", 20));
   private final ClientHistory history = new ClientHistory();
   private final Set<String> seen = ConcurrentHashMap.newKeySet();
   private final Map<String, Boolean> outcomes = new ConcurrentHashMap<>(); // True if acknowledged.

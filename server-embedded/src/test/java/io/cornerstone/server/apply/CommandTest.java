@@ -18,7 +18,7 @@ final class CommandTest {
 
   @Test
   void decodesWhatItEncoded() {
-    final Random random = new Random(7);
+    final Random random = new Random(Long.getLong("cornerstone.seed", 7));
     for (int round = 0; round < 200; round++) {
       final byte[] payload = new byte[random.nextInt(1000)];
       random.nextBytes(payload);

@@ -40,7 +40,8 @@ class RightsPropertyTest {
 
   @Test
   void aRangeIsPermittedIfEveryKeyInItIs() {
-    for (int seed = 0; seed < 3000; seed++) {
+    final int firstSeed = Integer.getInteger("cornerstone.seed", 0);
+    for (int seed = firstSeed; seed < firstSeed + 3000; seed++) {
       Random random = new Random(seed);
       List<Permission> permissions = new ArrayList<>();
       for (int i = random.nextInt(6); i >= 0; i--) {

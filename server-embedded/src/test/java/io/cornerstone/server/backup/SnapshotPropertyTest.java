@@ -42,7 +42,8 @@ class SnapshotPropertyTest {
 
   @Test
   void importRestoresClientVisibleState() throws Exception {
-    for (int seed = 0; seed < RUNS; seed++) {
+    final int firstSeed = Integer.getInteger("cornerstone.seed", 0);
+    for (int seed = firstSeed; seed < firstSeed + RUNS; seed++) {
       Random random = new Random(seed);
       HeapEngine engine = new HeapEngine();
       History history = new History(engine, random);
@@ -58,7 +59,8 @@ class SnapshotPropertyTest {
 
   @Test
   void segmentEngineAndHeapEngineExportTheSameContent() throws Exception {
-    for (int seed = 0; seed < 8; seed++) {
+    final int firstSeed = Integer.getInteger("cornerstone.seed", 0);
+    for (int seed = firstSeed; seed < firstSeed + 8; seed++) {
       HeapEngine heap = new HeapEngine();
       new History(heap, new Random(seed)).run(200);
       Path directory = temp.resolve("store-" + seed);

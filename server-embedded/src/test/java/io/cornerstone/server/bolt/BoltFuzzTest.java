@@ -24,7 +24,8 @@ class BoltFuzzTest {
   void damagedFilesAreReadOrRejected() {
     int refused = 0;
     byte[][] sound = {small(), PageBytes.write(BoltPropertyTest.random(new Random(3)))};
-    for (int seed = 0; seed < INPUTS; seed++) {
+    final int firstSeed = Integer.getInteger("cornerstone.seed", 0);
+    for (int seed = firstSeed; seed < firstSeed + INPUTS; seed++) {
       Random random = new Random(seed);
       byte[] content = damaged(sound[seed % sound.length], random);
       if (!isRead(content, seed)) {

@@ -15,7 +15,8 @@ class BoltPropertyTest {
 
   @Test
   void randomBucketsRoundTrip() throws IOException {
-    for (int seed = 0; seed < RUNS; seed++) {
+    final int firstSeed = Integer.getInteger("cornerstone.seed", 0);
+    for (int seed = firstSeed; seed < firstSeed + RUNS; seed++) {
       NavigableMap<String, NavigableMap<byte[], byte[]>> buckets = random(new Random(seed));
       byte[] content = PageBytes.write(buckets);
       BoltReader reader = BoltReader.open("f", PageBytes.file(content), content.length);

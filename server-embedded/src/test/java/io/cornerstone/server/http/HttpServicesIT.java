@@ -185,7 +185,7 @@ class HttpServicesIT {
     byte[] request =
         "POST /v3/kv/range HTTP/1.1\r\nHost: a\r\nContent-Length: 14\r\n\r\n{\"key\":\"YQ==\"}"
             .getBytes(UTF_8);
-    Random random = new Random(11);
+    Random random = new Random(Long.getLong("cornerstone.seed", 11));
     for (int i = 0; i < 500; i++) {
       byte[] bytes = request.clone();
       if (i % 5 == 0) {

@@ -16,7 +16,7 @@ class JsonSplitterTest {
         List.of(
             "{}", "{\"a\":\"}{\"}", "{\"b\":[1,{\"c\":\"\\\"}\"}]}", "[{}]", "{\"é\":\"\\\\\"}");
     byte[] all = String.join(" \n", values).getBytes(UTF_8);
-    Random random = new Random(5);
+    Random random = new Random(Long.getLong("cornerstone.seed", 5));
     for (int round = 0; round < 200; round++) {
       JsonSplitter splitter = new JsonSplitter();
       List<String> found = new ArrayList<>();

@@ -2,6 +2,7 @@ package io.cornerstone.server.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -12,6 +13,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the table and the heap of leases with the JDK's sorted collections. */
@@ -21,7 +23,7 @@ class LeasePropertyTest {
           .thenComparingLong(lease -> lease.id);
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("seeds")
   void theTableIsAMap(long seed) {
     final SplittableRandom random = new SplittableRandom(seed);
     final LeaseTable table = new LeaseTable();
@@ -59,7 +61,7 @@ class LeasePropertyTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("seeds")
   void theHeapIsASortedSet(long seed) {
     final SplittableRandom random = new SplittableRandom(seed);
     final LeaseHeap heap = new LeaseHeap(LeaseHeap.Order.NOTICE);
@@ -85,5 +87,9 @@ class LeasePropertyTest {
       heap.remove(first);
     }
     assertThat(heap.first()).isNull();
+  }
+
+  static List<Long> seeds() {
+    return SimSeeds.chosenOr(3);
   }
 }

@@ -2,6 +2,7 @@ package io.cornerstone.server.mvcc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -11,6 +12,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the tree with a {@link TreeMap}. */
@@ -20,7 +22,7 @@ final class KeyTreePropertyTest {
   private long revision = 1;
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5})
+  @MethodSource("seeds")
   void equalsASortedMap(long seed) {
     final Random random = new Random(seed);
     final int keyBytesMax = 1 + random.nextInt(4);
@@ -99,5 +101,9 @@ final class KeyTreePropertyTest {
     final List<KeyEntry> entries = new ArrayList<>();
     tree.scan(from, until, entries::add);
     return entries;
+  }
+
+  static List<Long> seeds() {
+    return SimSeeds.chosenOr(5);
   }
 }

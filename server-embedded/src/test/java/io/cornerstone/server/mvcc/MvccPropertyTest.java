@@ -8,6 +8,7 @@ import io.cornerstone.protocol.Event;
 import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.raft.LogPosition;
+import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +17,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Compares random histories, with compactions, crashes and restarts, with {@link SnapshotModel}.
@@ -33,7 +34,7 @@ final class MvccPropertyTest {
   private long committedCompact = -1;
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  @MethodSource("seeds")
   void equalsTheModel(long seed) {
     random = new Random(seed);
     for (int step = 0; step < STEPS; step++) {
@@ -277,5 +278,9 @@ final class MvccPropertyTest {
     } catch (RefusedException e) {
       return e.error();
     }
+  }
+
+  static List<Long> seeds() {
+    return SimSeeds.chosenOr(8);
   }
 }

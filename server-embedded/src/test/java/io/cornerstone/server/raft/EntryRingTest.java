@@ -17,7 +17,7 @@ class EntryRingTest {
 
   @Test
   void behavesLikeAPlainList() {
-    Random random = new Random(1);
+    Random random = new Random(Long.getLong("cornerstone.seed", 1));
     EntryRing ring = new EntryRing(5);
     List<Entry> model = new ArrayList<>();
     long first = 5;

@@ -73,7 +73,7 @@ class WatchBatcherTest {
             response(WatchEncoder.SHARED_BYTES_MAX),
             WatchResponse.newBuilder().setCreated(true).build(),
             WatchResponse.getDefaultInstance());
-    Random random = new Random(1);
+    Random random = new Random(Long.getLong("cornerstone.seed", 1));
     List<WatchResponse> sent = new ArrayList<>();
     for (int i = 0; i < 2000; i++) {
       WatchResponse kind = kinds.get(random.nextInt(kinds.size()));

@@ -30,7 +30,7 @@ class WatchEncoderTest {
             plain.toBuilder().setPrevKv(plain.getKv()).build(),
             event(11),
             event(WatchEncoder.SHARED_BYTES_MAX));
-    Random random = new Random(1);
+    Random random = new Random(Long.getLong("cornerstone.seed", 1));
     for (int i = 0; i < 5000; i++) {
       WatchResponse.Builder response =
           WatchResponse.newBuilder()

@@ -50,7 +50,8 @@ final class RestoreTest {
   @Test
   void theCopyIsEqualAndSurvivesAPowerLoss() throws IOException {
     assertThat(restore(stream).committed()).isEqualTo(new LogPosition(2, 40));
-    for (int seed = 0; seed < 20; seed++) {
+    final int firstSeed = Integer.getInteger("cornerstone.seed", 0);
+    for (int seed = firstSeed; seed < firstSeed + 20; seed++) {
       SimDisk crashed = disk.crash(new Random(seed));
       SegmentEngine engine = SegmentEngine.open(crashed, TARGET, OPTIONS);
       assertThat(engine.committed()).isEqualTo(new LogPosition(2, 40));

@@ -26,7 +26,7 @@ final class StateMapTest {
 
   @Test
   void equalsASortedMapAfterRandomChanges() {
-    Random random = new Random(1);
+    Random random = new Random(Long.getLong("cornerstone.seed", 1));
     for (int i = 0; i < 20_000; i++) {
       boolean isShrinking = i / 4000 % 2 == 1;
       ByteString key = ByteString.copyFromUtf8("é" + random.nextInt(KEYS));

@@ -33,7 +33,7 @@ class TokenFuzzTest {
       "abcXYZ019-_.=+/ \"{}:,%\u0000\u00e9\ud83d\ude00\n........eyJhbGciOiJ";
 
   private final ManualClock clock = new ManualClock();
-  private final Random random = new Random(42);
+  private final Random random = new Random(Long.getLong("cornerstone.seed", 42));
 
   private Tokens jwt(SignMethod method) throws InvalidKeyException {
     return new JwtTokens(KeyFiles.of(method), TTL, clock);

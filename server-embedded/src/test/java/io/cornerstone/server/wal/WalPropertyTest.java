@@ -37,7 +37,7 @@ final class WalPropertyTest {
   @Test
   void batchesOfEverySizeComeBack() throws IOException {
     SimDisk disk = new SimDisk();
-    Random random = new Random(4);
+    Random random = new Random(Long.getLong("cornerstone.seed", 4));
     LogState state = LogState.startingAt(LogState.meta(0, 0, 1L));
     Wal wal =
         Wal.create(disk, WalRun.DIRECTORY, WalRun.METADATA, state.start(), Wal.Options.DEFAULT);
@@ -53,7 +53,7 @@ final class WalPropertyTest {
   @Test
   void worksOnRealFiles(@TempDir Path directory) throws IOException {
     FileDisk disk = new FileDisk();
-    Random random = new Random(5);
+    Random random = new Random(Long.getLong("cornerstone.seed", 5));
     Wal.Options options = new Wal.Options(100_000);
     SnapshotMeta start = LogState.meta(0, 0, 1L);
     LogState state = LogState.startingAt(start);

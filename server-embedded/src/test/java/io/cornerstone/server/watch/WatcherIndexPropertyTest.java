@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.WatchCreateRequest;
+import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,13 +12,13 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class WatcherIndexPropertyTest {
   private final ClientStream stream = (ClientStream) new HubFixture().hub.open(new RecordingSink());
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  @MethodSource("seeds")
   void findsTheSameWatchersAsALinearSearch(long seed) {
     Random random = new Random(seed);
     WatcherIndex index = new WatcherIndex();
@@ -96,5 +97,9 @@ class WatcherIndexPropertyTest {
       bytes[i] = (byte) (random.nextInt(4) * 70);
     }
     return ByteString.copyFrom(bytes);
+  }
+
+  static List<Long> seeds() {
+    return SimSeeds.chosenOr(8);
   }
 }

@@ -17,7 +17,7 @@ class KeyTextTest {
 
   @Test
   void everyKeySurvivesItsText() {
-    Random random = new Random(1);
+    Random random = new Random(Long.getLong("cornerstone.seed", 1));
     for (int i = 0; i < 2000; i++) {
       byte[] bytes = new byte[random.nextInt(8)];
       random.nextBytes(bytes);

@@ -15,9 +15,11 @@ import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DeadlinesTest {
@@ -93,7 +95,7 @@ class DeadlinesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5})
+  @MethodSource("seeds")
   void runsEachActionOnceUnlessCancelled(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     Map<Integer, Long> dueAt = new HashMap<>();
@@ -190,5 +192,10 @@ class DeadlinesTest {
 
     @Override
     public void end() {}
+  }
+
+  static LongStream seeds() {
+    long first = Long.getLong("cornerstone.seed", 1);
+    return LongStream.range(first, first + 5);
   }
 }

@@ -54,7 +54,8 @@ class KvModelTest {
   /** Operations overlap, and some have an unknown outcome and take effect late or never. */
   @Test
   void correctHistoriesAreExplained() {
-    for (int seed = 0; seed < HISTORIES; seed++) {
+    final int firstSeed = Integer.getInteger("cornerstone.seed", 0);
+    for (int seed = firstSeed; seed < firstSeed + HISTORIES; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       SmallStore store = new SmallStore();
       List<Call<Op>> calls = new ArrayList<>();
@@ -147,7 +148,8 @@ class KvModelTest {
   }
 
   private static void assertFound(Fault fault) {
-    for (int seed = 0; seed < HISTORIES / 10; seed++) {
+    final int firstSeed = Integer.getInteger("cornerstone.seed", 0);
+    for (int seed = firstSeed; seed < firstSeed + HISTORIES / 10; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       SmallStore store = new SmallStore();
       List<Call<Op>> calls = new ArrayList<>();

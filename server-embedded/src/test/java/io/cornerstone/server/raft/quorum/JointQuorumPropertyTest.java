@@ -15,7 +15,7 @@ class JointQuorumPropertyTest {
 
   @Test
   void matchesTheReferenceImplementation() {
-    Random random = new Random(7);
+    Random random = new Random(Long.getLong("cornerstone.seed", 7));
     for (int round = 0; round < 20_000; round++) {
       SortedSet<Long> voters = anyOf(random, 1 + random.nextInt(5));
       SortedSet<Long> outgoing =
@@ -38,7 +38,7 @@ class JointQuorumPropertyTest {
 
   @Test
   void quorumsBeforeAndAfterAJointChangeShareAVoter() {
-    Random random = new Random(8);
+    Random random = new Random(Long.getLong("cornerstone.seed", 8));
     for (int round = 0; round < 5_000; round++) {
       SortedSet<Long> before = anyOf(random, 1 + random.nextInt(4));
       SortedSet<Long> after = anyOf(random, 1 + random.nextInt(4));

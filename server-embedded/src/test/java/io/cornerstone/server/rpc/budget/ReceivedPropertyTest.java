@@ -31,7 +31,7 @@ class ReceivedPropertyTest {
             .addCompare(Compare.newBuilder().setKey(key).setVersion(300))
             .addSuccess(RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(key)))
             .build();
-    SplittableRandom random = new SplittableRandom(1);
+    SplittableRandom random = new SplittableRandom(Long.getLong("cornerstone.seed", 1));
     int accepted = 0;
     for (int i = 0; i < 5000; i++) {
       byte[] bytes = valid.toByteArray();

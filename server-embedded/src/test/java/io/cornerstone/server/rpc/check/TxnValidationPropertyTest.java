@@ -29,7 +29,8 @@ class TxnValidationPropertyTest {
   @Test
   void matchesEtcdsRules() {
     int refused = 0;
-    for (long seed = 0; seed < 20_000; seed++) {
+    final int firstSeed = Integer.getInteger("cornerstone.seed", 0);
+    for (long seed = firstSeed; seed < firstSeed + 20_000; seed++) {
       TxnRequest txn = txn(new SplittableRandom(seed), 3);
       boolean expected = isRefused(txn);
       assertThat(refuses(txn)).as("seed %d: %s", seed, txn).isEqualTo(expected);
