@@ -95,8 +95,9 @@ public final class GrpcProxy implements AutoCloseable {
     if (isClosed.getAndSet(true)) {
       return;
     }
-    ports.drain();
+    ports.close();
     deregister.run();
+    ports.drain();
     scheduler.close();
     // Clients retry after a lost connection, whereas some give up after a cancelled call.
     loops.dropConnections();

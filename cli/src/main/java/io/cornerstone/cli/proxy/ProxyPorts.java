@@ -135,9 +135,11 @@ final class ProxyPorts {
     gate.open();
   }
 
-  /** Closes, and goes on until the open unary calls are answered, or refused without an effect. */
+  /**
+   * After {@link #close}, waits until the open unary calls are answered, or refused without an
+   * effect.
+   */
   void drain() {
-    close();
     if (clients != null) {
       awaitCalls(clients, SERVING_ROUNDS - 1);
       clients.refuseLargeRequests();

@@ -7,6 +7,7 @@ import io.cornerstone.server.env.RefusalLog;
 import io.cornerstone.server.rpc.call.Statuses;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
@@ -190,11 +191,19 @@ final class RequestClaim implements RequestRoom.Request {
   }
 
   private void countAsClient(long bytes) {
-    if (bytes == smallBytes || limits.clients.tryReserve(Use.CALL, bytes - smallBytes)) {
+    if (bytes == smallBytes || limits.clients.tryReserve(use(), bytes - smallBytes)) {
       smallBytes = bytes;
     } else {
       refuse(Status.RESOURCE_EXHAUSTED.withDescription(limits.clients.refusal(Use.CALL)));
     }
+  }
+
+  /** The only request of a call that lasts is kept as long as a stream. */
+  private Use use() {
+    final MethodDescriptor<?, ?> method = call.getMethodDescriptor();
+    return method.getType().clientSendsOneMessage() && CallBudget.lasts(method)
+        ? Use.STREAM
+        : Use.CALL;
   }
 
   private RequestRoom.Place place() {
@@ -243,7 +252,7 @@ final class RequestClaim implements RequestRoom.Request {
     return frames == null ? wireBytes : frames.arrivedBytes();
   }
 
-  /** Takes the room from a client that is slow, if others need it. */
+  /** Takes the room from a client that is slow, if others need it or the server stops. */
   private void check(ClientSocket remote, long refusalsBefore, long arrivedBefore) {
     if (!isHandled || hasResponded) {
       lateChecks++;
@@ -251,8 +260,8 @@ final class RequestClaim implements RequestRoom.Request {
     silentChecks = !isHandled && arrivedBytes() == arrivedBefore ? silentChecks + 1 : 0;
     final boolean isNeeded = limits.room.isContended() || limits.refusals.count() != refusalsBefore;
     final boolean isOverdue = lateChecks > OVERDUE_CHECKS && (isNeeded || place().holdsUpSender());
-    if (isNeeded && silentChecks >= STALLED_CHECKS) {
-      place().refuseWaiting(); // Each would stall in its turn.
+    if ((isNeeded && silentChecks >= STALLED_CHECKS) || !limits.clients.admitsLargeRequests()) {
+      place().refuseWaiting(); // Each would end the same way in its turn.
       refuse();
     } else if (isOverdue && !isHandled) {
       refuse();
@@ -290,7 +299,7 @@ final class RequestClaim implements RequestRoom.Request {
 
   private void releaseSmall() {
     if (smallBytes > 0) {
-      limits.clients.release(Use.CALL, smallBytes);
+      limits.clients.release(use(), smallBytes);
       smallBytes = 0;
     }
   }

@@ -163,6 +163,23 @@ class RequestBudgetTest {
   }
 
   @Test
+  void beforeAStopTheRequestsOnASlowLinkAreRefused() {
+    List<Arriving<PutRequest, ?>> puts = List.of(announce(client, all), announce(client, all));
+    memory.clients().refuseLargeRequests();
+    passChecks(1);
+    assertThat(puts).allMatch(Arriving::isRefused);
+  }
+
+  @Test
+  void aStopDoesNotWaitForTheRequestOfALock() {
+    Arriving<LockRequest, ?> lock = new Arriving<>(LockGrpc.getLockMethod(), 1000);
+    lock.complete(LockRequest.getDefaultInstance());
+    assertThat(memory.clients().hasCalls()).isFalse();
+    lock.listener.onCancel();
+    assertThat(memory.clients().heldBytes()).isZero();
+  }
+
+  @Test
   void connectionsTakeTurns() {
     Arriving<PutRequest, ?> first = announce(client, all);
     Arriving<PutRequest, ?> second = announce(client, all);
