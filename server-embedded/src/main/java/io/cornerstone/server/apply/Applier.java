@@ -295,8 +295,11 @@ public final class Applier {
     final TxnPlan plan = TxnPlan.of(request, store::page);
     TxnCheck.check(plan, store, lessor);
     final MvccStore.WriteTxn txn = store.write(responseBytesMax);
-    final TxnResponse response = runChecked(plan, txn);
-    return written(response, txn);
+    final Outcome outcome = written(runChecked(plan, txn), txn);
+    return outcome.response() != null
+        ? outcome
+        : new Outcome(
+            null, null, outcome.revision(), outcome.events(), plan.comparisons().toList());
   }
 
   private static TxnResponse runChecked(TxnPlan plan, MvccStore.WriteTxn txn) {

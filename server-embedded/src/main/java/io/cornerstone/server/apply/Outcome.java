@@ -14,6 +14,17 @@ import org.jspecify.annotations.Nullable;
  * @param error the reason for the refusal; null if the command succeeded
  * @param revision the revision for the response header
  * @param events the changes, in order
+ * @param comparisons {@link TxnPlan#comparisons} if a response of a transaction was dropped
  */
 public record Outcome(
-    @Nullable Message response, @Nullable EtcdError error, long revision, List<Event> events) {}
+    @Nullable Message response,
+    @Nullable EtcdError error,
+    long revision,
+    List<Event> events,
+    List<Boolean> comparisons) {
+  /** For all but a dropped response of a transaction. */
+  public Outcome(
+      @Nullable Message response, @Nullable EtcdError error, long revision, List<Event> events) {
+    this(response, error, revision, events, List.of());
+  }
+}

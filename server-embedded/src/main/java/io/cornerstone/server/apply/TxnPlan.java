@@ -5,6 +5,7 @@ import io.cornerstone.protocol.TxnRequest;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The branches that a transaction takes on each level. All compares, including those of nested
@@ -32,6 +33,11 @@ record TxnPlan(boolean succeeded, List<RequestOp> ops, List<TxnPlan> inner) {
       }
     }
     return new TxnPlan(succeeded, ops, inner);
+  }
+
+  /** Whether the compares held: here, and then in each nested transaction, depth first. */
+  Stream<Boolean> comparisons() {
+    return Stream.concat(Stream.of(succeeded), inner.stream().flatMap(TxnPlan::comparisons));
   }
 
   /** Passes the operations of this level to {@code step}, in order. */

@@ -115,9 +115,7 @@ public final class PendingCommands {
     }
     if (outcome.response() == null && outcome.error() == null) {
       final String limit = memory.describe(memory.responseBytes() / 2, "the response to a write");
-      proposal
-          .result()
-          .completeExceptionally(new ResponseDroppedException(outcome.revision(), limit));
+      proposal.result().completeExceptionally(new ResponseDroppedException(outcome, limit));
     } else {
       proposal.complete(outcome);
     }

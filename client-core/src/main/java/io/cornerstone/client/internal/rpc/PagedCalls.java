@@ -1,9 +1,8 @@
 package io.cornerstone.client.internal.rpc;
 
-import io.cornerstone.client.EtcdException;
-import io.cornerstone.client.Header;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.internal.callback.ClientFuture;
+import io.cornerstone.client.internal.scan.AppliedTxn;
 import io.cornerstone.client.internal.scan.JoinBudget;
 import io.cornerstone.client.internal.scan.PagedRead;
 import io.cornerstone.client.internal.transport.CallSpec;
@@ -24,9 +23,10 @@ import io.cornerstone.protocol.RangeResponse;
 import io.cornerstone.protocol.TxnRequest;
 import io.cornerstone.protocol.TxnResponse;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Function;
 
 /** Sends the calls whose result can be read in pages if the response is too large. */
 record PagedCalls(Transport transport, Duration timeout) {
@@ -34,11 +34,10 @@ record PagedCalls(Transport transport, Duration timeout) {
       CallSpec.read(KVGrpc.getRangeMethod(), KvWire::getResult);
   private static final CallSpec<TxnRequest, TxnResponse, TxnResult> TXN =
       CallSpec.read(KVGrpc.getTxnMethod(), TxnWire::result);
+  private static final CallSpec<TxnRequest, TxnResponse, TxnResult> WRITING_TXN =
+      CallSpec.write(KVGrpc.getTxnMethod(), TxnWire::result);
   private static final CallSpec<DeleteRangeRequest, DeleteRangeResponse, DeleteResult> DELETE =
       CallSpec.write(KVGrpc.getDeleteRangeMethod(), KvWire::deleteResult);
-
-  private static final Pattern APPLIED =
-      Pattern.compile("etcdserver: the request was applied at revision (\\d{1,18}), ");
 
   CompletableFuture<GetResult> get(KeyRange range, GetOptions options) {
     return transport.call(
@@ -60,6 +59,10 @@ record PagedCalls(Transport transport, Duration timeout) {
   }
 
   CompletableFuture<TxnResult> txn(Op.Nested txn) {
+    return TxnWire.isReadOnly(txn) ? readingTxn(txn) : writingTxn(txn);
+  }
+
+  private CompletableFuture<TxnResult> readingTxn(Op.Nested txn) {
     return transport.call(
         TXN,
         TxnWire.request(txn),
@@ -69,41 +72,52 @@ record PagedCalls(Transport transport, Duration timeout) {
             PagedRead.txn(new Parts(transport, deadline), txn, JoinBudget.OF_JVM, result));
   }
 
+  private CompletableFuture<TxnResult> writingTxn(Op.Nested txn) {
+    return transport.call(
+        WRITING_TXN,
+        TxnWire.request(txn),
+        timeout,
+        0,
+        readApplied(error -> AppliedTxn.of(txn, error), result -> result));
+  }
+
   CompletableFuture<DeleteResult> delete(KeyRange range, DeleteOptions options) {
     return transport.call(
         DELETE,
         KvWire.delete(range, options),
         timeout,
         0,
-        (result, deadline, refusal) ->
-            readDeleted(new Parts(transport, deadline), range, result, refusal));
+        readApplied(
+            error -> AppliedTxn.of(new Op.Delete(range, options), error),
+            txn ->
+                new DeleteResult(txn.header(), txn.delete(0).deleted(), txn.delete(0).prevKvs())));
   }
 
-  /** The previous values of a deletion are the range at the revision before it. */
-  private void readDeleted(
-      Parts parts, KeyRange range, ClientFuture<DeleteResult> result, EtcdException refusal) {
-    Matcher applied = APPLIED.matcher(String.valueOf(refusal.getMessage()));
-    if (!applied.lookingAt()) {
-      result.fail(refusal);
-      return;
-    }
-    long revision = Long.parseLong(applied.group(1));
-    ClientFuture<GetResult> before = new ClientFuture<>(Runnable::run);
-    CompletableFuture<GetResult> unused =
-        before.whenComplete(
-            (found, failure) -> {
-              if (failure != null) {
-                refusal.addSuppressed(failure);
-                result.fail(refusal);
-                return;
-              }
-              Header last = found.header();
-              Header header =
-                  new Header(last.clusterId(), last.memberId(), revision, last.raftTerm());
-              result.succeed(new DeleteResult(header, found.count(), found.kvs()));
-            });
-    Op.Get get = new Op.Get(range, GetOptions.DEFAULT.withRevision(revision - 1));
-    PagedRead.get(parts, get, JoinBudget.OF_JVM, before);
+  /** Whatever goes wrong here, the caller gets the error that says that the write was applied. */
+  private <R> Transport.Fallback<R> readApplied(
+      Function<String, Optional<AppliedTxn>> parser, Function<TxnResult, R> finisher) {
+    return (result, deadline, refusal) -> {
+      AppliedTxn applied = parser.apply(String.valueOf(refusal.getMessage())).orElse(null);
+      if (applied == null) {
+        result.fail(refusal);
+        return;
+      }
+      ClientFuture<List<GetResult>> found = new ClientFuture<>(Runnable::run);
+      CompletableFuture<R> unused =
+          found
+              .thenApply(applied::result)
+              .thenApply(finisher)
+              .whenComplete(
+                  (value, failure) -> {
+                    if (failure == null) {
+                      result.succeed(value);
+                    } else {
+                      refusal.addSuppressed(PagedRead.cause(failure));
+                      result.fail(refusal);
+                    }
+                  });
+      PagedRead.gets(new Parts(transport, deadline), applied.reads(), JoinBudget.OF_JVM, found);
+    };
   }
 
   /** Completes on the client loop, since the caller may wait on the only callback thread. */

@@ -79,6 +79,13 @@ public final class PagedRead<R> {
     read.run(() -> read.pages(new PagedRange(get.range(), get.options(), 0)));
   }
 
+  /** Completes the future of several gets, which name their revisions. */
+  public static void gets(
+      Source source, List<Op.Get> gets, JoinBudget budget, ClientFuture<List<GetResult>> result) {
+    PagedRead<List<GetResult>> read = new PagedRead<>(source, result, budget);
+    read.run(() -> read.each(gets));
+  }
+
   /**
    * Completes the future of a read-only transaction. The transaction runs with counts in place of
    * its gets, which decides the branches and the revision. The gets follow at that revision.
@@ -104,7 +111,8 @@ public final class PagedRead<R> {
     return cause(failure) instanceof EtcdException e && e.error().orElse(null) == error;
   }
 
-  private static Throwable cause(Throwable failure) {
+  /** Unwraps the failure of an earlier stage of a future. */
+  public static Throwable cause(Throwable failure) {
     Throwable cause = failure.getCause();
     return failure instanceof CompletionException && cause != null ? cause : failure;
   }
@@ -142,6 +150,17 @@ public final class PagedRead<R> {
     String waited = waits == 0 ? "" : "; it has waited for a part of " + budget.describe();
     return new EtcdException(
         e.code(), e.error().orElse(null), text.formatted(restarts, waited, e.getMessage()));
+  }
+
+  private CompletableFuture<List<GetResult>> each(List<Op.Get> gets) {
+    List<GetResult> results = new ArrayList<>();
+    CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
+    for (Op.Get get : gets) {
+      all =
+          all.thenCompose(done -> pages(new PagedRange(get.range(), get.options(), 0)))
+              .thenAccept(results::add);
+    }
+    return all.thenApply(done -> results);
   }
 
   private CompletableFuture<GetResult> pages(PagedRange range) {
