@@ -29,6 +29,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -232,6 +233,11 @@ final class ClientPorts {
     local.leave();
     longCalls.stop();
     extension.ifPresent(HttpExtension::leave);
+  }
+
+  /** After {@link #leave}, completes when all gRPC calls that clients had sent have begun here. */
+  CompletableFuture<Void> lastCallsArrived() {
+    return clients.lastCallsArrived();
   }
 
   /** Ends all calls and closes the listeners. */

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeoutException;
 final class Drain {
   private static final ServerLog log = ServerLog.of(Drain.class);
   private static final Duration HAND_OVER_MAX = Duration.ofSeconds(7);
+  private static final Duration ROUND_TRIP_MAX = Duration.ofMillis(500);
   private static final Duration SERVING_MAX = Duration.ofSeconds(2);
   private static final Duration LAST_ANSWERS_MAX = Duration.ofSeconds(1);
 
@@ -30,6 +31,7 @@ final class Drain {
       log.warn("leadership not handed over: name={}", config.name());
     }
     ports.leave();
+    await(ports.lastCallsArrived(), ROUND_TRIP_MAX); // A paused client does not answer.
     final ClientMemory clients = member.limits().memory().clients();
     final CompletableFuture<Void> idle = member.idle();
     final boolean isDrained = await(idle, SERVING_MAX);

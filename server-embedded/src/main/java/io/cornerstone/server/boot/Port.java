@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -162,6 +163,11 @@ final class Port {
   void leave() {
     servers.forEach(Server::shutdown);
     loops.closeConnections(gate); // The servers do the same, but do not report the end.
+  }
+
+  /** After {@link #leave}, completes when all calls that clients had sent have begun here. */
+  CompletableFuture<Void> lastCallsArrived() {
+    return loops.lastCallsArrived(gate);
   }
 
   /**

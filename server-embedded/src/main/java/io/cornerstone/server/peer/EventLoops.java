@@ -48,6 +48,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -237,6 +240,18 @@ public final class EventLoops implements AutoCloseable {
             channel.close();
           }
         });
+  }
+
+  /** After {@link #closeConnections}, completes when no further gRPC call can arrive on them. */
+  public CompletableFuture<Void> lastCallsArrived(AcceptGate gate) {
+    final Queue<CompletableFuture<Void>> each = new ConcurrentLinkedQueue<>();
+    forEachChannel(
+        channel -> {
+          if (gate.isOrigin(channel)) {
+            each.add(GoAway.whenFinal(channel));
+          }
+        });
+    return CompletableFuture.allOf(each.toArray(CompletableFuture<?>[]::new));
   }
 
   /**
