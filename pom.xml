@@ -440,6 +440,10 @@
           <name>!quickstart</name>
         </property>
       </activation>
+      <properties>
+        <!-- New sources force the compiler to run. It would otherwise keep classes of -Dquick, which no analyser has seen. -->
+        <protobuf.compiler.incremental>false</protobuf.compiler.incremental>
+      </properties>
       <dependencies>
         <dependency>
           <groupId>org.junit.jupiter</groupId>
@@ -729,6 +733,7 @@
         <spotless.check.skip>true</spotless.check.skip>
         <checkstyle.skip>true</checkstyle.skip>
         <enforcer.skip>true</enforcer.skip>
+        <protobuf.compiler.incremental>true</protobuf.compiler.incremental>
       </properties>
     </profile>
   </profiles>
