@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -103,6 +104,21 @@ class LargeTxnResultIT {
     assertThatThrownBy(commit(small, txn)::join)
         .hasCauseInstanceOf(IndeterminateException.class)
         .hasMessageContaining("applied at revision " + revision);
+  }
+
+  @Test
+  void aWriteThatAnotherClusterHasAppliedIsNoSuccess() {
+    Op.Nested txn = Op.when().then(Op.put("other", "new"), Op.get(LARGE));
+    commit(roomy, txn).join(); // Its revision exists in both clusters.
+    List<String> both =
+        Stream.of(roomyServer, smallServer).map(one -> one.clientUrls().get(0).toString()).toList();
+    try (Client mixed = Client.connect(PATIENT.withEndpoints(both))) {
+      // The first answer decides on the cluster. The next call goes to the other endpoint.
+      assertThat(mixed.kv().get("other").join().first().orElseThrow().value().utf8())
+          .isEqualTo("new");
+
+      assertThatThrownBy(commit(mixed, txn)::join).hasCauseInstanceOf(IndeterminateException.class);
+    }
   }
 
   private static CompletableFuture<TxnResult> commit(Client client, Op.Nested txn) {

@@ -96,6 +96,7 @@ record PagedCalls(Transport transport, Duration timeout) {
   /** Whatever goes wrong here, the caller gets the error that says that the write was applied. */
   private <R> Transport.Fallback<R> readApplied(
       Function<String, Optional<AppliedTxn>> parser, Function<TxnResult, R> finisher) {
+    Object history = transport.history().current(); // Before the write is sent.
     return (result, deadline, refusal) -> {
       AppliedTxn applied = parser.apply(String.valueOf(refusal.getMessage())).orElse(null);
       if (applied == null) {
@@ -103,6 +104,7 @@ record PagedCalls(Transport transport, Duration timeout) {
         return;
       }
       ClientFuture<List<GetResult>> found = new ClientFuture<>(Runnable::run);
+      result.onAbandoned(() -> found.cancel(false));
       CompletableFuture<R> unused =
           found
               .thenApply(applied::result)
@@ -116,7 +118,8 @@ record PagedCalls(Transport transport, Duration timeout) {
                       result.fail(refusal);
                     }
                   });
-      PagedRead.gets(new Parts(transport, deadline), applied.reads(), JoinBudget.OF_JVM, found);
+      PagedRead.gets(
+          new Parts(transport, deadline), applied.reads(), history, JoinBudget.OF_JVM, found);
     };
   }
 

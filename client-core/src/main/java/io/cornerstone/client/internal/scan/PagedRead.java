@@ -79,11 +79,26 @@ public final class PagedRead<R> {
     read.run(() -> read.pages(new PagedRange(get.range(), get.options(), 0)));
   }
 
-  /** Completes the future of several gets, which name their revisions. */
+  /**
+   * Completes the future of several gets, which name their revisions. The pages are linearizable,
+   * since a member may lack these revisions so far.
+   *
+   * @param history the revisions belong to this {@link Source#history}; in another one, it fails
+   */
   public static void gets(
-      Source source, List<Op.Get> gets, JoinBudget budget, ClientFuture<List<GetResult>> result) {
+      Source source,
+      List<Op.Get> gets,
+      Object history,
+      JoinBudget budget,
+      ClientFuture<List<GetResult>> result) {
     PagedRead<List<GetResult>> read = new PagedRead<>(source, result, budget);
-    read.run(() -> read.each(gets));
+    read.run(
+        () ->
+            history.equals(source.history())
+                ? read.each(gets)
+                : CompletableFuture.failedFuture(
+                    new EtcdException(
+                        StatusCode.ABORTED, null, "the cluster has another history")));
   }
 
   /**
@@ -156,9 +171,9 @@ public final class PagedRead<R> {
     List<GetResult> results = new ArrayList<>();
     CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
     for (Op.Get get : gets) {
-      all =
-          all.thenCompose(done -> pages(new PagedRange(get.range(), get.options(), 0)))
-              .thenAccept(results::add);
+      PagedRange range = new PagedRange(get.range(), get.options(), 0);
+      range.makeLinearizable();
+      all = all.thenCompose(done -> pages(range)).thenAccept(results::add);
     }
     return all.thenApply(done -> results);
   }

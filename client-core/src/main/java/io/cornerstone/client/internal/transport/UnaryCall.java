@@ -210,9 +210,10 @@ final class UnaryCall<Q, P, R> {
     } else if (failure.isOverload()) {
       transport.env().loop().execute(() -> retryWhenLessBusy(failure, endpoint));
     } else if (failure.isTooLarge() && ifTooLarge != null) {
-      ifTooLarge.start(future, deadline, exception(failure, endpoint));
+      fallBack(ifTooLarge, failure, endpoint);
     } else if (failure.error() == EtcdError.LEASE_NOT_FOUND && pool.size() > 1) {
-      transport.env().loop().execute(() -> checkMissingLease(failure, endpoint));
+      checkCluster(
+          failure, endpoint, () -> fail(failure, endpoint), () -> retry(failure, endpoint));
     } else if (failure.mayRetry(!spec.mayRepeat())) {
       transport.env().loop().execute(() -> retry(failure, endpoint));
     } else {
@@ -279,20 +280,34 @@ final class UnaryCall<Q, P, R> {
    * A refusal has no header that would show it, and this one ends sessions. Runs on the client
    * loop.
    */
-  private void checkMissingLease(Failure refusal, Endpoint endpoint) {
-    Loop.Timer limit = failAtDeadline(refusal, endpoint);
-    transport
-        .history()
-        .checkForeign(
-            endpoint.toString(),
-            isForeign -> {
-              limit.cancel();
-              if (isForeign && !abandoned) {
-                retry(refusal, endpoint);
-              } else {
-                fail(refusal, endpoint);
-              }
-            });
+  /** The result of a write that another cluster has applied cannot be read from ours. */
+  private void fallBack(Transport.Fallback<R> fallback, Failure refusal, Endpoint endpoint) {
+    Runnable start = () -> fallback.start(future, deadline, exception(refusal, endpoint));
+    if (spec.isWrite() && pool.size() > 1) {
+      checkCluster(refusal, endpoint, start, () -> fail(refusal, endpoint));
+    } else {
+      start.run();
+    }
+  }
+
+  /** A refusal has no header that names its cluster, so the endpoint is asked. */
+  private void checkCluster(
+      Failure refusal, Endpoint endpoint, Runnable ifOwn, Runnable ifForeign) {
+    Runnable check =
+        () -> {
+          Loop.Timer limit = failAtDeadline(refusal, endpoint);
+          transport
+              .history()
+              .checkForeign(
+                  endpoint.toString(),
+                  isForeign -> {
+                    limit.cancel();
+                    if (!abandoned) {
+                      (isForeign ? ifForeign : ifOwn).run();
+                    }
+                  });
+        };
+    transport.env().loop().execute(check);
   }
 
   private Loop.Timer failAtDeadline(Failure failure, Endpoint endpoint) {

@@ -101,6 +101,30 @@ class PagedReadTest implements PagedRead.Source {
   }
 
   @Test
+  void theResultOfAWriteIsNotReadFromAnotherHistory() {
+    CompletableFuture<List<GetResult>> found = startAfterAWrite(GetOptions.DEFAULT);
+    history = "second";
+    steps.run();
+    assertThatThrownBy(() -> found.getNow(null)).hasMessageContaining("another history");
+  }
+
+  @Test
+  void theResultOfAWriteIsNotReadFromAMemberThatLags() {
+    CompletableFuture<List<GetResult>> found =
+        startAfterAWrite(GetOptions.DEFAULT.withSerializable());
+    steps.run();
+    assertThat(found.join().get(0).kvs()).hasSize(KEYS);
+    assertThat(pages).noneMatch(GetOptions::serializable);
+  }
+
+  private CompletableFuture<List<GetResult>> startAfterAWrite(GetOptions options) {
+    ClientFuture<List<GetResult>> found = new ClientFuture<>(steps);
+    Op.Get get = new Op.Get(KeyRange.all(), options.withRevision(REVISION));
+    PagedRead.gets(this, List.of(get), history, budget, found);
+    return found;
+  }
+
+  @Test
   void givesUpIfOneKeyIsTooLarge() {
     for (int i = 0; i < 3; i++) {
       kv.failNext(new EtcdException(StatusCode.RESOURCE_EXHAUSTED, null, "the read exceeds"));
