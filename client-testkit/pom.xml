@@ -43,21 +43,9 @@
       <groupId>io.cornerstone</groupId>
       <artifactId>cornerstone-server-embedded</artifactId>
     </dependency>
-    <!-- Only JUnit's API, but one level down: Maven takes the nearest version, which must be that of the user's JUnit. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>compile</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>org.junit.jupiter</groupId>
-          <artifactId>junit-jupiter-engine</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>org.junit.jupiter</groupId>
-          <artifactId>junit-jupiter-params</artifactId>
-        </exclusion>
-      </exclusions>
+      <artifactId>junit-jupiter-api</artifactId>
     </dependency>
     <!-- For clusters in containers. Comes with Testcontainers, which the user adds. -->
     <dependency>
@@ -107,16 +95,6 @@
           <artifactId>cornerstone-client-core</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.junit.jupiter</groupId>
-          <artifactId>junit-jupiter-engine</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.junit.jupiter</groupId>
-          <artifactId>junit-jupiter-params</artifactId>
           <scope>test</scope>
         </dependency>
         <!-- A test runs another test class on each backend. -->
