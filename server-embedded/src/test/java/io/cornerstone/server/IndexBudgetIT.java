@@ -45,6 +45,24 @@ class IndexBudgetIT {
   }
 
   @Test
+  void aWriteDuringTheCompactionDoesNotRaiseTheAlarmAgain() {
+    MaintenanceConfig slow = MaintenanceConfig.DEFAULT.withCompactionBatches(1, Duration.ofDays(1));
+    try (Cluster cluster =
+        Cluster.start(root, 1, config -> within(config, SMALL).withMaintenance(slow))) {
+      ClientStub client = cluster.client(0);
+      client.put("a", "the only key that the compaction reaches");
+      assertThatThrownBy(() -> put(client, 2 * FITTING)).hasMessageContaining(NO_SPACE);
+
+      deleteAndCompact(client, false);
+      assertThatThrownBy(() -> client.put("more", "")).hasMessageContaining(NO_SPACE);
+      disarm(client);
+
+      assertThatThrownBy(() -> client.put("more", "")).hasMessageContaining("too many requests");
+      assertThat(alarms(client)).isEmpty();
+    }
+  }
+
+  @Test
   void aDirectoryAboveItsBudgetOpensAndCanBeCleaned() {
     AtomicLong budget = new AtomicLong(LARGE);
     try (Cluster cluster = Cluster.start(root, 1, config -> within(config, budget.get()))) {
@@ -121,6 +139,11 @@ class IndexBudgetIT {
   }
 
   private static void makeRoom(ClientStub client) {
+    deleteAndCompact(client, true);
+    disarm(client);
+  }
+
+  private static void deleteAndCompact(ClientStub client, boolean waits) {
     DeleteRangeRequest.Builder all =
         DeleteRangeRequest.newBuilder()
             .setKey(ClientStub.bytes("k"))
@@ -128,7 +151,10 @@ class IndexBudgetIT {
     long revision = client.kv().deleteRange(all.build()).getHeader().getRevision();
     client
         .kv()
-        .compact(CompactionRequest.newBuilder().setRevision(revision).setPhysical(true).build());
+        .compact(CompactionRequest.newBuilder().setRevision(revision).setPhysical(waits).build());
+  }
+
+  private static void disarm(ClientStub client) {
     for (AlarmMember alarm : alarms(client)) {
       client
           .maintenance()

@@ -64,6 +64,7 @@ class MemorySoakIT {
 
   private final Random random = new Random(SEED);
   private final Map<String, Integer> outcomes = new ConcurrentHashMap<>();
+  private final AtomicReference<Status> lastOutcome = new AtomicReference<>(Status.OK);
   private final Set<String> unexplained = ConcurrentHashMap.newKeySet();
   private final List<SoakRoute> routes = new ArrayList<>();
   private final List<SoakWorker> workers = new ArrayList<>();
@@ -95,10 +96,14 @@ class MemorySoakIT {
       for (int round = 0; round < ROUNDS; round++) {
         runRound(cluster);
         assertHealthy(cluster, proxy);
-        makeRoom(cluster);
+        if (!alarms(cluster).isEmpty()) {
+          outcomes.merge("alarms", 1, Integer::sum);
+          makeRoom(cluster);
+        }
         System.out.println("soak with seed " + SEED + ": passed round " + (round + 1));
       }
       workers.forEach(SoakWorker::close);
+      makeRoom(cluster); // The last round may have filled the index without raising the alarm.
       writeOneValueEach();
       assertHealthy(cluster, proxy);
       cluster.members().forEach(ServerProcess::kill);
@@ -134,7 +139,7 @@ class MemorySoakIT {
           "an acknowledged write",
           PATIENCE,
           () -> worker.put(routes.get(0)).thenApply(done -> worker.kept().size() > before).join(),
-          () -> outcomes);
+          lastOutcome::get);
     }
   }
 
@@ -163,6 +168,7 @@ class MemorySoakIT {
   }
 
   private void count(Status status) {
+    lastOutcome.set(status);
     String text = String.valueOf(status.getDescription());
     String kind =
         status.isOk()
@@ -213,13 +219,6 @@ class MemorySoakIT {
 
   /** Does what an operator does about NOSPACE. */
   private void makeRoom(ProcessCluster cluster) {
-    AlarmRequest list = AlarmRequest.getDefaultInstance();
-    List<AlarmMember> alarms =
-        retry(cluster, channel -> maintenance(channel).alarm(list).getAlarmsList());
-    if (alarms.isEmpty()) {
-      return;
-    }
-    outcomes.merge("alarms", 1, Integer::sum);
     RangeRequest.Builder filler = SoakWorker.range(SoakWorker.FILLER);
     DeleteRangeRequest delete =
         DeleteRangeRequest.newBuilder()
@@ -231,7 +230,7 @@ class MemorySoakIT {
     CompactionRequest compact =
         CompactionRequest.newBuilder().setRevision(revision).setPhysical(true).build();
     retry(cluster, channel -> compact(channel, compact));
-    for (AlarmMember alarm : alarms) {
+    for (AlarmMember alarm : alarms(cluster)) {
       AlarmRequest disarm =
           AlarmRequest.newBuilder()
               .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
@@ -240,6 +239,11 @@ class MemorySoakIT {
               .build();
       retry(cluster, channel -> maintenance(channel).alarm(disarm));
     }
+  }
+
+  private List<AlarmMember> alarms(ProcessCluster cluster) {
+    AlarmRequest list = AlarmRequest.getDefaultInstance();
+    return retry(cluster, channel -> maintenance(channel).alarm(list).getAlarmsList());
   }
 
   private static boolean compact(ManagedChannel channel, CompactionRequest request) {
@@ -293,7 +297,6 @@ class MemorySoakIT {
   private <T> T retry(
       ProcessCluster cluster, Supplier<URI> member, Function<ManagedChannel, T> call) {
     List<T> result = new ArrayList<>();
-    AtomicReference<Status> last = new AtomicReference<>(Status.OK);
     Until.holds(
         "an answer",
         PATIENCE,
@@ -303,14 +306,13 @@ class MemorySoakIT {
           try {
             return result.add(call.apply(channel));
           } catch (StatusRuntimeException e) {
-            last.set(e.getStatus());
             count(e.getStatus());
             return false;
           } finally {
             channel.shutdownNow();
           }
         },
-        last::get);
+        lastOutcome::get);
     return result.get(0);
   }
 

@@ -135,6 +135,12 @@ public interface MemberApi {
   /** Older revisions are compacted; -1 before the first compaction. */
   long compactRevision();
 
+  /**
+   * Returns whether this member is still removing compacted revisions, once it has applied all
+   * commands that were committed before the call.
+   */
+  CompletableFuture<Boolean> isCompacting();
+
   /** Number of existing keys. */
   long keys();
 

@@ -430,6 +430,11 @@ public final class RunningMember implements MemberApi {
   }
 
   @Override
+  public CompletableFuture<Boolean> isCompacting() {
+    return reads.read(true, PendingRead.Place.APPLY, () -> replica.store().isCompacting());
+  }
+
+  @Override
   public long keys() {
     return replica.store().keys();
   }

@@ -347,6 +347,11 @@ public final class FakeMember implements MemberApi, AutoCloseable {
   }
 
   @Override
+  public CompletableFuture<Boolean> isCompacting() {
+    return read(true, () -> applier.store().isCompacting());
+  }
+
+  @Override
   public long keys() {
     return applier.store().keys();
   }

@@ -225,6 +225,14 @@ class KvServiceIT {
   }
 
   @Test
+  void aMemberThatIsBehindRaisesNoAlarmForRoomThatWasMadeMeanwhile() {
+    at.member.limits = new MemberLimits(1_572_864, 128, at.member.storeBytes());
+    at.member.onBarrier = () -> at.member.limits = MemberLimits.DEFAULT;
+    at.kv().put(put("a").build());
+    assertThat(at.member.alarms()).isEmpty();
+  }
+
+  @Test
   void hidesDetailsOfInternalErrors() {
     at.member.failure = new IllegalStateException("secret: 4711");
     StatusRuntimeException failure =

@@ -15,6 +15,7 @@ import io.cornerstone.server.env.RefusalLog;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.rpc.caller.Callers;
+import io.grpc.Context;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -59,10 +60,25 @@ public final class AdmissionCheck {
 
   /** Like the other {@code propose}, for a request that is already encoded. */
   public CompletableFuture<Outcome> propose(CommandKind kind, ByteString request, long cost) {
-    if (!Quota.allows(member, cost) || (cost > 0 && isIndexFull())) {
-      member.access().checkLogin(Callers.current()); // The alarm stops all writers.
-      return raiseNoSpace();
+    if (hasRoom(cost)) {
+      return admit(kind, request, cost);
     }
+    member.access().checkLogin(Callers.current()); // The alarm stops all writers.
+    // A member that is behind may not have applied the commands that have made room.
+    final Context call = Context.current();
+    return Callers.cancelWithCall(member.isCompacting())
+        .thenCompose(
+            isCompacting ->
+                hasRoom(cost)
+                    ? Callers.in(call, () -> admit(kind, request, cost))
+                    : refuse(isCompacting));
+  }
+
+  private boolean hasRoom(long cost) {
+    return cost == 0 || (Quota.allows(member, cost) && !isIndexFull());
+  }
+
+  private CompletableFuture<Outcome> admit(CommandKind kind, ByteString request, long cost) {
     if ((long) request.size() + ENVELOPE_BYTES > member.limits().requestBytesMax()) {
       throw new RefusedException(EtcdError.REQUEST_TOO_LARGE);
     }
@@ -100,8 +116,8 @@ public final class AdmissionCheck {
     return member.indexBytes() >= member.limits().memory().indexBytes();
   }
 
-  /** Raises a NOSPACE alarm in the cluster, then refuses the request. */
-  private CompletableFuture<Outcome> raiseNoSpace() {
+  /** Refuses a request that finds no room. Raises NOSPACE first, unless room is being made. */
+  private CompletableFuture<Outcome> refuse(boolean isCompacting) {
     AlarmMember alarm =
         AlarmMember.newBuilder()
             .setMemberID(member.raftStatus().memberId())
@@ -109,6 +125,9 @@ public final class AdmissionCheck {
             .build();
     if (member.alarms().contains(alarm)) {
       throw new RefusedException(EtcdError.NO_SPACE);
+    }
+    if (isCompacting) {
+      throw new RefusedException(EtcdError.REQUEST_TOO_MANY_REQUESTS); // Clients repeat it.
     }
     if (isIndexFull()) {
       log.warn(

@@ -17,10 +17,10 @@ public final class Quota {
 
   private Quota() {}
 
-  /** Returns whether the store has room for {@code cost} more bytes. Always true for cost 0. */
+  /** Returns whether the store has room for {@code cost} more bytes. */
   static boolean allows(MemberApi member, long cost) {
     long quota = member.limits().quotaBytes();
-    return cost == 0 || quota <= 0 || member.storeBytes() + cost < quota;
+    return quota <= 0 || member.storeBytes() + cost < quota;
   }
 
   public static long cost(PutRequest put) {
