@@ -21,6 +21,7 @@
     <module>bom</module>
     <module>client-core</module>
     <module>server-embedded</module>
+    <module>testkit-junit</module>
     <module>client-testkit</module>
     <module>client-recipes</module>
     <module>spring-boot-starter</module>

@@ -44,8 +44,10 @@
       <artifactId>cornerstone-server-embedded</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter-api</artifactId>
+      <groupId>io.cornerstone</groupId>
+      <artifactId>cornerstone-testkit-junit</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
     </dependency>
     <!-- For clusters in containers. Comes with Testcontainers, which the user adds. -->
     <dependency>
