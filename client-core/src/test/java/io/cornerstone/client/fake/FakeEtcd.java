@@ -5,6 +5,8 @@ import io.cornerstone.protocol.AuthGrpc;
 import io.cornerstone.protocol.AuthenticateRequest;
 import io.cornerstone.protocol.AuthenticateResponse;
 import io.cornerstone.protocol.ClusterGrpc;
+import io.cornerstone.protocol.DeleteRangeRequest;
+import io.cornerstone.protocol.DeleteRangeResponse;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.KVGrpc;
 import io.cornerstone.protocol.LeaseGrantRequest;
@@ -67,6 +69,8 @@ public final class FakeEtcd implements AutoCloseable {
   public final List<Metadata> headers = new CopyOnWriteArrayList<>();
   public volatile BiConsumer<PutRequest, StreamObserver<PutResponse>> onPut = FakeEtcd::answer;
   public volatile BiConsumer<RangeRequest, StreamObserver<RangeResponse>> onGet = FakeEtcd::answer;
+  public volatile BiConsumer<DeleteRangeRequest, StreamObserver<DeleteRangeResponse>> onDelete =
+      (request, answer) -> answer.onError(Status.UNIMPLEMENTED.asException());
   public volatile BiConsumer<RangeRequest, StreamObserver<RangeStreamResponse>> onStream =
       (request, responses) -> responses.onError(Status.UNIMPLEMENTED.asRuntimeException());
   public volatile BiConsumer<LeaseGrantRequest, StreamObserver<LeaseGrantResponse>> onGrant =
@@ -215,6 +219,12 @@ public final class FakeEtcd implements AutoCloseable {
       watchForCancel(responses);
       gets.incrementAndGet();
       onGet.accept(request, responses);
+    }
+
+    @Override
+    public void deleteRange(
+        DeleteRangeRequest request, StreamObserver<DeleteRangeResponse> responses) {
+      onDelete.accept(request, responses);
     }
 
     @Override

@@ -51,7 +51,7 @@ public final class HistoryTracker {
   private @Nullable HistoryChange lastChange;
 
   /** The result of a verification. */
-  enum Verdict {
+  public enum Verdict {
     /** The endpoint serves the current history, which may have just begun. */
     CURRENT,
     /** The endpoint belongs to another cluster. */
@@ -113,11 +113,6 @@ public final class HistoryTracker {
         verdict -> then.accept(verdict != Verdict.FOREIGN && current.isOfCluster(header)));
   }
 
-  /** Finds out whether an endpoint is known to belong to another cluster, for its refusals. */
-  public void checkForeign(String endpoint, Consumer<Boolean> then) {
-    verify(endpoint, verdict -> then.accept(verdict == Verdict.FOREIGN));
-  }
-
   /**
    * Reports a revision that an earlier history has reached and the current one has not. A watcher
    * that continues after such a revision would skip events.
@@ -164,7 +159,7 @@ public final class HistoryTracker {
   }
 
   /** Finds out which history an endpoint serves. Concurrent callers share the requests. */
-  void verify(String endpoint, Consumer<Verdict> then) {
+  public void verify(String endpoint, Consumer<Verdict> then) {
     if (excluded.contains(endpoint) && !others(endpoint).isEmpty()) {
       then.accept(Verdict.FOREIGN);
       return;
@@ -292,7 +287,7 @@ public final class HistoryTracker {
   }
 
   private static boolean continues(History known, long floor, ResponseHeader header) {
-    return header.getClusterId() == known.clusterId() && header.getRevision() >= floor;
+    return known.isOfCluster(header) && header.getRevision() >= floor;
   }
 
   /** A linearizable read shows a lower revision, and a status shows a raised one. */

@@ -4,6 +4,7 @@ import com.google.protobuf.MessageLite;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.env.Loop;
+import io.cornerstone.client.internal.history.HistoryTracker.Verdict;
 import io.cornerstone.client.internal.retry.Failure;
 import io.cornerstone.client.internal.retry.FailureKind;
 import io.cornerstone.client.observe.CallObserver;
@@ -212,8 +213,8 @@ final class UnaryCall<Q, P, R> {
     } else if (failure.isTooLarge() && ifTooLarge != null) {
       fallBack(ifTooLarge, failure, endpoint);
     } else if (failure.error() == EtcdError.LEASE_NOT_FOUND && pool.size() > 1) {
-      checkCluster(
-          failure, endpoint, () -> fail(failure, endpoint), () -> retry(failure, endpoint));
+      // This refusal ends sessions, so it must not come from another cluster.
+      checkCluster(failure, endpoint, Verdict.FOREIGN, () -> retry(failure, endpoint));
     } else if (failure.mayRetry(!spec.mayRepeat())) {
       transport.env().loop().execute(() -> retry(failure, endpoint));
     } else {
@@ -275,35 +276,34 @@ final class UnaryCall<Q, P, R> {
             });
   }
 
-  /**
-   * Repeats the call if its lease is missing only because the endpoint belongs to another cluster.
-   * A refusal has no header that would show it, and this one ends sessions. Runs on the client
-   * loop.
-   */
   /** The result of a write that another cluster has applied cannot be read from ours. */
   private void fallBack(Transport.Fallback<R> fallback, Failure refusal, Endpoint endpoint) {
     Runnable start = () -> fallback.start(future, deadline, exception(refusal, endpoint));
     if (spec.isWrite() && pool.size() > 1) {
-      checkCluster(refusal, endpoint, start, () -> fail(refusal, endpoint));
+      checkCluster(refusal, endpoint, Verdict.CURRENT, start);
     } else {
       start.run();
     }
   }
 
-  /** A refusal has no header that names its cluster, so the endpoint is asked. */
-  private void checkCluster(
-      Failure refusal, Endpoint endpoint, Runnable ifOwn, Runnable ifForeign) {
+  /**
+   * Asks the endpoint for its cluster, which a refusal does not name. With any verdict but {@code
+   * needed}, the call fails with the refusal.
+   */
+  private void checkCluster(Failure refusal, Endpoint endpoint, Verdict needed, Runnable next) {
     Runnable check =
         () -> {
           Loop.Timer limit = failAtDeadline(refusal, endpoint);
           transport
               .history()
-              .checkForeign(
+              .verify(
                   endpoint.toString(),
-                  isForeign -> {
+                  verdict -> {
                     limit.cancel();
-                    if (!abandoned) {
-                      (isForeign ? ifForeign : ifOwn).run();
+                    if (verdict == needed && !abandoned) {
+                      next.run();
+                    } else {
+                      fail(refusal, endpoint);
                     }
                   });
         };
