@@ -15,6 +15,7 @@ import io.cornerstone.protocol.PutRequest;
 import io.cornerstone.protocol.PutResponse;
 import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.protocol.RangeResponse;
+import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.RequestOp;
 import io.cornerstone.protocol.TxnRequest;
 import io.cornerstone.protocol.TxnResponse;
@@ -230,6 +231,14 @@ class KvServiceIT {
     at.member.onBarrier = () -> at.member.limits = MemberLimits.DEFAULT;
     at.kv().put(put("a").build());
     assertThat(at.member.alarms()).isEmpty();
+  }
+
+  @Test
+  void aFullMemberThatCannotCatchUpSaysThatTheWriteHadNoEffect() {
+    at.member.limits = new MemberLimits(1_572_864, 128, at.member.storeBytes());
+    at.member.failure = new RefusedException(EtcdError.LEADER_CHANGED);
+    assertRefused(EtcdError.PROPOSAL_DROPPED, () -> at.kv().put(put("a").build()));
+    assertThat(at.member.calls).noneMatch(call -> call.startsWith("propose"));
   }
 
   @Test

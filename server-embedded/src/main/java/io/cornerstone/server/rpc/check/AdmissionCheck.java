@@ -18,6 +18,7 @@ import io.cornerstone.server.rpc.caller.Callers;
 import io.grpc.Context;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
@@ -67,11 +68,21 @@ public final class AdmissionCheck {
     // A member that is behind may not have applied the commands that have made room.
     final Context call = Context.current();
     return Callers.cancelWithCall(member.isCompacting())
+        .exceptionallyCompose(AdmissionCheck::notProposed)
         .thenCompose(
             isCompacting ->
                 hasRoom(cost)
                     ? Callers.in(call, () -> admit(kind, request, cost))
                     : refuse(isCompacting));
+  }
+
+  /** Clients would take the timeout of the read for a write of unknown outcome. */
+  private static CompletableFuture<Boolean> notProposed(Throwable failure) {
+    final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    return CompletableFuture.failedFuture(
+        cause instanceof RefusedException
+            ? new RefusedException(EtcdError.PROPOSAL_DROPPED)
+            : failure);
   }
 
   private boolean hasRoom(long cost) {
