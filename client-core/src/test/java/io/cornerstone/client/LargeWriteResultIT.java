@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.cornerstone.client.fake.FakeEtcd;
 import io.cornerstone.client.kv.DeleteOptions;
 import io.cornerstone.client.kv.DeleteResult;
+import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.protocol.RangeResponse;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,10 +28,7 @@ class LargeWriteResultIT {
   private final List<FakeEtcd> members = List.of(new FakeEtcd(), new FakeEtcd());
   private final Client client =
       Client.connect(
-          ClientConfig.DEFAULT
-              .withEndpoints(members.stream().map(FakeEtcd::endpoint).toList())
-              .withConnectTimeout(Duration.ofSeconds(3))
-              .withCallTimeout(Duration.ofSeconds(50)));
+          ClientConfig.DEFAULT.withEndpoints(members.stream().map(FakeEtcd::endpoint).toList()));
 
   @BeforeEach
   void dropTheResults() {
@@ -47,36 +47,61 @@ class LargeWriteResultIT {
 
   @Test
   void theFirstCallOfTheClientGetsItsResult() {
-    RangeResponse.Builder page = RangeResponse.newBuilder().setHeader(FakeEtcd.header(2));
-    page.setCount(1).addKvsBuilder().setKey(FakeEtcd.bytes("k")).setValue(FakeEtcd.bytes("old"));
-    for (FakeEtcd member : members) {
-      member.onGet =
-          (request, answer) -> {
-            answer.onNext(page.build());
-            answer.onCompleted();
-          };
-    }
+    answerGets(request -> true);
 
-    assertThat(delete().join().prevKvs()).extracting(kv -> kv.value().utf8()).containsOnly("old");
+    assertResult();
+  }
+
+  @Test
+  void theClusterIsCheckedWithAKeyThatTheWriteHasRead() {
+    answerGets(request -> request.getKey().toStringUtf8().equals("k"));
+
+    assertResult();
+  }
+
+  @Test
+  void aCheckWithoutAnAnswerIsRepeated() {
+    AtomicInteger checks = new AtomicInteger();
+    answerGets(request -> !isCheck(request) || checks.incrementAndGet() > 1);
+
+    assertResult();
   }
 
   @Test
   void theResultIsNotReadIfTheClusterOfTheEndpointStaysUnknown() {
-    for (FakeEtcd member : members) {
-      member.onGet =
-          (request, answer) -> {
-            if (!request.getCountOnly()) { // The client asks for the cluster with a count.
-              FakeEtcd.answer(request, answer);
-            }
-          };
-    }
+    answerGets(request -> !isCheck(request));
 
-    assertThatThrownBy(delete()::join)
+    assertThatThrownBy(delete(Duration.ofSeconds(4))::join)
         .hasCauseInstanceOf(IndeterminateException.class)
         .hasMessageContaining(APPLIED);
   }
 
-  private CompletableFuture<DeleteResult> delete() {
-    return client.kv().delete("k", DeleteOptions.DEFAULT.withPrevKv());
+  private static boolean isCheck(RangeRequest request) {
+    return request.getCountOnly();
+  }
+
+  private void answerGets(Predicate<RangeRequest> isAnswered) {
+    RangeResponse.Builder page = RangeResponse.newBuilder().setHeader(FakeEtcd.header(2));
+    page.setCount(1).addKvsBuilder().setKey(FakeEtcd.bytes("k")).setValue(FakeEtcd.bytes("old"));
+    RangeResponse response = page.build();
+    for (FakeEtcd member : members) {
+      member.onGet =
+          (request, answer) -> {
+            if (isAnswered.test(request)) {
+              answer.onNext(response);
+              answer.onCompleted();
+            }
+          };
+    }
+  }
+
+  private void assertResult() {
+    assertThat(delete(Duration.ofSeconds(30)).join().prevKvs())
+        .extracting(kv -> kv.value().utf8())
+        .containsOnly("old");
+  }
+
+  private CompletableFuture<DeleteResult> delete(Duration timeout) {
+    return client.kv().withTimeout(timeout).delete("k", DeleteOptions.DEFAULT.withPrevKv());
   }
 }

@@ -1,6 +1,7 @@
 package io.cornerstone.client.internal.history;
 
 import com.google.protobuf.ByteString;
+import io.cornerstone.protocol.DeleteRangeRequest;
 import io.cornerstone.protocol.DeleteRangeResponse;
 import io.cornerstone.protocol.LeaseGrantResponse;
 import io.cornerstone.protocol.PutResponse;
@@ -55,8 +56,27 @@ final class Evidence {
   static ByteString readKey(Object request) {
     if (request instanceof RangeRequest range) {
       return range.getKey();
-    } else if (request instanceof TxnRequest txn && txn.getCompareCount() > 0) {
-      return txn.getCompare(0).getKey();
+    } else if (request instanceof DeleteRangeRequest delete && delete.getPrevKv()) {
+      return delete.getKey();
+    } else if (request instanceof TxnRequest txn) {
+      return txn.getCompareCount() > 0 ? txn.getCompare(0).getKey() : firstReadKey(txn);
+    }
+    return ByteString.EMPTY;
+  }
+
+  /** For a transaction without comparisons. */
+  private static ByteString firstReadKey(TxnRequest txn) {
+    for (RequestOp op : txn.getSuccessList()) {
+      ByteString key =
+          switch (op.getRequestCase()) {
+            case REQUEST_RANGE -> readKey(op.getRequestRange());
+            case REQUEST_DELETE_RANGE -> readKey(op.getRequestDeleteRange());
+            case REQUEST_TXN -> readKey(op.getRequestTxn());
+            default -> ByteString.EMPTY;
+          };
+      if (!key.isEmpty()) {
+        return key;
+      }
     }
     return ByteString.EMPTY;
   }

@@ -77,6 +77,11 @@ public final class HistoryTracker {
     }
   }
 
+  /** Takes note of a request that was applied, and whose response was dropped. */
+  public void applied(Object request) {
+    mayRead(Evidence.readKey(request));
+  }
+
   /**
    * Takes note of a response. Returns false if it must not be used before a {@link #check}.
    *

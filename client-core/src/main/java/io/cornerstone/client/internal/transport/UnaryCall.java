@@ -280,6 +280,7 @@ final class UnaryCall<Q, P, R> {
   private void fallBack(Transport.Fallback<R> fallback, Failure refusal, Endpoint endpoint) {
     Runnable start = () -> fallback.start(future, deadline, exception(refusal, endpoint));
     if (spec.isWrite() && pool.size() > 1) {
+      transport.history().applied(request);
       checkCluster(refusal, endpoint, Verdict.CURRENT, start);
     } else {
       start.run();
@@ -287,8 +288,8 @@ final class UnaryCall<Q, P, R> {
   }
 
   /**
-   * Asks the endpoint for its cluster, which a refusal does not name. With any verdict but {@code
-   * needed}, the call fails with the refusal.
+   * Asks the endpoint for its cluster, which a refusal does not name. The call fails with the
+   * refusal unless the verdict is {@code needed}. It waits for CURRENT until its deadline.
    */
   private void checkCluster(Failure refusal, Endpoint endpoint, Verdict needed, Runnable next) {
     Runnable check =
@@ -300,8 +301,13 @@ final class UnaryCall<Q, P, R> {
                   endpoint.toString(),
                   verdict -> {
                     limit.cancel();
-                    if (verdict == needed && !abandoned) {
+                    if (abandoned) {
+                      return;
+                    }
+                    if (verdict == needed) {
                       next.run();
+                    } else if (verdict == Verdict.UNKNOWN && needed == Verdict.CURRENT) {
+                      checkCluster(refusal, endpoint, needed, next);
                     } else {
                       fail(refusal, endpoint);
                     }
