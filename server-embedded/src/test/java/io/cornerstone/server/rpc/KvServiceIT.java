@@ -238,6 +238,8 @@ class KvServiceIT {
     at.member.limits = new MemberLimits(1_572_864, 128, at.member.storeBytes());
     at.member.failure = new RefusedException(EtcdError.LEADER_CHANGED);
     assertRefused(EtcdError.PROPOSAL_DROPPED, () -> at.kv().put(put("a").build()));
+    at.member.failure = new RefusedException(EtcdError.REQUEST_TOO_MANY_REQUESTS);
+    assertRefused(EtcdError.REQUEST_TOO_MANY_REQUESTS, () -> at.kv().put(put("a").build()));
     assertThat(at.member.calls).noneMatch(call -> call.startsWith("propose"));
   }
 

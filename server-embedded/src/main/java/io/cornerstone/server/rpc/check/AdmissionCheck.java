@@ -80,7 +80,8 @@ public final class AdmissionCheck {
   private static CompletableFuture<Boolean> notProposed(Throwable failure) {
     final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     return CompletableFuture.failedFuture(
-        cause instanceof RefusedException
+        cause instanceof RefusedException refused
+                && refused.error() != EtcdError.REQUEST_TOO_MANY_REQUESTS
             ? new RefusedException(EtcdError.PROPOSAL_DROPPED)
             : failure);
   }
