@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.observe.ClientObserver;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.Hold;
@@ -16,6 +17,7 @@ import io.cornerstone.testkit.simulation.World;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -72,6 +74,32 @@ class KeptWatchesTest {
 
   private int watchers() {
     return world.await(ownClient.diagnose()).watchers().running();
+  }
+
+  @Test
+  void onlyALongHoldStartsAWatcher() {
+    simulate(
+        () -> {
+          AtomicInteger started = new AtomicInteger();
+          ownClient.observe(
+              new ClientObserver() {
+                @Override
+                public void watcherStarted() {
+                  started.incrementAndGet();
+                }
+              });
+          Mutex mutex = new Mutex(own, "lock");
+
+          Hold brief = world.await(mutex.acquire());
+          world.advance(MOMENT);
+          world.await(brief.release());
+          world.advance(Duration.ofSeconds(1));
+          assertThat(started).hasValue(0);
+
+          world.await(mutex.acquire());
+          world.advance(Duration.ofSeconds(1));
+          assertThat(started).hasValue(1);
+        });
   }
 
   @Test

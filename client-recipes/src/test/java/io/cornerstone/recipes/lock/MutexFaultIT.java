@@ -11,7 +11,6 @@ import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.KeyRange;
-import io.cornerstone.client.observe.ClientObserver;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.Hold;
@@ -28,7 +27,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -74,15 +72,6 @@ class MutexFaultIT {
 
   @Test
   void acquireAndReleaseCostOneCallEachLikeAPut() throws Exception {
-    AtomicInteger watchers = new AtomicInteger();
-    client.observe(
-        new ClientObserver() {
-          @Override
-          public void watcherStarted() {
-            watchers.incrementAndGet();
-          }
-        });
-
     Hold hold = mutex.acquire().get(10, SECONDS);
     assertThat(tapped.calls).containsExactly("commit");
     hold.release().get(10, SECONDS);
@@ -90,9 +79,6 @@ class MutexFaultIT {
     assertThat(mutex.acquire().get(10, SECONDS).key())
         .as("the name is used again, since the store remembers each one")
         .isEqualTo(hold.key());
-
-    session.close();
-    assertThat(watchers).hasValue(0);
   }
 
   @Test
