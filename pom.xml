@@ -77,6 +77,8 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <archunit.version>1.5.0</archunit.version>
     <google-java-format.version>1.28.0</google-java-format.version>
+    <!-- Later versions have a slower parser. This one fails on an enum, an interface or a generic record inside a method. -->
+    <checkstyle.version>8.45.1</checkstyle.version>
 
     <!-- ErrorProne's warnings fail nothing, and take two fifths of its time. -Derrorprone.warnings= shows them. -->
     <errorprone.warnings>-XepDisableAllWarnings</errorprone.warnings>
@@ -563,6 +565,13 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-checkstyle-plugin</artifactId>
             <version>${maven-checkstyle-plugin.version}</version>
+            <dependencies>
+              <dependency>
+                <groupId>com.puppycrawl.tools</groupId>
+                <artifactId>checkstyle</artifactId>
+                <version>${checkstyle.version}</version>
+              </dependency>
+            </dependencies>
             <configuration>
               <configLocation>${maven.multiModuleProjectDirectory}/tools/checkstyle.xml</configLocation>
               <includeTestSourceDirectory>true</includeTestSourceDirectory>
