@@ -32,10 +32,14 @@ class LargeWriteResultIT {
 
   @BeforeEach
   void dropTheResults() {
+    refuseDeletes(APPLIED);
+  }
+
+  private void refuseDeletes(String error) {
     for (FakeEtcd member : members) {
       member.onDelete =
           (request, answer) ->
-              answer.onError(Status.RESOURCE_EXHAUSTED.withDescription(APPLIED).asException());
+              answer.onError(Status.RESOURCE_EXHAUSTED.withDescription(error).asException());
     }
   }
 
@@ -74,6 +78,17 @@ class LargeWriteResultIT {
     assertThatThrownBy(delete(Duration.ofSeconds(4))::join)
         .hasCauseInstanceOf(IndeterminateException.class)
         .hasMessageContaining(APPLIED);
+  }
+
+  @Test
+  void theRefusalOfALargeRequestWaitsForNoCheck() {
+    refuseDeletes("grpc: received message larger than max (3 vs. 2)");
+    AtomicInteger gets = new AtomicInteger();
+    answerGets(request -> gets.incrementAndGet() > 0);
+
+    assertThatThrownBy(delete(Duration.ofSeconds(30))::join)
+        .hasCauseExactlyInstanceOf(EtcdException.class);
+    assertThat(gets).hasValue(0);
   }
 
   private static boolean isCheck(RangeRequest request) {

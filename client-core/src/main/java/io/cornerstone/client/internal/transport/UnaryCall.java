@@ -279,7 +279,7 @@ final class UnaryCall<Q, P, R> {
   /** The result of a write that another cluster has applied cannot be read from ours. */
   private void fallBack(Transport.Fallback<R> fallback, Failure refusal, Endpoint endpoint) {
     Runnable start = () -> fallback.start(future, deadline, exception(refusal, endpoint));
-    if (spec.isWrite() && pool.size() > 1) {
+    if (spec.isWrite() && refusal.kind() != FailureKind.REFUSED && pool.size() > 1) {
       transport.history().applied(request);
       checkCluster(refusal, endpoint, Verdict.CURRENT, start);
     } else {
