@@ -241,7 +241,7 @@ class KvServiceIT {
     at.member.failure = new RefusedException(EtcdError.TIMEOUT);
     assertRefused(EtcdError.NO_LEADER, () -> at.kv().put(put("a").build()));
     at.member.failure = new RefusedException(EtcdError.TIMEOUT_WAIT_APPLIED_INDEX);
-    assertRefused(EtcdError.REQUEST_TOO_MANY_REQUESTS, () -> at.kv().put(put("a").build()));
+    assertRefused(EtcdError.NO_LEADER, () -> at.kv().put(put("a").build()));
     at.member.failure = new RefusedException(EtcdError.REQUEST_TOO_MANY_REQUESTS);
     assertRefused(EtcdError.REQUEST_TOO_MANY_REQUESTS, () -> at.kv().put(put("a").build()));
     assertThat(at.member.calls).noneMatch(call -> call.startsWith("propose"));

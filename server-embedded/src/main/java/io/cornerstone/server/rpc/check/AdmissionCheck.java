@@ -77,19 +77,16 @@ public final class AdmissionCheck {
   }
 
   /**
-   * Clients would take the failure of the read for a write of unknown outcome. After these two
-   * errors they repeat it: later if the member is behind, and elsewhere if it reaches no leader.
+   * Clients would take the failure of the read for a write of unknown outcome. After "no leader",
+   * our client and the proxy repeat the write on another member.
    */
   private static CompletableFuture<Boolean> notProposed(Throwable failure) {
     final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    if (!(cause instanceof RefusedException refused)) {
-      return CompletableFuture.failedFuture(failure);
-    }
-    final boolean isBehind =
-        refused.error() == EtcdError.TIMEOUT_WAIT_APPLIED_INDEX
-            || refused.error() == EtcdError.REQUEST_TOO_MANY_REQUESTS;
     return CompletableFuture.failedFuture(
-        new RefusedException(isBehind ? EtcdError.REQUEST_TOO_MANY_REQUESTS : EtcdError.NO_LEADER));
+        cause instanceof RefusedException refused
+                && refused.error() != EtcdError.REQUEST_TOO_MANY_REQUESTS
+            ? new RefusedException(EtcdError.NO_LEADER)
+            : failure);
   }
 
   private boolean hasRoom(long cost) {
