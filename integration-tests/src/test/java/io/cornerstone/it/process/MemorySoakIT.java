@@ -92,7 +92,7 @@ class MemorySoakIT {
         workers.add(new SoakWorker("w" + i + "-", random.nextLong(), routes, this::count));
       }
       proxy.awaitText("started gRPC proxy", PATIENCE);
-      writeOneValueEach();
+      writeOneValueEach(cluster);
       for (int round = 0; round < ROUNDS; round++) {
         runRound(cluster);
         assertHealthy(cluster, proxy);
@@ -104,7 +104,7 @@ class MemorySoakIT {
       }
       workers.forEach(SoakWorker::close);
       makeRoom(cluster); // The last round may have filled the index without raising the alarm.
-      writeOneValueEach();
+      writeOneValueEach(cluster);
       assertHealthy(cluster, proxy);
       cluster.members().forEach(ServerProcess::kill);
       cluster.startAll();
@@ -132,15 +132,26 @@ class MemorySoakIT {
     return RunningCommand.start(smallHeap().with(flags), Map.of(), "");
   }
 
-  private void writeOneValueEach() {
+  private void writeOneValueEach(ProcessCluster cluster) {
     for (SoakWorker worker : workers) {
       int before = worker.kept().size();
       Until.holds(
           "an acknowledged write",
           PATIENCE,
           () -> worker.put(routes.get(0)).thenApply(done -> worker.kept().size() > before).join(),
-          lastOutcome::get);
+          () -> lastOutcome.get() + "\n" + endsOfLogs(cluster));
     }
+  }
+
+  /** Only a member's log names the limit behind "too many requests". */
+  private static String endsOfLogs(ProcessCluster cluster) {
+    StringBuilder ends = new StringBuilder();
+    for (ServerProcess member : cluster.members()) {
+      String log = member.output();
+      ends.append(member.name()).append(":\n");
+      ends.append(log, Math.max(0, log.length() - 5000), log.length());
+    }
+    return ends.toString();
   }
 
   /** Kills a member in the middle of the first worker's steps, and starts it again. */
