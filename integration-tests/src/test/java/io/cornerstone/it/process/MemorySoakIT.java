@@ -36,6 +36,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -139,19 +140,16 @@ class MemorySoakIT {
           "an acknowledged write",
           PATIENCE,
           () -> worker.put(routes.get(0)).thenApply(done -> worker.kept().size() > before).join(),
-          () -> lastOutcome.get() + "\n" + endsOfLogs(cluster));
+          () -> lastOutcome.get() + "\n" + limitsAndSnapshots(cluster));
     }
   }
 
-  /** Only a member's log names the limit behind "too many requests". */
-  private static String endsOfLogs(ProcessCluster cluster) {
-    StringBuilder ends = new StringBuilder();
-    for (ServerProcess member : cluster.members()) {
-      String log = member.output();
-      ends.append(member.name()).append(":\n");
-      ends.append(log, Math.max(0, log.length() - 5000), log.length());
-    }
-    return ends.toString();
+  /** A status does not say whether a limit or a snapshot in progress has caused it. */
+  private static String limitsAndSnapshots(ProcessCluster cluster) {
+    return cluster.members().stream()
+        .flatMap(member -> member.output().lines().map(line -> member.name() + ": " + line))
+        .filter(Pattern.compile("snapshot|too many requests|NOSPACE|" + LIMIT).asPredicate())
+        .collect(Collectors.joining("\n"));
   }
 
   /** Kills a member in the middle of the first worker's steps, and starts it again. */
