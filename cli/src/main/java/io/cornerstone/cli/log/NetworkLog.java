@@ -1,5 +1,7 @@
 package io.cornerstone.cli.log;
 
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Error;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Exception;
 import java.util.Map;
 import java.util.logging.Handler;
 import java.util.logging.LogManager;
@@ -29,7 +31,7 @@ final class NetworkLog extends Handler {
     final ProcessLog log = ProcessLog.current();
     final String logger = String.valueOf(entry.getLoggerName());
     final Level level =
-        isOfTls(entry.getThrown())
+        isOfTls(entry.getThrown()) || isOfClosedStream(entry.getThrown())
             ? Level.DEBUG // Any client can cause it, for example by disconnecting abruptly.
             : level(entry.getLevel().intValue());
     if (log != null && log.isEnabled(logger, level)) {
@@ -44,6 +46,11 @@ final class NetworkLog extends Handler {
   private static boolean isOfTls(@Nullable Throwable thrown) {
     return thrown instanceof SSLException
         || (thrown != null && thrown.getCause() instanceof SSLException);
+  }
+
+  /** gRPC reports each response that was still unsent when its client left. */
+  private static boolean isOfClosedStream(@Nullable Throwable thrown) {
+    return thrown instanceof Http2Exception http && http.error() == Http2Error.STREAM_CLOSED;
   }
 
   private static Level level(int value) {

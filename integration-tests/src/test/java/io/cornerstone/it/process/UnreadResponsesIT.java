@@ -74,16 +74,7 @@ class UnreadResponsesIT {
 
   @Test
   void unreadGrpcResponsesDoNotBlockOtherClients() throws Exception {
-    ManagedChannel unread = connect();
-    for (int i = 0; i < CALLS; i++) {
-      ClientCall<TxnRequest, TxnResponse> call =
-          unread.newCall(KVGrpc.getTxnMethod(), CallOptions.DEFAULT);
-      call.start(new ClientCall.Listener<>() {}, new Metadata());
-      call.sendMessage(
-          TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestRange(GET)).build());
-      call.halfClose();
-    }
-    assertSmallCallWorks(unread);
+    ManagedChannel unread = leaveUnread();
 
     KVGrpc.KVFutureStub kv = kv(connect());
     Deque<Future<RangeResponse>> responses = new ArrayDeque<>();
@@ -94,6 +85,30 @@ class UnreadResponsesIT {
       assertThat(responses.remove().get().getKvs(0).getValue().size()).isEqualTo(VALUE.size());
     }
     assertThat(unread.getState(false)).isEqualTo(ConnectivityState.READY);
+  }
+
+  @Test
+  void aClientThatLeavesWithUnreadResponsesCausesNoStackTraces() throws Exception {
+    ManagedChannel unread = leaveUnread();
+
+    assertThat(unread.shutdownNow().awaitTermination(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
+    server.stop();
+
+    assertThat(server.output()).doesNotContain("stacktrace");
+  }
+
+  private ManagedChannel leaveUnread() throws Exception {
+    ManagedChannel unread = connect();
+    for (int i = 0; i < CALLS; i++) {
+      ClientCall<TxnRequest, TxnResponse> call =
+          unread.newCall(KVGrpc.getTxnMethod(), CallOptions.DEFAULT);
+      call.start(new ClientCall.Listener<>() {}, new Metadata());
+      call.sendMessage(
+          TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestRange(GET)).build());
+      call.halfClose();
+    }
+    assertSmallCallWorks(unread);
+    return unread;
   }
 
   @Test
