@@ -1,18 +1,26 @@
 package io.cornerstone.it.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.ClientConfig;
+import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.kv.DeleteOptions;
+import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.watch.Watcher;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Our client at the limits of the proxy. */
 class ClientBehindProxyIT extends ProxyFixture {
+  private static final DeleteOptions WITH_PREVIOUS = DeleteOptions.DEFAULT.withPrevKv();
+
   /** A small member cancels the watcher. A small proxy ends the whole stream. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
@@ -29,5 +37,35 @@ class ClientBehindProxyIT extends ProxyFixture {
 
     until("all events", () -> keys.size() >= 5);
     assertThat(keys).map(Bytes::utf8).containsExactly("a0", "a1", "a2", "a3", "a");
+  }
+
+  @Test
+  void theLargeResultOfAWriteIsReadInPagesBelowTheKeyPrefix() {
+    Client client = clientBelowA(chainWithLargeValues(false));
+
+    List<KeyValue> deleted = client.kv().delete(KeyRange.all(), WITH_PREVIOUS).join().prevKvs();
+
+    assertThat(deleted).map(kv -> kv.key().utf8()).containsExactly("0", "1", "2", "3");
+    assertThat(deleted).map(kv -> kv.value().size()).containsOnly(1_200_000);
+  }
+
+  /** The proxy has not read the response, so it cannot name the revision. */
+  @Test
+  void aWriteWhoseResultExceedsTheLimitOfTheProxyIsNotReportedAsRefused() {
+    Client client = clientBelowA(chainWithLargeValues(true));
+
+    assertThatThrownBy(client.kv().delete(KeyRange.all(), WITH_PREVIOUS)::join)
+        .hasCauseInstanceOf(IndeterminateException.class)
+        .hasMessageContaining("memory-budget-bytes");
+    assertThat(client.kv().get(KeyRange.all()).join().count()).isZero();
+  }
+
+  private Client clientBelowA(Chain chain) {
+    return closing(
+        Client.connect(
+            ClientConfig.DEFAULT
+                .withEndpoints(List.of(chain.proxy().endpoint()))
+                .withCallTimeout(Proxies.PATIENCE)
+                .withKeyPrefix("a")));
   }
 }
