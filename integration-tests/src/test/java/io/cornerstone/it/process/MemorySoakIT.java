@@ -58,6 +58,10 @@ class MemorySoakIT {
   private static final int WORKERS = ROUNDS == 1 ? 2 : 4;
   private static final int STEPS_PER_ROUND = 9;
   private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  /** On a busy machine, the snapshot of a long run takes minutes, and may have to be repeated. */
+  private static final Duration CATCH_UP = ROUNDS == 1 ? PATIENCE : Duration.ofMinutes(15);
+
   private static final String LIMIT = "memory-budget-bytes=";
 
   private static final Set<Status.Code> INTERRUPTED =
@@ -105,6 +109,7 @@ class MemorySoakIT {
       }
       workers.forEach(SoakWorker::close);
       makeRoom(cluster); // The last round may have filled the index without raising the alarm.
+      awaitCatchUp(cluster);
       writeOneValueEach(cluster);
       assertHealthy(cluster, proxy);
       cluster.members().forEach(ServerProcess::kill);
@@ -131,6 +136,17 @@ class MemorySoakIT {
     List<String> flags =
         List.of("grpc-proxy", "start", "--endpoints", members, "--listen-addr", url.getAuthority());
     return RunningCommand.start(smallHeap().with(flags), Map.of(), "");
+  }
+
+  /** A member that is receiving a snapshot serves no writes. */
+  private void awaitCatchUp(ProcessCluster cluster) {
+    RangeRequest any = RangeRequest.newBuilder().setKey(SoakWorker.bytes("none")).build();
+    long start = System.nanoTime();
+    for (URI member : cluster.endpoints()) {
+      retry(cluster, CATCH_UP, () -> member, channel -> kv(channel).range(any));
+    }
+    long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
+    System.out.println("soak with seed " + SEED + ": caught up in " + seconds + " s");
   }
 
   private void writeOneValueEach(ProcessCluster cluster) {
@@ -294,21 +310,24 @@ class MemorySoakIT {
           return maintenance(channel).hashKV(request).getHash();
         };
     List<Integer> hashes =
-        cluster.endpoints().stream().map(url -> retry(cluster, () -> url, hash)).toList();
+        cluster.endpoints().stream().map(url -> retry(cluster, PATIENCE, () -> url, hash)).toList();
     assertThat(hashes).as("hashes of the history").containsOnly(hashes.get(0));
   }
 
   /** Calls random members until one answers. */
   private <T> T retry(ProcessCluster cluster, Function<ManagedChannel, T> call) {
-    return retry(cluster, () -> cluster.endpoints().get(random.nextInt(3)), call);
+    return retry(cluster, PATIENCE, () -> cluster.endpoints().get(random.nextInt(3)), call);
   }
 
   private <T> T retry(
-      ProcessCluster cluster, Supplier<URI> member, Function<ManagedChannel, T> call) {
+      ProcessCluster cluster,
+      Duration patience,
+      Supplier<URI> member,
+      Function<ManagedChannel, T> call) {
     List<T> result = new ArrayList<>();
     Until.holds(
         "an answer",
-        PATIENCE,
+        patience,
         () -> {
           assertAlive(cluster);
           ManagedChannel channel = SoakRoute.connect(member.get()).build();
@@ -321,7 +340,7 @@ class MemorySoakIT {
             channel.shutdownNow();
           }
         },
-        lastOutcome::get);
+        () -> lastOutcome.get() + "\n" + limitsAndSnapshots(cluster));
     return result.get(0);
   }
 
