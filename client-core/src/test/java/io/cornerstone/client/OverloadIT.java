@@ -5,14 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.cornerstone.client.fake.FakeEtcd;
+import io.cornerstone.client.internal.GrpcClient;
+import io.cornerstone.client.internal.local.LocalMember;
+import io.cornerstone.client.internal.local.LocalPort;
 import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.protocol.KVGrpc;
+import io.cornerstone.protocol.PutRequest;
+import io.cornerstone.protocol.PutResponse;
 import io.cornerstone.protocol.StatusCode;
+import io.grpc.Metadata;
+import io.grpc.ServerStreamTracer;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -122,6 +131,60 @@ class OverloadIT {
     }
 
     assertThat(failure(put).code()).isEqualTo(StatusCode.CANCELLED);
+  }
+
+  @Test
+  void aWriteStaysAtALocalMemberThatIsBrieflyBusy() {
+    try (Client beside = besideMemberThatRefuses(2)) {
+      beside.kv().withTimeout(Duration.ofSeconds(50)).put("k", "").join();
+    }
+    assertThat(member.puts).hasValue(0);
+  }
+
+  @Test
+  void aWriteLeavesALocalMemberThatStaysBusy() {
+    try (Client beside = besideMemberThatRefuses(Integer.MAX_VALUE)) {
+      beside.kv().withTimeout(Duration.ofSeconds(8)).put("k", "").join();
+    }
+    assertThat(member.puts).hasValue(1);
+  }
+
+  /** Returns the client of a member in this JVM, which knows {@link #member} as another voter. */
+  private Client besideMemberThatRefuses(int refusals) {
+    AtomicInteger puts = new AtomicInteger();
+    KVGrpc.KVImplBase kv =
+        new KVGrpc.KVImplBase() {
+          @Override
+          public void put(PutRequest request, StreamObserver<PutResponse> answer) {
+            if (puts.incrementAndGet() <= refusals) {
+              refuse(answer);
+            } else {
+              FakeEtcd.answer(request, answer);
+            }
+          }
+        };
+    ServerStreamTracer.Factory untraced =
+        new ServerStreamTracer.Factory() {
+          @Override
+          public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
+            return new ServerStreamTracer() {};
+          }
+        };
+    LocalPort port = new LocalPort(kv.bindService()::getMethod, untraced, 1 << 20);
+    port.open(() -> true);
+    return GrpcClient.start(
+        ClientConfig.DEFAULT,
+        new LocalMember() {
+          @Override
+          public LocalPort port() {
+            return port;
+          }
+
+          @Override
+          public List<String> others() {
+            return List.of(member.endpoint());
+          }
+        });
   }
 
   private static EtcdException failure(CompletableFuture<?> call) {

@@ -231,9 +231,15 @@ final class EndpointPool {
 
   /** Chooses the endpoint for the next attempt. The pool must not be empty. */
   Endpoint pick() {
+    return pick(true);
+  }
+
+  /** Like {@link #pick()}. A member in this JVM that is not preferred comes last. */
+  Endpoint pick(boolean prefersLocal) {
     List<Endpoint> all = usable();
     long now = clock.nanos();
-    Endpoint picked = all.size() == 1 ? all.get(0) : pickHealthy(all, now);
+    Endpoint picked =
+        all.size() == 1 ? all.get(0) : pickHealthy(all, firstChoice(all, prefersLocal), now);
     picked.wake(now);
     return picked;
   }
@@ -253,9 +259,8 @@ final class EndpointPool {
     return own.isEmpty() ? all : own;
   }
 
-  private Endpoint pickHealthy(List<Endpoint> all, long now) {
+  private Endpoint pickHealthy(List<Endpoint> all, int start, long now) {
     int size = all.size();
-    int start = firstChoice(all);
     Endpoint best = all.get(start);
     for (int i = 0; i < size; i++) {
       Endpoint candidate = all.get((start + i) % size);
@@ -272,10 +277,10 @@ final class EndpointPool {
     return best;
   }
 
-  /** The local member comes first while it is ready, and otherwise last. */
-  private int firstChoice(List<Endpoint> all) {
+  /** The local member comes first while it is preferred and ready, and otherwise last. */
+  private int firstChoice(List<Endpoint> all, boolean prefersLocal) {
     if (all.get(0).address() instanceof Address.Local) {
-      return all.get(0).isConnected() ? 0 : 1;
+      return prefersLocal && all.get(0).isConnected() ? 0 : 1;
     }
     return Math.floorMod(next.getAndIncrement(), all.size());
   }

@@ -2,6 +2,7 @@ package io.cornerstone.client.internal.transport;
 
 import com.google.protobuf.MessageLite;
 import io.cornerstone.client.EtcdException;
+import io.cornerstone.client.internal.address.Address;
 import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.client.internal.history.HistoryTracker.Verdict;
@@ -49,6 +50,7 @@ final class UnaryCall<Q, P, R> {
   private int attempts;
   private int failures;
   private @Nullable Failure unknown;
+  private boolean isLocalBusy; // The last "too many requests" came from the member in this JVM.
   private int logins;
   private boolean withoutToken;
   private boolean isOnLoop;
@@ -133,7 +135,8 @@ final class UnaryCall<Q, P, R> {
       Prerequisites.await(transport, pool, !withoutToken, left, this::prepared);
       return;
     }
-    Endpoint endpoint = pool.pick();
+    // Not at the first refusal: another member may be frozen, which leaves a write indeterminate.
+    Endpoint endpoint = pool.pick(!isLocalBusy || left > timeoutNanos / 2);
     String token = withoutToken ? null : transport.tokens().current();
     Attempt<Q, P> attempt =
         new Attempt<>(transport, endpoint, token, attemptNanos(left), this::closed);
@@ -229,6 +232,7 @@ final class UnaryCall<Q, P, R> {
    * loop.
    */
   private void retryWhenLessBusy(Failure refusal, Endpoint endpoint) {
+    isLocalBusy = endpoint.address() instanceof Address.Local;
     long spare = deadline - now() - Math.min(ATTEMPT_MIN_NANOS, timeoutNanos / 4);
     if (spare <= 0) {
       fail(refusal, endpoint);
