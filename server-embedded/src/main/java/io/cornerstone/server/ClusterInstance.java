@@ -79,8 +79,9 @@ public final class ClusterInstance implements AutoCloseable {
   /**
    * Returns whether the instance is ready. A new one becomes ready when the cluster has all its
    * voters, or as many as there are instances, and they are healthy, so that a rolling deployment
-   * may stop the next instance. It stays ready until it is closed, but not without a leader unless
-   * {@link JoinConfig#withStaysReady} is set.
+   * may stop the next instance. A voter that restarts with its data is ready when it has caught up.
+   * It stays ready until it is closed, but not without a leader unless {@link
+   * JoinConfig#withStaysReady} is set.
    */
   public boolean isReady() {
     return run.obstacle().isEmpty();

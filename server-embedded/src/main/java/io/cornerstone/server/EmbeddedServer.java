@@ -103,9 +103,9 @@ public final class EmbeddedServer implements AutoCloseable {
   }
 
   /**
-   * Returns a future that completes when the cluster has a leader and the member serves clients. It
-   * fails if the server stops first. It completes on an internal thread, so dependent actions must
-   * not block; use the {@code Async} methods for those that do.
+   * Returns a future that completes when the member has caught up with a leader and serves clients.
+   * It fails if the server stops first. It completes on an internal thread, so dependent actions
+   * must not block; use the {@code Async} methods for those that do.
    */
   public CompletableFuture<Void> ready() {
     return run.ready();

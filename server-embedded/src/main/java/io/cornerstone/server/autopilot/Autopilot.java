@@ -229,9 +229,12 @@ public final class Autopilot {
     if (own.phase() == Phase.EMPTY) {
       return "there is no cluster yet";
     }
-    return link.hasLeader(now)
-        ? "the cluster does not have all its voters yet"
-        : "the cluster has no leader";
+    if (!link.hasLeader(now)) {
+      return "the cluster has no leader";
+    }
+    return own.state().isMember() && member.condition() == Report.Condition.IDLE
+        ? "the member has not caught up with the leader yet"
+        : "the cluster does not have all its voters yet";
   }
 
   /** Returns the URLs that clients should use; empty before the first contact with a leader. */

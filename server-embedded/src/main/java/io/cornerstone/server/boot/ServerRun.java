@@ -50,10 +50,10 @@ public final class ServerRun {
   private static final ServerLog log = ServerLog.of(ServerRun.class);
 
   /**
-   * Without a leader, the listeners for clients open after this time: the member can report its
+   * If the member is not ready, the listeners for clients open after this time: it can report its
    * status and serve serializable reads.
    */
-  private static final Duration LEADER_WAIT_MAX = Duration.ofSeconds(30);
+  private static final Duration READY_WAIT_MAX = Duration.ofSeconds(30);
 
   private final ServerConfig config;
   private final ServerSeams seams;
@@ -175,7 +175,7 @@ public final class ServerRun {
     return loops;
   }
 
-  /** Completes when the member serves clients and a leader is known. */
+  /** Completes when the member has caught up with a leader and serves clients. */
   public CompletableFuture<Void> ready() {
     return ready.copy();
   }
@@ -215,7 +215,7 @@ public final class ServerRun {
             : CompletableFuture.completedFuture(true);
     checked
         .whenComplete((done, failure) -> dataChecked(failure)) // Sets the services.
-        .thenCombine(leaderKnownOrLate(), (one, other) -> true)
+        .thenCombine(readyOrLate(), (one, other) -> true)
         .thenAccept(done -> openClientPorts())
         .thenCombine(member.ready(), (one, other) -> true)
         .thenAccept(done -> reportReady());
@@ -225,14 +225,14 @@ public final class ServerRun {
 
   private void openClientPorts() {
     clientPorts.open();
-    clientPorts.local().open(() -> leaderId() != 0);
+    clientPorts.local().open(() -> member.ready().isDone() && leaderId() != 0);
   }
 
-  private CompletableFuture<Void> leaderKnownOrLate() {
+  private CompletableFuture<Void> readyOrLate() {
     return member
         .ready()
         .copy()
-        .completeOnTimeout(null, LEADER_WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS);
+        .completeOnTimeout(null, READY_WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   private void reportReady() {

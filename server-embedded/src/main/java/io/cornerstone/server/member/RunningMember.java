@@ -189,7 +189,7 @@ public final class RunningMember implements MemberApi {
     return new MemberMaintenance(local, hashCalls, parts.applyThread(), lifetimes);
   }
 
-  /** Completes when there is a leader and the cluster has this member's name and client URLs. */
+  /** Completes when this member has caught up, and the cluster has its name and client URLs. */
   public CompletableFuture<Void> ready() {
     return publisher.published();
   }

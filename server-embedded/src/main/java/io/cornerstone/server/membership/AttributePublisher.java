@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Publishes this member's name and client URLs to the cluster once there is a leader, unless the
  * cluster has them already. A second publication changes nothing, so a failed one is repeated.
+ *
+ * <p>Either way the member has caught up at the end: it has applied its publication, or has found
+ * an earlier one with a linearizable read.
  */
 public final class AttributePublisher {
   private final ClusterMember member;
@@ -31,7 +34,10 @@ public final class AttributePublisher {
     this.retryPause = retryPause;
   }
 
-  /** Completes when the cluster has this member's name and client URLs. */
+  /**
+   * Completes when the cluster has this member's name and client URLs, and the member has caught
+   * up.
+   */
   public CompletableFuture<Void> published() {
     return published;
   }
@@ -62,22 +68,24 @@ public final class AttributePublisher {
 
   private void publish() {
     final Member wanted = wanted();
-    if (isKnown(wanted)) {
-      published.complete(null);
-      return;
-    }
-    final CompletableFuture<?> next =
-        member.propose(CommandKind.MEMBER_PUBLISH, wanted.toByteString(), Identity.SERVER);
-    proposal = next;
+    final CompletableFuture<Boolean> attempt =
+        isKnown(wanted) ? member.read(true, () -> isKnown(wanted)) : propose(wanted);
     var unused =
-        next.whenComplete(
-            (outcome, failure) -> {
-              if (failure == null) {
+        attempt.whenComplete(
+            (isPublished, failure) -> {
+              if (failure == null && isPublished) {
                 published.complete(null);
               } else if (!published.isDone()) {
                 member.schedule(retryPause, this::publish);
               }
             });
+  }
+
+  private CompletableFuture<Boolean> propose(Member wanted) {
+    final CompletableFuture<?> next =
+        member.propose(CommandKind.MEMBER_PUBLISH, wanted.toByteString(), Identity.SERVER);
+    proposal = next;
+    return next.thenApply(outcome -> true);
   }
 
   private boolean isKnown(Member wanted) {

@@ -139,6 +139,21 @@ class MembershipPlannerTest extends Instances {
   }
 
   @Test
+  void aRestartedVoterSaysThatItCatchesUp() {
+    leaveC();
+    final Instance restarted = member("c", 7, 3);
+    restarted.autopilot.memberIs(
+        new MemberStatus(Condition.IDLE, false, members(), LogEnd.UNKNOWN, 0), now);
+    pass(15);
+    assertThat(restarted.autopilot.obstacle(true, now)).contains("caught up");
+    assertThat(leader.changes).isEmpty();
+
+    restarted.runs(members(), LogEnd.UNKNOWN, 0);
+    pass(1);
+    assertThat(restarted.autopilot.obstacle(true, now)).isEmpty();
+  }
+
+  @Test
   void aStandbyThatHasJustGoneGetsNoVote() {
     standby("d", 7);
     pass(3);

@@ -7,6 +7,7 @@ import io.cornerstone.server.apply.Outcome;
 import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.member.MemberProbe;
+import io.cornerstone.server.member.RunningMember;
 import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -100,6 +101,29 @@ class SlowFollowerTest {
     final ByteString largest = ByteString.copyFrom(new byte[3 << 19]);
 
     assertThat(story.await(story.beginPutOf(follower, "k", largest)).error()).isNull();
+  }
+
+  /** After one missed put it gets entries, and after many a snapshot. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 14})
+  void aRestartedFollowerIsReadyOnlyWhenItHasCaughtUp(int missed) {
+    final Scenario story = withSmallestBudget(1);
+    final SimMember follower = story.follower();
+    follower.shutDown();
+    story.await("the stop", () -> follower.life() == null);
+    put(story, missed);
+    final long revision = story.running(story.leader()).currentRevision();
+
+    follower.start();
+    story
+        .life(follower)
+        .scheduler()
+        .stall("apply", story.world().events().now() + 20 * SimWorld.SECOND);
+    final RunningMember restarted = story.running(follower);
+
+    final long whenReady =
+        story.await(restarted.ready().thenApply(ready -> restarted.currentRevision()));
+    assertThat(whenReady).isEqualTo(revision);
   }
 
   /** Returns what the members log until a follower that has missed some puts has caught up. */

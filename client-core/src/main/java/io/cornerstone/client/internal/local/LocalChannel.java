@@ -100,7 +100,7 @@ public final class LocalChannel extends ManagedChannel {
     port.detach(this);
   }
 
-  /** A member without a leader accepts calls, but is not ready: a write could only time out. */
+  /** A member that is not ready accepts calls, but a write could only time out. */
   @Override
   public ConnectivityState getState(boolean requestConnection) {
     if (isShutdown) {
@@ -110,7 +110,7 @@ public final class LocalChannel extends ManagedChannel {
     if (port == null) {
       return ConnectivityState.TRANSIENT_FAILURE;
     }
-    return port.hasLeader() ? ConnectivityState.READY : ConnectivityState.IDLE;
+    return port.isReady() ? ConnectivityState.READY : ConnectivityState.IDLE;
   }
 
   @Override

@@ -26,7 +26,7 @@ public final class LocalPort {
   private final int messageBytesMax;
   private final AtomicReference<State> state = new AtomicReference<>(State.NEW);
   private final Set<LocalChannel> channels = new CopyOnWriteArraySet<>();
-  private volatile BooleanSupplier hasLeader = () -> false;
+  private volatile BooleanSupplier isReady = () -> false;
 
   /**
    * @param methods finds a method by its full name, once the port is open
@@ -45,10 +45,11 @@ public final class LocalPort {
   /**
    * Accepts calls.
    *
-   * @param hasLeader whether the member knows a leader; thread-safe and quick
+   * @param isReady whether the member knows a leader, and has caught up since its start;
+   *     thread-safe and quick
    */
-  public void open(BooleanSupplier hasLeader) {
-    this.hasLeader = hasLeader;
+  public void open(BooleanSupplier isReady) {
+    this.isReady = isReady;
     advance(State.OPEN);
   }
 
@@ -72,8 +73,8 @@ public final class LocalPort {
     return port != null && port.state.get() == State.OPEN;
   }
 
-  boolean hasLeader() {
-    return hasLeader.getAsBoolean();
+  boolean isReady() {
+    return isReady.getAsBoolean();
   }
 
   /** Whether the member has stopped. */
