@@ -60,7 +60,10 @@ class MemorySoakIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   /** On a busy machine, the snapshot of a long run takes minutes, and may have to be repeated. */
-  private static final Duration CATCH_UP = ROUNDS == 1 ? PATIENCE : Duration.ofMinutes(15);
+  private static final Duration CATCH_UP = ROUNDS == 1 ? PATIENCE : Duration.ofMinutes(5);
+
+  private static final RangeRequest ANY_READ =
+      RangeRequest.newBuilder().setKey(SoakWorker.bytes("none")).build();
 
   private static final String LIMIT = "memory-budget-bytes=";
 
@@ -140,10 +143,9 @@ class MemorySoakIT {
 
   /** A member that is receiving a snapshot serves no writes. */
   private void awaitCatchUp(ProcessCluster cluster) {
-    RangeRequest any = RangeRequest.newBuilder().setKey(SoakWorker.bytes("none")).build();
     long start = System.nanoTime();
     for (URI member : cluster.endpoints()) {
-      retry(cluster, CATCH_UP, () -> member, channel -> kv(channel).range(any));
+      retry(cluster, CATCH_UP, () -> member, channel -> kv(channel).range(ANY_READ));
     }
     long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
     System.out.println("soak with seed " + SEED + ": caught up in " + seconds + " s");
@@ -301,12 +303,12 @@ class MemorySoakIT {
 
   /** The history is too large for the deadline that {@link Agreement} gives a hash. */
   private void assertEqualHistories(ProcessCluster cluster) {
-    RangeRequest any = RangeRequest.newBuilder().setKey(SoakWorker.bytes("none")).build();
-    long revision = retry(cluster, channel -> kv(channel).range(any)).getHeader().getRevision();
+    long revision =
+        retry(cluster, channel -> kv(channel).range(ANY_READ)).getHeader().getRevision();
     HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
     Function<ManagedChannel, Integer> hash =
         channel -> {
-          var unused = kv(channel).range(any); // Waits until the member has the revision.
+          var unused = kv(channel).range(ANY_READ); // Waits until the member has the revision.
           return maintenance(channel).hashKV(request).getHash();
         };
     List<Integer> hashes =
