@@ -136,10 +136,10 @@ public interface MemberApi {
   long compactRevision();
 
   /**
-   * Returns whether this member is still removing compacted revisions, once it has applied all
-   * commands that were committed before the call.
+   * Begins to free the space of compacted revisions if that is due, once this member has applied
+   * all commands that were committed before the call. Returns whether space is being freed.
    */
-  CompletableFuture<Boolean> isCompacting();
+  CompletableFuture<Boolean> makeRoom();
 
   /** Number of existing keys. */
   long keys();

@@ -101,7 +101,8 @@ public record MemberOptions(
         tuning.slowApply(),
         tuning.compactionKeysPerStep(),
         tuning.compactionPause(),
-        electionTimeout);
+        electionTimeout,
+        limits.quotaBytes());
   }
 
   WatchHub.Options watchOptions() {

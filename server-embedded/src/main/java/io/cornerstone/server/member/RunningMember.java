@@ -430,8 +430,8 @@ public final class RunningMember implements MemberApi {
   }
 
   @Override
-  public CompletableFuture<Boolean> isCompacting() {
-    return reads.read(true, PendingRead.Place.APPLY, () -> replica.store().isCompacting());
+  public CompletableFuture<Boolean> makeRoom() {
+    return reads.read(true, PendingRead.Place.APPLY, parts.apply()::makeRoom);
   }
 
   @Override

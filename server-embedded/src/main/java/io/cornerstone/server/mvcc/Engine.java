@@ -116,7 +116,7 @@ public interface Engine extends ChangeReader, AutoCloseable {
    */
   boolean defragmentStep();
 
-  /** Size of the files on disk, in bytes. */
+  /** Size of the files on disk, in bytes, without replaced ones that wait for their last reader. */
   long sizeBytes();
 
   /** Size of the live data in them, in bytes. */

@@ -85,7 +85,7 @@ public final class ApplyLoop {
     this.renewals = new PendingRenewals(seams.lifetimes());
     this.leases = new LeaseExpirer(seams, replica, renewals, options.leaseGrace(), requests.ids());
     this.compaction = new Compaction(seams, options, replica, pending);
-    this.defragmentation = new Defragmentation(seams, replica, compaction);
+    this.defragmentation = new Defragmentation(seams, replica, compaction, options.quotaBytes());
     this.waiters = new AppliedWaiters(readers::serve);
     this.slow = new SlowApplies(options.memberName(), options.slowApply(), seams.background());
     this.logins = new LoginTracker(seams.tokens());
@@ -181,6 +181,16 @@ public final class ApplyLoop {
     execute(() -> defragmentation.request(done));
   }
 
+  /**
+   * Starts a defragmentation if one is due. Apply thread only.
+   *
+   * @return whether a compaction or a defragmentation is running
+   */
+  public boolean makeRoom() {
+    defragmentation.beginIfDue();
+    return replica.store().isCompacting() || defragmentation.isRunning();
+  }
+
   private void applyAll(List<Entry> entries, ConfigListener consensus) {
     for (Entry entry : entries) {
       apply(entry, consensus);
@@ -233,15 +243,20 @@ public final class ApplyLoop {
   private void checkpointIfDue() {
     final int changes = replica.applier().uncommittedChanges();
     if (changes >= CHANGES_PER_CHECKPOINT_MAX) {
-      replica.checkpoint();
+      checkpoint();
     } else if (!checkpointIsScheduled) {
       checkpointIsScheduled = true;
       executor.schedule(
           CHECKPOINT_INTERVAL,
           () -> {
             checkpointIsScheduled = false;
-            replica.checkpoint();
+            checkpoint();
           });
     }
+  }
+
+  private void checkpoint() {
+    replica.checkpoint();
+    defragmentation.beginIfDue();
   }
 }

@@ -11,6 +11,9 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Rewrites the store's files in small steps between commands, while reads and writes go on. A
  * running compaction ends first, so that removed revisions are not copied. Apply thread only.
+ *
+ * <p>A run also starts by itself near the quota. The store's own reclaiming is not enough there: it
+ * advances only with writes, and leaves files that it estimates to be half alive.
  */
 final class Defragmentation {
   private final SerialExecutor executor;
@@ -19,11 +22,15 @@ final class Defragmentation {
   private final Compaction compaction;
   private final StoreMeter meter;
   private final Clock clock;
+  private final long quotaBytes;
   private List<CompletableFuture<Void>> waiting = new ArrayList<>(); // For the next run.
   private List<CompletableFuture<Void>> served = List.of(); // By the current run.
   private long startNanos;
+  private long lastCompactRevision; // At the start of the last run.
+  private long lastLiveBytes; // At its end.
 
-  Defragmentation(ReplicaSeams seams, Replica replica, Compaction compaction) {
+  Defragmentation(ReplicaSeams seams, Replica replica, Compaction compaction, long quotaBytes) {
+    this.quotaBytes = quotaBytes;
     this.executor = seams.apply();
     this.replica = replica;
     this.storeSync = seams.storeSync();
@@ -39,9 +46,29 @@ final class Defragmentation {
    */
   void request(CompletableFuture<Void> done) {
     waiting.add(done);
-    if (served.isEmpty()) {
+    if (!isRunning()) {
       next();
     }
+  }
+
+  /** Starts a run if the store nears its quota, and a compaction may have freed much of it. */
+  void beginIfDue() {
+    if (isRunning()
+        || quotaBytes <= 0
+        || replica.store().compactRevision() <= lastCompactRevision) {
+      return;
+    }
+    final Engine engine = replica.stateMachine().engine();
+    final long bytes = engine.sizeBytes();
+    // The estimate misses large dead values among small live ones, so growth counts as waste too.
+    final long waste = bytes - Math.min(engine.liveBytes(), lastLiveBytes);
+    if (bytes > quotaBytes / 4 * 3 && waste > quotaBytes / 16) {
+      request(new CompletableFuture<>()); // The store logs a failure.
+    }
+  }
+
+  boolean isRunning() {
+    return !served.isEmpty();
   }
 
   private void next() {
@@ -54,6 +81,7 @@ final class Defragmentation {
 
   private void begin() {
     startNanos = clock.monotonicNanos();
+    lastCompactRevision = replica.store().compactRevision();
     meter.defragmentBegan();
     replica.checkpoint();
     replica.stateMachine().engine().beginDefragment();
@@ -72,6 +100,7 @@ final class Defragmentation {
     } catch (Engine.RewriteFailedException e) {
       served.forEach(one -> one.completeExceptionally(e));
     }
+    lastLiveBytes = replica.stateMachine().engine().liveBytes();
     meter.defragmentEnded(clock.monotonicNanos() - startNanos);
     next();
   }

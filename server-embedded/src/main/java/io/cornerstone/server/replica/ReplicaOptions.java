@@ -10,10 +10,12 @@ import java.time.Duration;
  * @param compactionKeysPerStep keys that one step of a compaction visits
  * @param compactionPause between two such steps
  * @param leaseGrace added to every lease when this member becomes the leader
+ * @param quotaBytes the limit of the store's size; none unless positive
  */
 public record ReplicaOptions(
     String memberName,
     Duration slowApply,
     int compactionKeysPerStep,
     Duration compactionPause,
-    Duration leaseGrace) {}
+    Duration leaseGrace,
+    long quotaBytes) {}

@@ -6,12 +6,11 @@ import java.util.List;
 
 /**
  * Replaced segments. Their files are deleted when the last reader has released them or, after a
- * crash, at the next open. Writer thread only, except the size.
+ * crash, at the next open. Writer thread only.
  */
 final class Retired {
   private final SegmentFiles files;
   private final List<Segment> segments = new ArrayList<>();
-  private volatile long bytes;
 
   Retired(SegmentFiles files) {
     this.files = files;
@@ -20,7 +19,6 @@ final class Retired {
   /** Releases segments that no new reader can find. */
   void add(List<Segment> replaced) {
     segments.addAll(replaced);
-    count();
     replaced.forEach(Segment::release);
   }
 
@@ -32,15 +30,5 @@ final class Retired {
         segments.remove(segment);
       }
     }
-    count();
-  }
-
-  /** The total size of the remaining files. */
-  long bytes() {
-    return bytes;
-  }
-
-  private void count() {
-    bytes = segments.stream().mapToLong(Segment::fileBytes).sum();
   }
 }

@@ -189,7 +189,7 @@ public final class SegmentEngine implements Engine {
 
   @Override
   public long sizeBytes() {
-    return retired.bytes() + reads.segments().all().stream().mapToLong(Segment::fileBytes).sum();
+    return reads.segments().all().stream().mapToLong(Segment::fileBytes).sum();
   }
 
   @Override

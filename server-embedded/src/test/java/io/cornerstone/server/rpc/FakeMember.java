@@ -347,7 +347,7 @@ public final class FakeMember implements MemberApi, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<Boolean> isCompacting() {
+  public CompletableFuture<Boolean> makeRoom() {
     return read(true, () -> applier.store().isCompacting());
   }
 

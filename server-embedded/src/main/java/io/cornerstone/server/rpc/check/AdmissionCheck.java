@@ -67,13 +67,13 @@ public final class AdmissionCheck {
     member.access().checkLogin(Callers.current()); // The alarm stops all writers.
     // A member that is behind may not have applied the commands that have made room.
     final Context call = Context.current();
-    return Callers.cancelWithCall(member.isCompacting())
+    return Callers.cancelWithCall(member.makeRoom())
         .exceptionallyCompose(AdmissionCheck::notProposed)
         .thenCompose(
-            isCompacting ->
+            isMakingRoom ->
                 hasRoom(cost)
                     ? Callers.in(call, () -> admit(kind, request, cost))
-                    : refuse(isCompacting));
+                    : refuse(isMakingRoom));
   }
 
   /**
@@ -132,7 +132,7 @@ public final class AdmissionCheck {
   }
 
   /** Refuses a request that finds no room. Raises NOSPACE first, unless room is being made. */
-  private CompletableFuture<Outcome> refuse(boolean isCompacting) {
+  private CompletableFuture<Outcome> refuse(boolean isMakingRoom) {
     AlarmMember alarm =
         AlarmMember.newBuilder()
             .setMemberID(member.raftStatus().memberId())
@@ -141,13 +141,14 @@ public final class AdmissionCheck {
     if (member.alarms().contains(alarm)) {
       throw new RefusedException(EtcdError.NO_SPACE);
     }
-    if (isCompacting) {
+    if (isMakingRoom) {
       throw new RefusedException(EtcdError.REQUEST_TOO_MANY_REQUESTS); // Clients repeat it.
     }
-    if (isIndexFull()) {
-      log.warn(
-          "raising NOSPACE: {}", member.limits().memory().describeFullIndex(member.indexBytes()));
-    }
+    log.warn(
+        "raising NOSPACE: {}",
+        isIndexFull()
+            ? member.limits().memory().describeFullIndex(member.indexBytes())
+            : Quota.describeFull(member));
     AlarmRequest request =
         AlarmRequest.newBuilder()
             .setAction(AlarmRequest.AlarmAction.ACTIVATE)
