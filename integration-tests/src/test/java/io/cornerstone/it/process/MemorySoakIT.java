@@ -190,7 +190,7 @@ class MemorySoakIT {
     ServerProcess victim = cluster.members().get(random.nextInt(3));
     assertAlive(cluster);
     victim.kill();
-    victim.restart();
+    victim.launch(); // Under this load, it may catch up only after the last round.
     running.forEach(CompletableFuture::join);
   }
 
