@@ -23,6 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -135,22 +136,24 @@ class OverloadIT {
 
   @Test
   void aWriteStaysAtALocalMemberThatIsBrieflyBusy() {
-    try (Client beside = besideMemberThatRefuses(2)) {
+    try (Client beside = besideMemberThatRefuses(2, member)) {
       beside.kv().withTimeout(Duration.ofSeconds(50)).put("k", "").join();
     }
     assertThat(member.puts).hasValue(0);
   }
 
   @Test
-  void aWriteLeavesALocalMemberThatStaysBusy() {
-    try (Client beside = besideMemberThatRefuses(Integer.MAX_VALUE)) {
-      beside.kv().withTimeout(Duration.ofSeconds(8)).put("k", "").join();
+  void aWriteTriesTheOtherVotersIfTheLocalMemberStaysBusy() {
+    try (FakeEtcd busy = new FakeEtcd();
+        Client beside = besideMemberThatRefuses(Integer.MAX_VALUE, busy, member)) {
+      busy.onPut = (request, answer) -> refuse(answer);
+      beside.kv().withTimeout(Duration.ofSeconds(16)).put("k", "").join();
     }
     assertThat(member.puts).hasValue(1);
   }
 
-  /** Returns the client of a member in this JVM, which knows {@link #member} as another voter. */
-  private Client besideMemberThatRefuses(int refusals) {
+  /** Returns the client of a member in this JVM. */
+  private static Client besideMemberThatRefuses(int refusals, FakeEtcd... otherVoters) {
     AtomicInteger puts = new AtomicInteger();
     KVGrpc.KVImplBase kv =
         new KVGrpc.KVImplBase() {
@@ -182,7 +185,7 @@ class OverloadIT {
 
           @Override
           public List<String> others() {
-            return List.of(member.endpoint());
+            return Stream.of(otherVoters).map(FakeEtcd::endpoint).toList();
           }
         });
   }

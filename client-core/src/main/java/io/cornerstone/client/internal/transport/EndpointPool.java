@@ -234,7 +234,7 @@ final class EndpointPool {
     return pick(true);
   }
 
-  /** Like {@link #pick()}. A member in this JVM that is not preferred comes last. */
+  /** Like {@link #pick()}. Unless a member in this JVM is preferred, the others take turns. */
   Endpoint pick(boolean prefersLocal) {
     List<Endpoint> all = usable();
     long now = clock.nanos();
@@ -277,10 +277,13 @@ final class EndpointPool {
     return best;
   }
 
-  /** The local member comes first while it is preferred and ready, and otherwise last. */
+  /** A preferred local member comes first while it is ready, and otherwise last. */
   private int firstChoice(List<Endpoint> all, boolean prefersLocal) {
     if (all.get(0).address() instanceof Address.Local) {
-      return prefersLocal && all.get(0).isConnected() ? 0 : 1;
+      if (!prefersLocal) {
+        return 1 + Math.floorMod(next.getAndIncrement(), all.size() - 1);
+      }
+      return all.get(0).isConnected() ? 0 : 1;
     }
     return Math.floorMod(next.getAndIncrement(), all.size());
   }
