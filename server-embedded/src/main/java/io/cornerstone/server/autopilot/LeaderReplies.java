@@ -121,7 +121,7 @@ final class LeaderReplies {
   private List<String> clientUrls() {
     final List<String> preferred =
         roster.staying().stream()
-            .filter(voter -> roster.silence(voter) <= timing.fresh())
+            .filter(voter -> roster.silence(voter) <= timing.fresh() && !roster.isCatchingUp(voter))
             .flatMap(voter -> voter.clientUrls().stream())
             .toList();
     return preferred.isEmpty()

@@ -180,7 +180,9 @@ final class MembershipPlanner {
       if (voters.size() >= expected
           && (roster.isOutgoing(voter) || !hasReserve)
           && voter.id() != self) {
-        if (!roster.isHealthy(voter) && roster.hasQuorumWithout(voter)) {
+        if (!roster.isHealthy(voter)
+            && !roster.isCatchingUp(voter)
+            && roster.hasQuorumWithout(voter)) {
           return Optional.of(Change.of(Kind.REMOVE, voter));
         }
       }
@@ -205,6 +207,7 @@ final class MembershipPlanner {
     }
     return roster.voters().stream()
         .filter(voter -> voter.id() != self && !roster.isReliable(voter))
+        .filter(voter -> !roster.isCatchingUp(voter))
         .filter(roster::hasQuorumWithout)
         .min(
             Comparator.comparing(roster::isHealthy)

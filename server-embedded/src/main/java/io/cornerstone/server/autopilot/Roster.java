@@ -155,6 +155,11 @@ final class Roster {
         && contact.report().condition() == Report.Condition.IDLE;
   }
 
+  /** Whether it answers the leader and stays, but does not serve yet. */
+  boolean isCatchingUp(MemberInfo member) {
+    return isActive(member) && isStarting(member) && !isOutgoing(member);
+  }
+
   /** A leaver counts only while it waits for this leader: another one may have let it go. */
   boolean isHealthy(MemberInfo member) {
     return isActive(member)

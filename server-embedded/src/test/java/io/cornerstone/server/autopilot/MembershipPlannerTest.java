@@ -140,17 +140,49 @@ class MembershipPlannerTest extends Instances {
 
   @Test
   void aRestartedVoterSaysThatItCatchesUp() {
-    leaveC();
-    final Instance restarted = member("c", 7, 3);
-    restarted.autopilot.memberIs(
-        new MemberStatus(Condition.IDLE, false, members(), LogEnd.UNKNOWN, 0), now);
-    pass(15);
+    final Instance restarted = restartCFarBehind();
     assertThat(restarted.autopilot.obstacle(true, now)).contains("caught up");
     assertThat(leader.changes).isEmpty();
 
     restarted.runs(members(), LogEnd.UNKNOWN, 0);
     pass(1);
     assertThat(restarted.autopilot.obstacle(true, now)).isEmpty();
+  }
+
+  @Test
+  void aLeaverWaitsForAVoterThatCatchesUp() {
+    final Instance restarted = restartCFarBehind();
+    all.get(1).autopilot.leave(now);
+    pass(15);
+    assertThat(leader.changes).isEmpty();
+    assertThat(all.get(1).autopilot.hasLeft()).isFalse();
+
+    restarted.runs(members(), LogEnd.UNKNOWN, 0);
+    pass(2);
+    assertThat(all.get(1).autopilot.hasLeft()).isTrue();
+  }
+
+  @Test
+  void aLeaversSuccessorDoesNotReplaceAVoterThatCatchesUp() {
+    restartCFarBehind();
+    all.get(1).autopilot.leave(now);
+    final List<MemberInfo> four = new ArrayList<>(members());
+    four.add(new MemberInfo(4, "d", List.of("d"), List.of(), true));
+    member("d", 7, 4).runs(four, LogEnd.UNKNOWN, 0);
+    leader.leads(new LeaderView(1, 1, four, members(), Set.of(), Map.of(2L, 1L, 3L, 0L, 4L, 1L)));
+    pass(3);
+    assertThat(leader.change()).contains(new Change(Change.Kind.PROMOTE, 4, List.of()));
+  }
+
+  @Test
+  void clientsAreNotSentToAVoterThatCatchesUp() {
+    final List<MemberInfo> published =
+        members().stream()
+            .map(m -> new MemberInfo(m.id(), m.name(), m.peerUrls(), List.of(m.name()), false))
+            .toList();
+    leader.leads(new LeaderView(1, 1, published, members(), Set.of(), Map.of(2L, 1L, 3L, 0L)));
+    final Instance restarted = restartCFarBehind();
+    assertThat(restarted.autopilot.clientUrls()).containsExactly("a", "b");
   }
 
   @Test
@@ -174,6 +206,15 @@ class MembershipPlannerTest extends Instances {
     standby("e", 7);
     pass(1);
     assertThat(leader.change()).map(Change::peerUrls).contains(List.of("e"));
+  }
+
+  private Instance restartCFarBehind() {
+    leaveC();
+    final Instance restarted = member("c", 7, 3);
+    restarted.autopilot.memberIs(
+        new MemberStatus(Condition.IDLE, false, members(), LogEnd.UNKNOWN, 0), now);
+    pass(15);
+    return restarted;
   }
 
   private void leaveC() {
