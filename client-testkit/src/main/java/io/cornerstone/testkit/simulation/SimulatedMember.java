@@ -53,8 +53,8 @@ public final class SimulatedMember extends SimulatedMachine {
       new FileSizes(
           new Wal.Options(200_000), SegmentEngine.Options.DEFAULT.withSegmentBytes(100_000));
 
-  /** Without a leader, a member serves clients after this time, as {@code EmbeddedServer} does. */
-  private static final long LEADER_WAIT_NANOS = 30 * SimEvents.SECOND;
+  /** A member that is not ready serves clients after this time, as {@code EmbeddedServer} does. */
+  private static final long READY_WAIT_NANOS = 30 * SimEvents.SECOND;
 
   /** One process of the member. */
   private record Life(RunningMember member, SimScheduler scheduler, SimClock clock) {}
@@ -262,7 +262,7 @@ public final class SimulatedMember extends SimulatedMachine {
     world.log("%s starts", name());
     member.start();
     var unused = member.ready().thenRun(() -> serve(started));
-    world.events().after(LEADER_WAIT_NANOS, () -> serve(started));
+    world.events().after(READY_WAIT_NANOS, () -> serve(started));
   }
 
   private void serve(Life current) {

@@ -53,7 +53,6 @@ public final class AttributePublisher {
   public void membersChanged() {
     final CompletableFuture<?> open = proposal;
     if (open != null && !published.isDone() && isKnown(wanted())) {
-      published.complete(null);
       open.cancel(false);
     }
   }
@@ -68,15 +67,17 @@ public final class AttributePublisher {
 
   private void publish() {
     final Member wanted = wanted();
+    final boolean wasKnown = isKnown(wanted);
     final CompletableFuture<Boolean> attempt =
-        isKnown(wanted) ? member.read(true, () -> isKnown(wanted)) : propose(wanted);
+        wasKnown ? member.read(true, () -> isKnown(wanted)) : propose(wanted);
     var unused =
         attempt.whenComplete(
             (isPublished, failure) -> {
               if (failure == null && isPublished) {
                 published.complete(null);
               } else if (!published.isDone()) {
-                member.schedule(retryPause, this::publish);
+                final boolean hasAppeared = !wasKnown && isKnown(wanted);
+                member.schedule(hasAppeared ? Duration.ZERO : retryPause, this::publish);
               }
             });
   }

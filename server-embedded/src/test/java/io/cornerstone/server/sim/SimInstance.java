@@ -56,6 +56,9 @@ final class SimInstance {
 
   private static final long SKEW_MILLIS_MAX = 200;
 
+  /** Less than the timeout of a request, which a member must not have to wait for. */
+  private static final Duration CATCH_UP_MAX = Duration.ofSeconds(5);
+
   static final Duration SNAPSHOT_INTERVAL = Duration.ofSeconds(4);
 
   /**
@@ -79,6 +82,7 @@ final class SimInstance {
   private String url;
   private @Nullable Life life;
   private int commands;
+  private long catchingUpSince;
   private @Nullable InstanceState state;
 
   SimInstance(String name, String url, Fleet fleet) {
@@ -86,6 +90,7 @@ final class SimInstance {
     this.url = url;
     this.fleet = fleet;
     this.site = fleet.site();
+    this.catchingUpSince = site.events().now();
   }
 
   String url() {
@@ -187,8 +192,15 @@ final class SimInstance {
     return Objects.requireNonNull(life).loop.called(caller).thenApply(this::sent);
   }
 
-  /** Whether its member has a leader and is registered, but still waits for that to happen. */
+  /** Whether its member has had a leader and been registered for long, but is not ready. */
   boolean overlooksItsRegistration() {
+    if (!isCatchingUp()) {
+      catchingUpSince = site.events().now();
+    }
+    return site.events().now() - catchingUpSince > CATCH_UP_MAX.toNanos();
+  }
+
+  private boolean isCatchingUp() {
     return member().filter(own -> !own.ready().isDone() && own.raftStatus().leader() != 0).stream()
         .anyMatch(
             own ->
