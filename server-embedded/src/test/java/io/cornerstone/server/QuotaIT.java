@@ -96,6 +96,19 @@ class QuotaIT {
     assertThat(operator.countHere("small")).isEqualTo(1000);
   }
 
+  @Test
+  void aNearlyFullStoreReusesTheSpaceOfOneValue() {
+    loadTenths(9);
+    for (int round = 0; round < 4; round++) {
+      client.kv().put("one", "v".repeat(QUOTA_BYTES / 25)).join();
+      for (int i = 0; i < 50; i++) {
+        client.kv().put("small" + round + i, "").join();
+      }
+      compact(server.member().currentRevision());
+    }
+    assertThat(server.member().alarms()).isEmpty();
+  }
+
   /** Like a follower that no client writes to. */
   @Test
   void theFilesShrinkWithoutAFurtherWrite() {
@@ -116,7 +129,10 @@ class QuotaIT {
             .setKey(ClientStub.bytes("k"))
             .setRangeEnd(ClientStub.bytes("l"))
             .build();
-    final long revision = operator.kv().deleteRange(all).getHeader().getRevision();
+    compact(operator.kv().deleteRange(all).getHeader().getRevision());
+  }
+
+  private void compact(long revision) {
     operator.kv().compact(CompactionRequest.newBuilder().setRevision(revision).build());
   }
 }

@@ -187,7 +187,7 @@ public final class ApplyLoop {
    * @return whether a compaction or a defragmentation is running
    */
   public boolean makeRoom() {
-    defragmentation.beginIfDue();
+    defragmentation.beginIfDue(/* isUrgent= */ true);
     return replica.store().isCompacting() || defragmentation.isRunning();
   }
 
@@ -257,6 +257,6 @@ public final class ApplyLoop {
 
   private void checkpoint() {
     replica.checkpoint();
-    defragmentation.beginIfDue();
+    defragmentation.beginIfDue(/* isUrgent= */ false);
   }
 }

@@ -2,6 +2,7 @@ package io.cornerstone.server.replica;
 
 import io.cornerstone.server.env.Clock;
 import io.cornerstone.server.env.SerialExecutor;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.env.StoreMeter;
 import io.cornerstone.server.mvcc.Engine;
 import java.util.ArrayList;
@@ -16,6 +17,8 @@ import java.util.concurrent.CompletableFuture;
  * advances only with writes, and leaves files that it estimates to be half alive.
  */
 final class Defragmentation {
+  private static final ServerLog log = ServerLog.of(Defragmentation.class);
+
   private final SerialExecutor executor;
   private final Replica replica;
   private final StoreSync storeSync;
@@ -51,8 +54,12 @@ final class Defragmentation {
     }
   }
 
-  /** Starts a run if the store nears its quota, and a compaction may have freed much of it. */
-  void beginIfDue() {
+  /**
+   * Starts a run if the store nears its quota, and a compaction may have freed much of it.
+   *
+   * @param isUrgent whether a write has found no room, so that any gain is worth a run
+   */
+  void beginIfDue(boolean isUrgent) {
     if (isRunning()
         || quotaBytes <= 0
         || replica.store().compactRevision() <= lastCompactRevision) {
@@ -62,7 +69,8 @@ final class Defragmentation {
     final long bytes = engine.sizeBytes();
     // The estimate misses large dead values among small live ones, so growth counts as waste too.
     final long waste = bytes - Math.min(engine.liveBytes(), lastLiveBytes);
-    if (bytes > quotaBytes / 4 * 3 && waste > quotaBytes / 16) {
+    if (bytes > quotaBytes / 4 * 3 && (isUrgent || waste > quotaBytes / 16)) {
+      log.info("defragmenting near the quota: bytes={} quota-backend-bytes={}", bytes, quotaBytes);
       request(new CompletableFuture<>()); // The store logs a failure.
     }
   }
