@@ -149,7 +149,7 @@ public final class RaftLoop {
                 defaults.inflightAppendsMax())
             .withUnappliedBytesMax(options.memory().pendingBytes())
             .withInflightBytesMax(
-                Math.min(defaults.inflightBytesMax(), options.memory().peerBytes()))
+                Math.min(defaults.inflightBytesMax(), options.memory().pendingBytes() / 4))
             .withPreVote(options.isPreVote()),
         opened.restored(),
         opened.stateMachine().applier().applied().index(),

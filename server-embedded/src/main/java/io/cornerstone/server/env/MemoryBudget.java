@@ -160,17 +160,12 @@ public final class MemoryBudget {
     return totalBytes / 3 / group.length;
   }
 
-  /** Messages and parts of snapshots on their way to other members. */
-  public long peerBytes() {
-    return pendingBytes() / 4;
-  }
-
   /**
    * A queue of messages from or to other members. Its content is on the way from or to the log and
-   * the pending commands, of up to two members.
+   * the pending commands, of up to two members, and the entries in flight.
    */
   public long queueBytes() {
-    return Math.min(2 * pendingBytes() + peerBytes(), 128 * MIB);
+    return Math.min(pendingBytes() * 9 / 4, 128 * MIB);
   }
 
   /** Blocks of the store that were read recently. */

@@ -242,7 +242,7 @@ class MemoryBudgetTest {
         + memory.responseBytes() / 4
         + memory.logBytes()
         + memory.pendingBytes()
-        + memory.peerBytes()
+        + memory.pendingBytes() / 4
         + memory.cacheBytes();
   }
 
