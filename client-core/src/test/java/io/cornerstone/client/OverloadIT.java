@@ -27,6 +27,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Calls to a member that answers "too many requests". */
 @Timeout(60)
@@ -136,24 +138,26 @@ class OverloadIT {
 
   @Test
   void aWriteStaysAtALocalMemberThatIsBrieflyBusy() {
-    try (Client beside = besideMemberThatRefuses(2, member)) {
+    try (Client beside = besideMemberThatRefuses(2, true, member)) {
       beside.kv().withTimeout(Duration.ofSeconds(50)).put("k", "").join();
     }
     assertThat(member.puts).hasValue(0);
   }
 
-  @Test
-  void aWriteTriesTheOtherVotersIfTheLocalMemberStaysBusy() {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aWriteTriesAllVotersIfItsFirstChoiceStaysBusy(boolean isLocalReady) {
     try (FakeEtcd busy = new FakeEtcd();
-        Client beside = besideMemberThatRefuses(Integer.MAX_VALUE, busy, member)) {
+        Client beside = besideMemberThatRefuses(Integer.MAX_VALUE, isLocalReady, busy, member)) {
       busy.onPut = (request, answer) -> refuse(answer);
-      beside.kv().withTimeout(Duration.ofSeconds(16)).put("k", "").join();
+      beside.kv().withTimeout(Duration.ofSeconds(12)).put("k", "").join();
     }
     assertThat(member.puts).hasValue(1);
   }
 
   /** Returns the client of a member in this JVM. */
-  private static Client besideMemberThatRefuses(int refusals, FakeEtcd... otherVoters) {
+  private static Client besideMemberThatRefuses(
+      int refusals, boolean isReady, FakeEtcd... otherVoters) {
     AtomicInteger puts = new AtomicInteger();
     KVGrpc.KVImplBase kv =
         new KVGrpc.KVImplBase() {
@@ -174,7 +178,7 @@ class OverloadIT {
           }
         };
     LocalPort port = new LocalPort(kv.bindService()::getMethod, untraced, 1 << 20);
-    port.open(() -> true);
+    port.open(() -> isReady);
     return GrpcClient.start(
         ClientConfig.DEFAULT,
         new LocalMember() {

@@ -2,7 +2,6 @@ package io.cornerstone.client.internal.transport;
 
 import com.google.protobuf.MessageLite;
 import io.cornerstone.client.EtcdException;
-import io.cornerstone.client.internal.address.Address;
 import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.client.internal.history.HistoryTracker.Verdict;
@@ -50,7 +49,7 @@ final class UnaryCall<Q, P, R> {
   private int attempts;
   private int failures;
   private @Nullable Failure unknown;
-  private boolean isLocalBusy; // The last "too many requests" came from the member in this JVM.
+  private boolean wasRefusedAsBusy;
   private int logins;
   private boolean withoutToken;
   private boolean isOnLoop;
@@ -136,7 +135,7 @@ final class UnaryCall<Q, P, R> {
       return;
     }
     // Not at the first refusal: another member may be frozen, which leaves a write indeterminate.
-    Endpoint endpoint = pool.pick(!isLocalBusy || left > timeoutNanos / 2);
+    Endpoint endpoint = pool.pick(!wasRefusedAsBusy || left > timeoutNanos / 2);
     String token = withoutToken ? null : transport.tokens().current();
     Attempt<Q, P> attempt =
         new Attempt<>(transport, endpoint, token, attemptNanos(left), this::closed);
@@ -232,7 +231,7 @@ final class UnaryCall<Q, P, R> {
    * loop.
    */
   private void retryWhenLessBusy(Failure refusal, Endpoint endpoint) {
-    isLocalBusy = endpoint.address() instanceof Address.Local;
+    wasRefusedAsBusy = true;
     long spare = deadline - now() - Math.min(ATTEMPT_MIN_NANOS, timeoutNanos / 4);
     if (spare <= 0) {
       fail(refusal, endpoint);
