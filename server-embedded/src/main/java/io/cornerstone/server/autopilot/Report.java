@@ -27,10 +27,10 @@ public record Report(
 
   /** The state of an instance's member. The order is part of the wire format. */
   public enum Condition {
-    /** There is none, or it is starting. */
+    /** There is none, or it is starting or catching up. */
     IDLE,
     SERVING,
-    /** It has failed, and has not served since. */
+    /** It has failed, and has not found a leader since. */
     BROKEN
   }
 

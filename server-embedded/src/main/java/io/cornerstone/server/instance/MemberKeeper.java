@@ -61,6 +61,9 @@ final class MemberKeeper {
       hasFailed = false;
       return Report.Condition.SERVING;
     }
+    if (current != null && current.member().raftStatus().leader() != 0) {
+      hasFailed = false; // It works again, and catches up.
+    }
     return hasFailed ? Report.Condition.BROKEN : Report.Condition.IDLE;
   }
 

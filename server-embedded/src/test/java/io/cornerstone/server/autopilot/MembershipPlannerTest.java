@@ -163,6 +163,15 @@ class MembershipPlannerTest extends Instances {
   }
 
   @Test
+  void aLeaverGoesWithItsVoteIfTheCatchUpTakesLong() {
+    restartCFarBehind();
+    all.get(1).autopilot.leave(now);
+    pass(21);
+    assertThat(all.get(1).autopilot.hasLeft()).isTrue();
+    assertThat(leader.changes).isEmpty();
+  }
+
+  @Test
   void aLeaversSuccessorDoesNotReplaceAVoterThatCatchesUp() {
     restartCFarBehind();
     all.get(1).autopilot.leave(now);
