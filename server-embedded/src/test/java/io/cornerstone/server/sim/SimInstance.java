@@ -90,7 +90,6 @@ final class SimInstance {
     this.url = url;
     this.fleet = fleet;
     this.site = fleet.site();
-    this.catchingUpSince = site.events().now();
   }
 
   String url() {
@@ -221,6 +220,7 @@ final class SimInstance {
   void start() {
     if (life == null) {
       site.trace(name + " starts at " + url);
+      catchingUpSince = site.events().now();
       try {
         life = new Life();
       } catch (IOException e) {
