@@ -224,6 +224,12 @@ public final class ServerRun {
   }
 
   private void openClientPorts() {
+    if (!member.ready().isDone() && !isEnding.get()) {
+      log.warn(
+          "opening the client ports, but the member {}: name={}",
+          leaderId() == 0 ? "has no leader" : "has not caught up with the leader",
+          config.name());
+    }
     clientPorts.open();
     clientPorts.local().open(() -> member.ready().isDone() && leaderId() != 0);
   }
