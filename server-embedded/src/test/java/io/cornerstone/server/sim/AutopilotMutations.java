@@ -14,8 +14,8 @@ final class AutopilotMutations {
           Mutation.ofAutopilot(
               "a removal ignores the quorum",
               "autopilot/MembershipPlanner.java",
-              "!roster.isHealthy(voter) && roster.hasQuorumWithout(voter)",
-              "true"),
+              "if (!roster.isHealthy(voter)",
+              "if (true || !roster.isHealthy(voter)"),
           Mutation.ofAutopilot(
               "two groups form at once",
               "autopilot/Seeds.java",
