@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -30,9 +31,9 @@ final class MemberKeeper {
   private final Profile self;
   private final SerialExecutor thread;
   private final Duration pause;
+  private final AtomicReference<@Nullable Throwable> brokenBy = new AtomicReference<>();
   private volatile Host.@Nullable Hosted hosted;
   private volatile @Nullable Readdressed network;
-  private volatile boolean hasFailed;
   private volatile @Nullable Consumer<Host.Hosted> lateEnd; // Set when the instance has ended.
   private boolean isWanted;
   private String lastFailure = "";
@@ -56,15 +57,16 @@ final class MemberKeeper {
 
   /** Any thread. */
   Report.Condition condition() {
+    final Throwable earlier = brokenBy.get(); // Read first: a later failure must stay.
     final Host.Hosted current = hosted;
     if (current != null && current.isServing()) {
-      hasFailed = false;
+      brokenBy.compareAndSet(earlier, null);
       return Report.Condition.SERVING;
     }
     if (current != null && current.member().raftStatus().leader() != 0) {
-      hasFailed = false; // It works again, and catches up.
+      brokenBy.compareAndSet(earlier, null); // It works again, and catches up.
     }
-    return hasFailed ? Report.Condition.BROKEN : Report.Condition.IDLE;
+    return brokenBy.get() == null ? Report.Condition.IDLE : Report.Condition.BROKEN;
   }
 
   /** Passes on where the other members were heard. Any thread. */
@@ -90,11 +92,11 @@ final class MemberKeeper {
         () -> {
           try {
             files.createMember(memberId, bootstrap, snapshots);
-            hasFailed = false;
+            brokenBy.set(null);
             then.accept(true);
           } catch (IOException | RuntimeException e) {
             report("cannot create the data of a member", e);
-            hasFailed = true;
+            brokenBy.set(e);
             thread.schedule(pause, () -> then.accept(false));
           }
         });
@@ -112,7 +114,7 @@ final class MemberKeeper {
     thread.execute(
         () -> {
           isWanted = false;
-          hasFailed = false;
+          brokenBy.set(null);
           try {
             stop();
             files.deleteMember();
@@ -173,7 +175,7 @@ final class MemberKeeper {
         start();
       } catch (IOException | RuntimeException e) {
         report("cannot start the member", e);
-        retry(true);
+        retry(e);
       }
     }
   }
@@ -195,7 +197,7 @@ final class MemberKeeper {
                 (done, failure) -> {
                   if (started.equals(hosted)) {
                     hosted = null;
-                    retry(failure != null);
+                    retry(failure);
                   }
                 },
                 thread);
@@ -208,8 +210,8 @@ final class MemberKeeper {
     return created;
   }
 
-  private void retry(boolean isFailure) {
-    hasFailed = isFailure;
+  private void retry(@Nullable Throwable failure) {
+    brokenBy.set(failure);
     thread.schedule(pause, this::startIfWanted);
     vacate();
   }

@@ -32,6 +32,7 @@ class MemberKeeperIT {
       new SimScheduler(
           events, new Random(1), new SimClock(events, 0, 1), () -> {}, Assertions::fail);
   private CompletableFuture<Void> stopped = new CompletableFuture<>();
+  private Runnable whileAsked = () -> {};
 
   @AfterEach
   void close() {
@@ -54,6 +55,22 @@ class MemberKeeperIT {
     assertThat(keeper.condition()).isEqualTo(Report.Condition.IDLE);
   }
 
+  @Test
+  void aFailureDuringAReportIsNotForgotten() throws IOException {
+    Waits.until("a leader", () -> server.leaderId() != 0);
+    final MemberKeeper keeper = keeperOfAMemberThatNeverServes();
+    keeper.runNow();
+    whileAsked =
+        () -> {
+          stopped.completeExceptionally(new IOException("the disk is full"));
+          runUntilTheMemberIsPresent(keeper, false);
+        };
+
+    keeper.condition();
+
+    assertThat(keeper.condition()).isEqualTo(Report.Condition.BROKEN);
+  }
+
   private void runUntilTheMemberIsPresent(MemberKeeper keeper, boolean isPresent) {
     while (keeper.member().isPresent() != isPresent) {
       assertThat(events.runNext(60 * SimEvents.SECOND)).isTrue();
@@ -68,7 +85,10 @@ class MemberKeeperIT {
                 "member",
                 server::member,
                 "isServing",
-                () -> false,
+                () -> {
+                  whileAsked.run();
+                  return false;
+                },
                 "stopped",
                 () -> stopped,
                 "equals",
