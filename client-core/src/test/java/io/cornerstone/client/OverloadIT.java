@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -138,7 +139,7 @@ class OverloadIT {
 
   @Test
   void aWriteStaysAtALocalMemberThatIsBrieflyBusy() {
-    try (Client beside = besideMemberThatRefuses(2, true, member)) {
+    try (Client beside = besideMemberThatRefuses(put -> put <= 2, true, member)) {
       beside.kv().withTimeout(Duration.ofSeconds(50)).put("k", "").join();
     }
     assertThat(member.puts).hasValue(0);
@@ -148,8 +149,17 @@ class OverloadIT {
   @ValueSource(booleans = {true, false})
   void aWriteTriesAllVotersIfItsFirstChoiceStaysBusy(boolean isLocalReady) {
     try (FakeEtcd busy = new FakeEtcd();
-        Client beside = besideMemberThatRefuses(Integer.MAX_VALUE, isLocalReady, busy, member)) {
+        Client beside = besideMemberThatRefuses(put -> true, isLocalReady, busy, member)) {
       busy.onPut = (request, answer) -> refuse(answer);
+      beside.kv().withTimeout(Duration.ofSeconds(12)).put("k", "").join();
+    }
+    assertThat(member.puts).hasValue(1);
+  }
+
+  @Test
+  void aWriteReturnsToTheLocalMemberIfTheOthersAreBusyToo() {
+    member.onPut = (request, answer) -> refuse(answer);
+    try (Client beside = besideMemberThatRefuses(put -> member.puts.get() == 0, true, member)) {
       beside.kv().withTimeout(Duration.ofSeconds(12)).put("k", "").join();
     }
     assertThat(member.puts).hasValue(1);
@@ -157,13 +167,13 @@ class OverloadIT {
 
   /** Returns the client of a member in this JVM. */
   private static Client besideMemberThatRefuses(
-      int refusals, boolean isReady, FakeEtcd... otherVoters) {
+      IntPredicate isRefused, boolean isReady, FakeEtcd... otherVoters) {
     AtomicInteger puts = new AtomicInteger();
     KVGrpc.KVImplBase kv =
         new KVGrpc.KVImplBase() {
           @Override
           public void put(PutRequest request, StreamObserver<PutResponse> answer) {
-            if (puts.incrementAndGet() <= refusals) {
+            if (isRefused.test(puts.incrementAndGet())) {
               refuse(answer);
             } else {
               FakeEtcd.answer(request, answer);

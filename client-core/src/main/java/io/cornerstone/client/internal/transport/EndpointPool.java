@@ -234,7 +234,7 @@ final class EndpointPool {
     return pick(true);
   }
 
-  /** Like {@link #pick()}. Unless a member in this JVM is preferred, the others take turns. */
+  /** Like {@link #pick()}. Unless a member in this JVM is preferred, all take turns. */
   Endpoint pick(boolean prefersLocal) {
     List<Endpoint> all = usable();
     long now = clock.nanos();
@@ -277,13 +277,13 @@ final class EndpointPool {
     return best;
   }
 
-  /** A preferred local member comes first while it is ready, and otherwise last. */
+  /** A local member comes last while it is not ready. */
   private int firstChoice(List<Endpoint> all, boolean prefersLocal) {
     if (all.get(0).address() instanceof Address.Local) {
-      if (!prefersLocal) {
-        return 1 + Math.floorMod(next.getAndIncrement(), all.size() - 1);
-      }
-      return all.get(0).isConnected() ? 0 : 1;
+      int first = all.get(0).isConnected() ? 0 : 1;
+      return prefersLocal
+          ? first
+          : first + Math.floorMod(next.getAndIncrement(), all.size() - first);
     }
     return Math.floorMod(next.getAndIncrement(), all.size());
   }
