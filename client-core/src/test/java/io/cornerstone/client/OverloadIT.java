@@ -147,13 +147,16 @@ class OverloadIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aWriteTriesAllVotersIfItsFirstChoiceStaysBusy(boolean isLocalReady) {
+  void eachWriteTriesAllVotersIfItsFirstChoiceStaysBusy(boolean isLocalReady) {
     try (FakeEtcd busy = new FakeEtcd();
         Client beside = besideMemberThatRefuses(put -> true, isLocalReady, busy, member)) {
       busy.onPut = (request, answer) -> refuse(answer);
-      beside.kv().withTimeout(Duration.ofSeconds(12)).put("k", "").join();
+      Stream.generate(() -> beside.kv().withTimeout(Duration.ofSeconds(16)).put("k", ""))
+          .limit(200)
+          .toList()
+          .forEach(CompletableFuture::join);
     }
-    assertThat(member.puts).hasValue(1);
+    assertThat(member.puts).hasValue(200);
   }
 
   @Test

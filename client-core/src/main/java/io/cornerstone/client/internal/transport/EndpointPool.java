@@ -231,15 +231,18 @@ final class EndpointPool {
 
   /** Chooses the endpoint for the next attempt. The pool must not be empty. */
   Endpoint pick() {
-    return pick(true);
+    List<Endpoint> all = usable();
+    return pick(all, all.size() == 1 || hasLocal(all) ? 0 : next.getAndIncrement());
   }
 
-  /** Like {@link #pick()}. Unless a member in this JVM is preferred, all take turns. */
-  Endpoint pick(boolean prefersLocal) {
-    List<Endpoint> all = usable();
+  /** Like {@link #pick()}. Consecutive turns reach every endpoint, whatever other calls do. */
+  Endpoint pick(int turn) {
+    return pick(usable(), turn);
+  }
+
+  private Endpoint pick(List<Endpoint> all, int turn) {
     long now = clock.nanos();
-    Endpoint picked =
-        all.size() == 1 ? all.get(0) : pickHealthy(all, firstChoice(all, prefersLocal), now);
+    Endpoint picked = all.size() == 1 ? all.get(0) : pickHealthy(all, firstChoice(all, turn), now);
     picked.wake(now);
     return picked;
   }
@@ -278,14 +281,13 @@ final class EndpointPool {
   }
 
   /** A local member comes last while it is not ready. */
-  private int firstChoice(List<Endpoint> all, boolean prefersLocal) {
-    if (all.get(0).address() instanceof Address.Local) {
-      int first = all.get(0).isConnected() ? 0 : 1;
-      return prefersLocal
-          ? first
-          : first + Math.floorMod(next.getAndIncrement(), all.size() - first);
-    }
-    return Math.floorMod(next.getAndIncrement(), all.size());
+  private static int firstChoice(List<Endpoint> all, int turn) {
+    int first = hasLocal(all) && !all.get(0).isConnected() ? 1 : 0;
+    return first + Math.floorMod(turn, all.size() - first);
+  }
+
+  private static boolean hasLocal(List<Endpoint> all) {
+    return all.get(0).address() instanceof Address.Local;
   }
 
   boolean hasHealthy() {

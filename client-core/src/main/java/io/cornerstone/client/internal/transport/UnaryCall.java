@@ -135,7 +135,8 @@ final class UnaryCall<Q, P, R> {
       return;
     }
     // Not at the first refusal: another member may be frozen, which leaves a write indeterminate.
-    Endpoint endpoint = pool.pick(!wasRefusedAsBusy || left > timeoutNanos / 2);
+    Endpoint endpoint =
+        wasRefusedAsBusy && left <= timeoutNanos / 2 ? pool.pick(attempts) : pool.pick();
     String token = withoutToken ? null : transport.tokens().current();
     Attempt<Q, P> attempt =
         new Attempt<>(transport, endpoint, token, attemptNanos(left), this::closed);
