@@ -481,6 +481,14 @@
       <build>
         <plugins>
           <plugin>
+            <!-- Maven resolves the test jars of our modules even with -Dmaven.test.skip, so they are always built. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <configuration>
+              <skip>false</skip>
+            </configuration>
+          </plugin>
+          <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>

@@ -160,6 +160,9 @@
                 <goals>
                   <goal>testResources</goal>
                 </goals>
+                <configuration>
+                  <skip>false</skip> <!-- Also with -Dmaven.test.skip. -->
+                </configuration>
               </execution>
             </executions>
           </plugin>
