@@ -49,7 +49,8 @@ public final class SnapshotRestore {
 
   /**
    * Creates the data directory of a member. Blocks until all data is on disk. Leaves nothing behind
-   * if it fails.
+   * if it fails. The log is in {@code member/wal}; with {@link StorageConfig#withWalDir}, move its
+   * files there before the start, in place of any older log.
    *
    * @param config configuration of the member. Its data directory must be empty or missing. Its
    *     peer URLs must have ports, since member ids are derived from them

@@ -36,6 +36,7 @@ public final class DataDirectory implements AutoCloseable {
   private final Path dataDir;
   private final Wal.Options walOptions;
   private final Path walPath;
+  private final Path usualWalPath;
   private final Path snapPath;
   private final StoreDirectory stores;
   private final AutoCloseable lock;
@@ -50,6 +51,7 @@ public final class DataDirectory implements AutoCloseable {
     this.walOptions = sizes.log();
     this.dataDir = dataDir;
     this.walPath = walPath;
+    this.usualWalPath = dataDir.resolve("member").resolve("wal");
     this.snapPath = dataDir.resolve("member").resolve("snap");
     this.stores =
         new StoreDirectory(disk, dataDir.resolve("member").resolve("store"), sizes.store());
@@ -118,7 +120,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   public void create(InitialCluster initial) throws IOException {
-    deleteUnusedStore();
+    deleteUnusedStore(LogPosition.ZERO);
     stores.create(initial);
     final SnapshotMeta start =
         new SnapshotMeta(LogPosition.ZERO, StateMachine.config(initial.members()));
@@ -161,7 +163,7 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Creates an initial member with content in this empty directory; see {@link #restore}. */
   public void fill(InitialCluster initial, StoreContent content) throws IOException {
-    deleteUnusedStore();
+    deleteUnusedStore(RESTORED);
     stores.create(initial, RESTORED, content);
     final SnapshotMeta start = new SnapshotMeta(RESTORED, StateMachine.config(initial.members()));
     final Wal wal = Wal.create(disk, walPath, initial.identity(), start, walOptions);
@@ -173,10 +175,12 @@ public final class DataDirectory implements AutoCloseable {
     disk.syncDirectory(dataDir);
   }
 
-  private void deleteUnusedStore() throws IOException {
+  /** Deletes what an interrupted creation of a store at the position {@code first} has left. */
+  private void deleteUnusedStore(LogPosition first) throws IOException {
+    checkNoLogLeftInside();
     final Optional<Path> store = stores.mostAdvanced();
     if (store.isPresent()) {
-      checkNothingApplied(store.get());
+      checkNothingApplied(store.get(), first);
       stores.delete(store.get());
     }
   }
@@ -185,15 +189,26 @@ public final class DataDirectory implements AutoCloseable {
    * Refuses a store that has content but no log, since the log must have been removed. An
    * interrupted {@link #fill} that only raised the revision leaves nothing to lose.
    */
-  private void checkNothingApplied(Path store) throws IOException {
+  private void checkNothingApplied(Path store, LogPosition first) throws IOException {
     final StateMachine stateMachine = stores.open(store);
     final LogPosition applied = stateMachine.engine().committed();
     final boolean isOnlyRaised =
-        applied.equals(RESTORED) && RevisionRaise.isAllOf(stateMachine.engine());
+        applied.equals(first) && RevisionRaise.isAllOf(stateMachine.engine());
     stateMachine.engine().abort();
     if (applied.index() > 0 && !isOnlyRaised) {
       throw new IOException(
           "data directory " + dataDir + " has a store but no write-ahead log: it is damaged");
+    }
+  }
+
+  /** Refuses a log in the data directory if the log is configured elsewhere. */
+  private void checkNoLogLeftInside() throws IOException {
+    if (!usualWalPath.equals(walPath) && Wal.exists(disk, usualWalPath)) {
+      throw new IOException(
+          ("the write-ahead log is configured in %s, but %s has one, as after a restore: move its"
+                  + " files to %1$s in place of any older log, or delete them if the log there"
+                  + " continues them")
+              .formatted(walPath, usualWalPath));
     }
   }
 
@@ -222,6 +237,9 @@ public final class DataDirectory implements AutoCloseable {
   private Opened reconcile(Wal.Recovered log, StateMachine stateMachine) throws IOException {
     try {
       final LogPosition applied = stateMachine.engine().committed();
+      if (applied.equals(RESTORED)) {
+        checkNotFromBeforeRestore(log);
+      }
       final RaftCore.Restored restored =
           reaches(log, applied)
               ? new RaftCore.Restored(
@@ -235,6 +253,15 @@ public final class DataDirectory implements AutoCloseable {
     } catch (IOException | RuntimeException e) {
       stateMachine.engine().abort();
       throw e;
+    }
+  }
+
+  /** An older log would be replayed on the restored store, and undo the restore. */
+  private void checkNotFromBeforeRestore(Wal.Recovered log) throws IOException {
+    final boolean isUnused = log.start().last().equals(RESTORED) && log.entries().isEmpty();
+    // The usual directory has our lock if it is the configured one, under whichever name.
+    if (!isUnused && !disk.exists(usualWalPath.resolve("lock"))) {
+      checkNoLogLeftInside();
     }
   }
 
