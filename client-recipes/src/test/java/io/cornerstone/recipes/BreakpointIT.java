@@ -58,7 +58,13 @@ class BreakpointIT {
           Client client = cluster.newClient();
           Coordinator coordinator = Coordinator.of(client)) {
         CoordinatedLock lock = coordinator.lock("account");
-        lock.run(WAIT, hold -> stopAndWrite(hold, Integer.parseInt(arguments[1])));
+        int stops = Integer.parseInt(arguments[1]);
+        try (Client local = cluster.member(0).server().newClient(ClientConfig.DEFAULT);
+            Coordinator inside = Coordinator.of(local)) {
+          inside
+              .lock("other")
+              .run(WAIT, other -> lock.run(WAIT, hold -> stopAndWrite(hold, stops)));
+        }
 
         assertThatThrownBy(() -> lock.run(WAIT, hold -> awaitExpiry(cluster)))
             .isInstanceOf(HoldLostException.class);

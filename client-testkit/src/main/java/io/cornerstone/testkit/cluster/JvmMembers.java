@@ -87,6 +87,7 @@ final class JvmMembers implements MemberGroup {
         new JvmMember(cluster.tls() ? MemberTls.config(plain) : plain, new MemberFaults(world));
     members.add(member);
     RunningTime.shareWithClientsOf(member.endpoint());
+    RunningTime.shareWithClientsOf(member.ownEndpoint());
     return member;
   }
 
@@ -120,6 +121,7 @@ final class JvmMembers implements MemberGroup {
       MemberGroup.forAll(members, JvmMember::kill); // Faster than handing over the leadership.
     } finally {
       members.forEach(member -> RunningTime.forget(member.endpoint()));
+      members.forEach(member -> RunningTime.forget(member.ownEndpoint()));
       fronts.close();
       Directories.delete(directory);
     }
