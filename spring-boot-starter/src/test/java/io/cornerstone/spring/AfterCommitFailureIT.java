@@ -57,13 +57,17 @@ class AfterCommitFailureIT {
                                   coordinator.queue("orders", Codec.UTF8).putAfterCommit("a");
                                 }
                                 coordinator.topic("news", Codec.UTF8).publishAfterCommit("a");
-                                coordinator.queue("late", Codec.UTF8).putAfterCommit("a");
+                                for (int i = 1; i <= 20; i++) {
+                                  coordinator.queue("late" + i, Codec.UTF8).putAfterCommit("a");
+                                }
                                 AfterCommitIT.afterCommit(otherCallbacks::incrementAndGet);
                               }))
                   .isInstanceOf(AfterCommitException.class)
                   .hasMessageContaining("has committed, but the write to the queue orders")
                   .hasMessageContaining("the write to the topic news has failed")
-                  .hasMessageEndingWith("not sent: 1000 writes to the queue orders, the queue late")
+                  .hasMessageContaining(
+                      "not sent: 1019 writes to the queue orders, the queue late1,")
+                  .hasMessageEndingWith("the queue late20")
                   .hasCauseInstanceOf(TimeoutException.class);
               assertThat(otherCallbacks).hasValue(1);
             });

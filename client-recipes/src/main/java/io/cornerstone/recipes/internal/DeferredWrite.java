@@ -24,8 +24,6 @@ import java.util.function.Supplier;
  */
 public record DeferredWrite(
     Client client, String target, Supplier<? extends CompletableFuture<?>> request) {
-  private static final int TARGETS_NAMED_MAX = 10;
-
   /** Well below the default limit of a request, which also holds the keys. */
   private static final int PAYLOAD_BYTES_MAX = 1 << 20;
 
@@ -100,10 +98,6 @@ public record DeferredWrite(
   public static String describe(List<DeferredWrite> writes) {
     return writes.size()
         + (writes.size() == 1 ? " write to " : " writes to ")
-        + writes.stream()
-            .map(DeferredWrite::target)
-            .distinct()
-            .limit(TARGETS_NAMED_MAX)
-            .collect(joining(", "));
+        + writes.stream().map(DeferredWrite::target).distinct().collect(joining(", "));
   }
 }
