@@ -70,9 +70,10 @@ record NameSpelling(
     } else if ((text = found.group("hashed")) != null) {
       boolean beginsWord =
           found.start() == 0 || !Character.isLetterOrDigit(name.charAt(found.start() - 1));
-      return takesExpressions && beginsWord && argumentCount > 0
-          ? Optional.of(expression(text))
-          : argument(text);
+      if (takesExpressions && beginsWord && argumentCount > 0) {
+        return Optional.of(expression(text));
+      }
+      return takesExpressions || arguments != null ? argument(text) : Optional.empty();
     } else if ((text = found.group("dollar")) != null) {
       return propertyOrArgument(text);
     }

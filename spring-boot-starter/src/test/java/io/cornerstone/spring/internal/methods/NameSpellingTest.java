@@ -63,4 +63,10 @@ class NameSpellingTest {
     NameSpelling unnamed = new NameSpelling(true, 1, null, name -> false);
     assertThat(unnamed.correct("accounts/{id}/#{region}")).isEqualTo("accounts/#{#id}/#{region}");
   }
+
+  @Test
+  void leavesAHashAloneInAPlainNameIfTheArgumentsAreUnknown() {
+    NameSpelling unnamed = new NameSpelling(false, 1, null, name -> false);
+    assertThat(unnamed.correct("chat/#general")).isEqualTo("chat/#general");
+  }
 }
