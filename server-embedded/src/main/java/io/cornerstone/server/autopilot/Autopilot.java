@@ -173,7 +173,7 @@ public final class Autopilot {
   public void answered(String url, Report question, @Nullable Report received, long now) {
     final long sentAt = poller.ended(url, question.awaitsNews());
     final Report answer = received != null && accepts(received, now) ? received : null;
-    survey.answered(url, answer, now);
+    survey.answered(url, answer, sentAt, now);
     binding.onCallEnded(url, answer, now);
     if (answer != null) {
       onReport(answer, now);

@@ -179,7 +179,10 @@ final class Binding {
     final boolean hasLooked =
         (survey.isComplete() && !survey.seeds().equals(Seeds.NONE))
             || link.silence(now) > timing.leaderless();
-    if (hasLooked && siblings + 1 > rivalVoters && !link.isSteady(now)) {
+    // The first calls of a process often time out if it has little CPU.
+    final boolean mayMissRival =
+        siblings == 0 && !survey.isConclusive() && link.silence(now) <= timing.dead();
+    if (hasLooked && !mayMissRival && siblings + 1 > rivalVoters && !link.isSteady(now)) {
       resume(now);
     }
   }

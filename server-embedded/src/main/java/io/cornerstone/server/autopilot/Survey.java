@@ -30,6 +30,7 @@ final class Survey {
   private final Map<String, Sighting> callers = new TreeMap<>(); // By their URLs.
   private final Map<Long, Long> otherNames = new TreeMap<>(); // When last seen, by cluster id.
   private final Map<String, Long> refusals = new TreeMap<>(); // When last seen, by seed.
+  private final Set<String> timedOut = new TreeSet<>(); // Seeds whose last call failed slowly.
   private @Nullable Seeds seeds;
   private Set<String> urls = Set.of(); // Those of the seeds.
 
@@ -44,6 +45,7 @@ final class Survey {
     hasAnswered.keySet().retainAll(urls);
     answers.keySet().retainAll(urls);
     refusals.keySet().retainAll(urls);
+    timedOut.retainAll(urls);
   }
 
   boolean isSeed(String url) {
@@ -59,9 +61,14 @@ final class Survey {
    *
    * @param answer null if it has failed, or the instance has another cluster name
    */
-  void answered(String url, @Nullable Report answer, long now) {
+  void answered(String url, @Nullable Report answer, long sentAt, long now) {
     if (isSeed(url)) {
       hasAnswered.put(url, answer != null);
+      if (answer == null && now - sentAt > timing.overdue()) {
+        timedOut.add(url);
+      } else {
+        timedOut.remove(url);
+      }
       if (answer != null) {
         answers.put(url, new Sighting(answer, now));
         refusals.remove(url);
@@ -104,6 +111,11 @@ final class Survey {
   /** Whether each seed has answered or failed. */
   boolean isComplete() {
     return seeds != null && hasAnswered.size() == urls.size();
+  }
+
+  /** Whether each seed has answered or refused. One that is silent may only be slow. */
+  boolean isConclusive() {
+    return isComplete() && timedOut.isEmpty();
   }
 
   /** Whether there are seeds, and each has answered its last call. */

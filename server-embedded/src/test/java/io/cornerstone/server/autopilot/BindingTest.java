@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** To which cluster an instance belongs. The simulations have it all with real members. */
 class BindingTest extends Instances {
@@ -215,6 +217,42 @@ class BindingTest extends Instances {
     assertThat(newcomer.clusterId()).isEqualTo(7);
     assertThat(old.actions).isEmpty();
     assertThat(old.warnings).singleElement().asString().contains("the member does not start");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 6})
+  void anOldDirectoryWhoseFirstCallsTimeOutStartsNoMember(int elections) {
+    leader("a", 7);
+    final Instance old = member("b", 8, 2);
+    old.cannotCall = "a";
+    holdsCalls = true;
+    pass(elections);
+    deliver();
+    pass(1);
+
+    old.cannotCall = "";
+    holdsCalls = false;
+    pass(20);
+    assertThat(old.actions).isEmpty();
+  }
+
+  @Test
+  void aLoneMemberWaitsForAddressesThatTimeOutButNotForEver() {
+    final Instance lone = member("a", 7, 1);
+    holdsCalls = true;
+    for (int call = 0; call < 6; call++) {
+      assertThat(lone.actions).isEmpty();
+      pass(2);
+      deliver();
+    }
+    assertThat(lone.actions).containsExactly("run");
+  }
+
+  @Test
+  void aLoneMemberDoesNotWaitForAddressesThatRefuse() {
+    final Instance lone = member("a", 7, 1);
+    pass(1);
+    assertThat(lone.actions).containsExactly("run");
   }
 
   @Test
