@@ -30,7 +30,7 @@ final class Survey {
   private final Map<String, Sighting> callers = new TreeMap<>(); // By their URLs.
   private final Map<Long, Long> otherNames = new TreeMap<>(); // When last seen, by cluster id.
   private final Map<String, Long> refusals = new TreeMap<>(); // When last seen, by seed.
-  private final Set<String> timedOut = new TreeSet<>(); // Seeds whose last call failed slowly.
+  private final Set<String> timedOut = new TreeSet<>(); // Seeds, until they answer.
   private @Nullable Seeds seeds;
   private Set<String> urls = Set.of(); // Those of the seeds.
 
@@ -64,14 +64,12 @@ final class Survey {
   void answered(String url, @Nullable Report answer, long sentAt, long now) {
     if (isSeed(url)) {
       hasAnswered.put(url, answer != null);
-      if (answer == null && now - sentAt > timing.overdue()) {
-        timedOut.add(url);
-      } else {
-        timedOut.remove(url);
-      }
       if (answer != null) {
         answers.put(url, new Sighting(answer, now));
         refusals.remove(url);
+        timedOut.remove(url);
+      } else if (now - sentAt > timing.overdue()) {
+        timedOut.add(url);
       }
     }
   }
@@ -113,7 +111,7 @@ final class Survey {
     return seeds != null && hasAnswered.size() == urls.size();
   }
 
-  /** Whether each seed has answered or refused. One that is silent may only be slow. */
+  /** Whether each seed has answered or refused. One that has timed out may only be slow. */
   boolean isConclusive() {
     return isComplete() && timedOut.isEmpty();
   }

@@ -228,10 +228,10 @@ class BindingTest extends Instances {
     holdsCalls = true;
     pass(elections);
     deliver();
-    pass(1);
+    holdsCalls = false;
+    pass(1); // The next calls fail at once, with the attempt to connect that they have taken over.
 
     old.cannotCall = "";
-    holdsCalls = false;
     pass(20);
     assertThat(old.actions).isEmpty();
   }
