@@ -158,7 +158,9 @@ class OnceSimulationTest {
         .isInstanceOf(TimeoutException.class)
         .hasMessageStartingWith("migrations/7 was not complete within")
         .hasMessageContaining(obstacle);
-    assertThat(world.elapsed().minus(start)).isBetween(timeout, timeout.plusSeconds(2));
+    Duration drift = timeout.dividedBy(100); // The clock of a process may be that much faster.
+    assertThat(world.elapsed().minus(start))
+        .isBetween(timeout.minus(drift), timeout.plusSeconds(2));
     assertThat(events).doesNotContain("!");
   }
 

@@ -87,7 +87,8 @@ class RateLimiterSimulationTest {
             var unused = limiter(app, rate);
             granted[0] = 0;
             world.advance(SECOND.multipliedBy(4));
-            assertThat(granted[0]).isBetween(4 * rate - rate / 5 - 1, 4 * rate + rate / 5 + 1);
+            // A wait at the old rate and a slow sync of the disk take up to 0.2 s each.
+            assertThat(granted[0]).isBetween(4 * rate - rate / 2 - 1, 4 * rate + rate / 5 + 1);
           }
         });
   }

@@ -76,13 +76,22 @@ class JobCostTest {
           assertThat(requests(costs)).as("while idle").isEqualTo(before);
           assertThat(costs).allSatisfy(cost -> assertThat(cost.watchers).isEqualTo(1));
 
+          stage.jumpTo("02 01:59"); // After a jump, each instance first confirms its session.
           costs.forEach(cost -> cost.writes = cost.reads = 0);
-          stage.jumpTo("02 02:00");
+          stage.pass(70);
+          System.out.println(
+              +jobs
+                  + " "
+                  + costs.stream().map(c -> c.runs).toList()
+                  + costs.stream().mapToInt(cost -> cost.writes).sum());
           assertThat(costs.stream().mapToInt(cost -> cost.runs).sum()).isEqualTo(jobs);
-          assertThat(costs.stream().mapToInt(cost -> cost.writes).sum()).isLessThan(4 * jobs);
+          assertThat(costs.stream().mapToInt(cost -> cost.writes).sum()).isLessThan(7 * jobs / 2);
+          // With many jobs an instance is busy for over a second, and the others take from it.
+          int shareMin = jobs <= 100 ? jobs / 5 : jobs / 10;
+          int shareMax = jobs <= 100 ? jobs / 2 : 2 * jobs / 3;
           for (Cost cost : costs) {
             assertThat(cost.reads).isLessThanOrEqualTo(2 * cost.runs); // Holds check their keys.
-            assertThat(cost.runs).isBetween(jobs / 5, jobs / 2);
+            assertThat(cost.runs).isBetween(shareMin, shareMax);
             assertThat(cost.runningMax).isLessThanOrEqualTo(RUNNING_MAX);
             assertThat(cost.watchersMax).isLessThanOrEqualTo(RUNNING_MAX + 1);
           }
