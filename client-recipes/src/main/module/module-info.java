@@ -20,8 +20,14 @@ module io.cornerstone.recipes {
   exports io.cornerstone.recipes.election;
   exports io.cornerstone.recipes.group;
   exports io.cornerstone.recipes.grpc;
-  exports io.cornerstone.recipes.internal to
+  exports io.cornerstone.recipes.internal.commit to
+      io.cornerstone.spring;
+  exports io.cornerstone.recipes.internal.context to
       io.cornerstone.kotlin,
+      io.cornerstone.spring;
+  exports io.cornerstone.recipes.internal.layout to
+      io.cornerstone.spring;
+  exports io.cornerstone.recipes.internal.plumbing to
       io.cornerstone.spring;
   exports io.cornerstone.recipes.lock;
   exports io.cornerstone.recipes.observe.micrometer;
@@ -34,5 +40,8 @@ module io.cornerstone.recipes {
   // A qualified export does not reach a jar on the class path, where Surefire puts the dependencies
   // of tests. An open package does at run time, and stays hidden from the compiler.
   opens io.cornerstone.recipes.coordinator.internal;
-  opens io.cornerstone.recipes.internal;
+  opens io.cornerstone.recipes.internal.commit;
+  opens io.cornerstone.recipes.internal.context;
+  opens io.cornerstone.recipes.internal.layout;
+  opens io.cornerstone.recipes.internal.plumbing;
 }

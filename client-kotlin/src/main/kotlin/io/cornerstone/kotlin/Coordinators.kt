@@ -6,7 +6,7 @@ import io.cornerstone.kotlin.internal.working
 import io.cornerstone.recipes.CoordinatedHold
 import io.cornerstone.recipes.Coordinator
 import io.cornerstone.recipes.coordinator.internal.AsyncAccess
-import io.cornerstone.recipes.internal.LogContext
+import io.cornerstone.recipes.internal.context.LogContext
 import kotlinx.coroutines.CancellationException
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.launch

@@ -8,7 +8,7 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.config.LiveConfig;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.Follower;
-import io.cornerstone.recipes.internal.Arguments;
+import io.cornerstone.recipes.internal.plumbing.Arguments;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

@@ -9,7 +9,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.TxnResult;
-import io.cornerstone.recipes.internal.Blocking;
+import io.cornerstone.recipes.internal.plumbing.Blocking;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.cornerstone.recipes;
 
 import io.cornerstone.recipes.coordinator.internal.ClusterLock;
 import io.cornerstone.recipes.coordinator.internal.Context;
-import io.cornerstone.recipes.internal.Arguments;
+import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.lock.Semaphore;
 import java.util.concurrent.TimeoutException;
 

@@ -10,7 +10,7 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.timers.TimerStore;
 import io.cornerstone.recipes.coordinator.internal.timers.TimerWorker;
-import io.cornerstone.recipes.internal.CallerTransactions.Recipe;
+import io.cornerstone.recipes.internal.commit.CallerTransactions.Recipe;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
 import io.cornerstone.recipes.queue.QueueOptions;
 import java.time.Instant;
@@ -201,13 +201,17 @@ public final class CoordinatedTimers<T> {
   public Registration onDue(int concurrency, Handler<T> handler) {
     requireNonNull(handler, "handler");
     return TimerWorker.start(
-        context, store.keys(), options, concurrency, attempt -> handler.handle(new Run(attempt)));
+        context,
+        store.keys(),
+        options,
+        concurrency,
+        attempt -> handler.handle(new RunningTimer(attempt)));
   }
 
-  private final class Run implements TimerRun<T> {
+  private final class RunningTimer implements TimerRun<T> {
     private final TimerWorker.Attempt attempt;
 
-    Run(TimerWorker.Attempt attempt) {
+    RunningTimer(TimerWorker.Attempt attempt) {
       this.attempt = attempt;
     }
 

@@ -10,8 +10,8 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.NameUse;
 import io.cornerstone.recipes.coordinator.internal.Subscription;
-import io.cornerstone.recipes.internal.CallerTransactions.Recipe;
-import io.cornerstone.recipes.internal.DeferredWrite;
+import io.cornerstone.recipes.internal.commit.CallerTransactions.Recipe;
+import io.cornerstone.recipes.internal.commit.DeferredWrite;
 import io.cornerstone.recipes.pubsub.Topic;
 import java.util.function.Consumer;
 

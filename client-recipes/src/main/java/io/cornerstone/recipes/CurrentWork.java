@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Registration;
-import io.cornerstone.recipes.internal.StopSignal;
+import io.cornerstone.recipes.internal.context.StopSignal;
 
 /** The job, handler, task or work under a {@linkplain Hold#call hold} on the calling thread. */
 public final class CurrentWork {

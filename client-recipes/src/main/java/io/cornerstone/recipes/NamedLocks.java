@@ -6,7 +6,7 @@ import com.google.common.collect.MapMaker;
 import io.cornerstone.recipes.coordinator.internal.Acquisition;
 import io.cornerstone.recipes.coordinator.internal.ClusterLock;
 import io.cornerstone.recipes.coordinator.internal.Context;
-import io.cornerstone.recipes.internal.Arguments;
+import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.thread.JointThreadLock;
 import io.cornerstone.recipes.internal.thread.ThreadLock;
 import io.cornerstone.recipes.internal.thread.ThreadReadWriteLock;

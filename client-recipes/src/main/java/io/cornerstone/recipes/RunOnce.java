@@ -11,12 +11,12 @@ import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.coordinator.internal.Context;
-import io.cornerstone.recipes.internal.Blocking;
-import io.cornerstone.recipes.internal.Deadline;
-import io.cornerstone.recipes.internal.Meters;
-import io.cornerstone.recipes.internal.RecipeKind;
-import io.cornerstone.recipes.internal.Retry;
 import io.cornerstone.recipes.internal.layout.OnceRecord;
+import io.cornerstone.recipes.internal.layout.RecipeKind;
+import io.cornerstone.recipes.internal.meters.Meters;
+import io.cornerstone.recipes.internal.plumbing.Blocking;
+import io.cornerstone.recipes.internal.plumbing.Deadline;
+import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.work.Task;
 import io.cornerstone.recipes.internal.work.WorkEnd;
 import io.cornerstone.recipes.internal.work.WorkId;
@@ -134,7 +134,7 @@ final class RunOnce {
 
   private <E extends Exception> boolean runAndRecord(
       CoordinatedHold hold, CoordinatedHold.Work<E> work) throws E, InterruptedException {
-    Meters.Run meter = Meters.handler(client, RecipeKind.ONCE.label(), name);
+    Meters.HandlerMeter meter = Meters.handler(client, RecipeKind.ONCE.label(), name);
     Task task = context.runner().task(new WorkId(WorkId.Kind.ONCE, name, 1));
     try {
       WorkEnd end = task.runStepHere(() -> work.run(hold));

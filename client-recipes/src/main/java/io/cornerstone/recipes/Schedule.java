@@ -6,7 +6,7 @@ import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.coordinator.internal.cron.Cron;
 import io.cornerstone.recipes.coordinator.internal.cron.QuartzSpelling;
 import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleText;
-import io.cornerstone.recipes.internal.Arguments;
+import io.cornerstone.recipes.internal.plumbing.Arguments;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;

@@ -61,7 +61,7 @@ public final class StandIn {
 
   /** A run of a job for a due time. */
   public JobRun jobRun(Instant scheduledAt) {
-    return new Run(requireNonNull(scheduledAt, "scheduledAt"), attempt, ofRun(), hold);
+    return new StandInJobRun(requireNonNull(scheduledAt, "scheduledAt"), attempt, ofRun(), hold);
   }
 
   /** A run of a timer. */
@@ -132,7 +132,8 @@ public final class StandIn {
     return new CoordinatedHold(hold::write, handedOut(), false);
   }
 
-  private record Run(Instant scheduledAt, int attempt, CoordinatedHold hold, StandInHold recorder)
+  private record StandInJobRun(
+      Instant scheduledAt, int attempt, CoordinatedHold hold, StandInHold recorder)
       implements JobRun {
     private static final int OWN_OPS = 2;
 

@@ -5,7 +5,7 @@ import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
-import io.cornerstone.recipes.internal.Arguments;
+import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.queue.Delivery;
 import java.time.Duration;
 import java.util.List;

@@ -1,65 +1,87 @@
 package io.cornerstone.recipes;
 
-import static com.tngtech.archunit.base.DescribedPredicate.not;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.cornerstone.client.fake.AndroidGuava;
+import io.cornerstone.recipes.internal.contention.KeptKey;
+import io.cornerstone.recipes.internal.layout.FailureFormat;
 import io.cornerstone.recipes.queue.ItemFailure;
+import io.cornerstone.recipes.session.EphemeralKey;
 import java.lang.ref.ReferenceQueue;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ArchitectureTest {
+  private static final String ROOT = "io.cornerstone.recipes.";
   private static final JavaClasses CLASSES =
       new ClassFileImporter()
           .withImportOption(new ImportOption.DoNotIncludeTests())
           .importPackages("io.cornerstone.recipes");
 
+  /**
+   * The floors of ARCHITECTURE.md, from the ground up. The root package is not among them: it has
+   * the coordinator, but also types such as {@code Hold}, which all floors use.
+   */
+  private static final List<String> FLOORS =
+      List.of(
+          "internal\\.(plumbing|watch|layout|context|meters|commit)",
+          "session|internal\\.shared",
+          "internal\\.(contention|thread|work)",
+          "lock|election|queue|discovery|group|config|pubsub|sync|grpc|observe\\..*",
+          "coordinator\\.internal.*");
+
+  /** Public classes cannot move: the first is a recipe, and the second only a stored value. */
+  private static final Map<String, Integer> FLOORS_OF_STRAYS =
+      Map.of(EphemeralKey.class.getName(), 3, ItemFailure.class.getName(), 0);
+
   @Test
-  void thePlumbingDoesNotKnowSessions() {
-    noClasses()
-        .that()
-        .resideInAPackage("io.cornerstone.recipes.internal")
+  void noClassUsesAHigherFloor() {
+    assertThat(
+            CLASSES.stream()
+                .filter(ArchitectureTest::hasFloor)
+                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .filter(use -> hasFloor(use.getTargetClass()))
+                .filter(use -> floorOf(use.getTargetClass()) > floorOf(use.getOriginClass()))
+                .map(Dependency::getDescription))
+        .isEmpty();
+  }
+
+  @Test
+  void packagesHaveNoCycles() {
+    slices()
+        .matching("io.cornerstone.recipes.(**)")
         .should()
-        .dependOnClassesThat()
-        .resideInAPackage("io.cornerstone.recipes.session")
+        .beFreeOfCycles()
+        .ignoreDependency(EphemeralKey.class, KeptKey.class)
+        .ignoreDependency(FailureFormat.class, ItemFailure.class)
         .check(CLASSES);
   }
 
-  /** The recipes stand on {@code internal}; the coordinator stands on both. */
-  @Test
-  void nothingBelowTheCoordinatorUsesItsParts() {
-    noClasses()
-        .that()
-        .resideOutsideOfPackages("io.cornerstone.recipes", "io.cornerstone.recipes.coordinator..")
-        .should()
-        .dependOnClassesThat()
-        .resideInAPackage("io.cornerstone.recipes.coordinator..")
-        .check(CLASSES);
+  private static boolean hasFloor(JavaClass type) {
+    return type.getPackageName().startsWith(ROOT);
   }
 
-  /** Holds need a session, and a stored error is read as an {@code ItemFailure}. */
-  @Test
-  void theGroundUsesNoRecipe() {
-    noClasses()
-        .that()
-        .resideInAPackage("io.cornerstone.recipes.internal..")
-        .should()
-        .dependOnClassesThat(
-            resideInAPackage("io.cornerstone.recipes.*..")
-                .and(resideOutsideOfPackages("..recipes.internal..", "..recipes.session"))
-                .and(not(equivalentTo(ItemFailure.class))))
-        .check(CLASSES);
+  private static int floorOf(JavaClass type) {
+    String name = type.getPackageName().substring(ROOT.length());
+    int floor =
+        IntStream.range(0, FLOORS.size())
+            .filter(index -> name.matches(FLOORS.get(index)))
+            .findFirst()
+            .orElseThrow(() -> new AssertionError("the package " + name + " has no floor"));
+    return FLOORS_OF_STRAYS.getOrDefault(type.getName(), floor);
   }
 
   /** Applications need not have these libraries. */

@@ -7,7 +7,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.txn.Op;
-import io.cornerstone.recipes.internal.Failures;
+import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.testkit.junit.WithCluster;
 import java.time.Duration;
 import java.time.Instant;

@@ -10,7 +10,7 @@ import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.internal.keys.KeyOrder;
-import io.cornerstone.recipes.internal.FailureFormat;
+import io.cornerstone.recipes.internal.layout.FailureFormat;
 import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.layout.QueueKeys.ItemPart;

@@ -1,23 +1,23 @@
 package io.cornerstone.cli.inspect;
 
-import static io.cornerstone.recipes.internal.RecipeKind.DOUBLE_BARRIER;
-import static io.cornerstone.recipes.internal.RecipeKind.ELECTION;
-import static io.cornerstone.recipes.internal.RecipeKind.GROUP;
-import static io.cornerstone.recipes.internal.RecipeKind.LOCK;
-import static io.cornerstone.recipes.internal.RecipeKind.QUEUE;
-import static io.cornerstone.recipes.internal.RecipeKind.READ_WRITE_LOCK;
-import static io.cornerstone.recipes.internal.RecipeKind.SEMAPHORE;
-import static io.cornerstone.recipes.internal.RecipeKind.SERVICE;
+import static io.cornerstone.recipes.internal.layout.RecipeKind.DOUBLE_BARRIER;
+import static io.cornerstone.recipes.internal.layout.RecipeKind.ELECTION;
+import static io.cornerstone.recipes.internal.layout.RecipeKind.GROUP;
+import static io.cornerstone.recipes.internal.layout.RecipeKind.LOCK;
+import static io.cornerstone.recipes.internal.layout.RecipeKind.QUEUE;
+import static io.cornerstone.recipes.internal.layout.RecipeKind.READ_WRITE_LOCK;
+import static io.cornerstone.recipes.internal.layout.RecipeKind.SEMAPHORE;
+import static io.cornerstone.recipes.internal.layout.RecipeKind.SERVICE;
 
 import io.cornerstone.cli.inspect.Participant.Role;
 import io.cornerstone.cli.inspect.RecipeId.Shape;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
-import io.cornerstone.recipes.internal.KeyParts;
-import io.cornerstone.recipes.internal.Note;
-import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.contention.ReleaseRequests;
+import io.cornerstone.recipes.internal.layout.KeyParts;
+import io.cornerstone.recipes.internal.layout.Note;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
+import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.layout.ServiceKeys;
 import io.cornerstone.recipes.internal.shared.ThisProcess;
 import java.util.ArrayList;

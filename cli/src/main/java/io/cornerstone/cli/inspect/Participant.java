@@ -4,8 +4,8 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.recipes.ReleaseRequest;
-import io.cornerstone.recipes.internal.Identity;
-import io.cornerstone.recipes.internal.Note;
+import io.cornerstone.recipes.internal.layout.Identity;
+import io.cornerstone.recipes.internal.layout.Note;
 import java.time.Instant;
 import java.util.Optional;
 

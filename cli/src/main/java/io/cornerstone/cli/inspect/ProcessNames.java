@@ -1,6 +1,6 @@
 package io.cornerstone.cli.inspect;
 
-import io.cornerstone.recipes.internal.Identity;
+import io.cornerstone.recipes.internal.layout.Identity;
 
 /** Names processes for people. Pure. */
 final class ProcessNames {

@@ -1,7 +1,7 @@
 package io.cornerstone.cli.inspect;
 
 import io.cornerstone.client.KeyRange;
-import io.cornerstone.recipes.coordinator.internal.schedule.JobKeys;
+import io.cornerstone.recipes.internal.layout.JobKeys;
 import java.util.Locale;
 
 /**

@@ -1,18 +1,18 @@
 package io.cornerstone.cli.inspect;
 
-import static io.cornerstone.recipes.internal.KeyParts.FORCE;
-import static io.cornerstone.recipes.internal.KeyParts.READ;
-import static io.cornerstone.recipes.internal.KeyParts.RELEASE;
-import static io.cornerstone.recipes.internal.KeyParts.WRITE;
+import static io.cornerstone.recipes.internal.layout.KeyParts.FORCE;
+import static io.cornerstone.recipes.internal.layout.KeyParts.READ;
+import static io.cornerstone.recipes.internal.layout.KeyParts.RELEASE;
+import static io.cornerstone.recipes.internal.layout.KeyParts.WRITE;
 
 import io.cornerstone.cli.inspect.RecipeId.Shape;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
-import io.cornerstone.recipes.coordinator.internal.schedule.JobKeys;
-import io.cornerstone.recipes.internal.Note;
-import io.cornerstone.recipes.internal.contention.ContenderNames;
+import io.cornerstone.recipes.internal.layout.ContenderNames;
 import io.cornerstone.recipes.internal.layout.ItemIds;
+import io.cornerstone.recipes.internal.layout.JobKeys;
 import io.cornerstone.recipes.internal.layout.LimiterState;
+import io.cornerstone.recipes.internal.layout.Note;
 import io.cornerstone.recipes.internal.layout.OnceRecord;
 import io.cornerstone.recipes.internal.layout.PartitionKeys;
 import io.cornerstone.recipes.internal.layout.QueueKeys;

@@ -1,8 +1,8 @@
 package io.cornerstone.cli.inspect;
 
 import io.cornerstone.client.lease.LeaseId;
-import io.cornerstone.recipes.internal.Identity;
-import io.cornerstone.recipes.internal.RecipeKind;
+import io.cornerstone.recipes.internal.layout.Identity;
+import io.cornerstone.recipes.internal.layout.RecipeKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.cornerstone.cli.inspect;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
-import io.cornerstone.recipes.internal.RecipeKind;
+import io.cornerstone.recipes.internal.layout.RecipeKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -2,8 +2,8 @@ package io.cornerstone.cli.inspect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.recipes.internal.Identity;
-import io.cornerstone.recipes.internal.RecipeKind;
+import io.cornerstone.recipes.internal.layout.Identity;
+import io.cornerstone.recipes.internal.layout.RecipeKind;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;

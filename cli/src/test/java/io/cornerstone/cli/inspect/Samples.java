@@ -3,9 +3,9 @@ package io.cornerstone.cli.inspect;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.lease.LeaseId;
-import io.cornerstone.recipes.internal.Identity;
-import io.cornerstone.recipes.internal.Note;
-import io.cornerstone.recipes.internal.RecipeKind;
+import io.cornerstone.recipes.internal.layout.Identity;
+import io.cornerstone.recipes.internal.layout.Note;
+import io.cornerstone.recipes.internal.layout.RecipeKind;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -3,7 +3,7 @@ package io.cornerstone.kotlin.internal
 import io.cornerstone.kotlin.runSuspending
 import io.cornerstone.recipes.CoordinatedHold
 import io.cornerstone.recipes.Coordinator
-import io.cornerstone.recipes.internal.WorkContext
+import io.cornerstone.recipes.internal.context.WorkContext
 import io.cornerstone.spring.internal.methods.Coroutines
 import io.cornerstone.spring.internal.methods.LockedCoroutine
 import kotlinx.coroutines.CancellationException

@@ -1,7 +1,7 @@
 package io.cornerstone.kotlin.internal
 
 import io.cornerstone.client.Registration
-import io.cornerstone.recipes.internal.WorkContext
+import io.cornerstone.recipes.internal.context.WorkContext
 import kotlinx.coroutines.ThreadContextElement
 import kotlin.coroutines.CoroutineContext
 

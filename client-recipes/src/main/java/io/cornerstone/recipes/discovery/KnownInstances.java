@@ -2,7 +2,7 @@ package io.cornerstone.recipes.discovery;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Bytes;
-import io.cornerstone.recipes.internal.OwnWrites;
+import io.cornerstone.recipes.internal.watch.OwnWrites;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

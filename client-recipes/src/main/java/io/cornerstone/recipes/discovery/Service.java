@@ -5,11 +5,11 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.codec.Codec;
-import io.cornerstone.recipes.internal.Arguments;
-import io.cornerstone.recipes.internal.OwnWrites;
-import io.cornerstone.recipes.internal.RecipeKind;
-import io.cornerstone.recipes.internal.Subject;
 import io.cornerstone.recipes.internal.contention.KeptKey;
+import io.cornerstone.recipes.internal.layout.RecipeKind;
+import io.cornerstone.recipes.internal.layout.Subject;
+import io.cornerstone.recipes.internal.plumbing.Arguments;
+import io.cornerstone.recipes.internal.watch.OwnWrites;
 import io.cornerstone.recipes.session.SessionKeeper;
 
 /**

@@ -2,7 +2,7 @@ package io.cornerstone.recipes.grpc;
 
 import io.cornerstone.recipes.discovery.Service;
 import io.cornerstone.recipes.discovery.ServiceView;
-import io.cornerstone.recipes.internal.Slot;
+import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
 import io.grpc.Status;

@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.recipes.Hold;
-import io.cornerstone.recipes.internal.Arguments;
-import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.contention.Acquirer;
 import io.cornerstone.recipes.internal.contention.Cohort;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
 import io.cornerstone.recipes.internal.contention.QueueRule;
+import io.cornerstone.recipes.internal.layout.RecipeKind;
+import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.Optional;

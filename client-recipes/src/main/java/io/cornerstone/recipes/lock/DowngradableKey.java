@@ -1,9 +1,9 @@
 package io.cornerstone.recipes.lock;
 
 import io.cornerstone.client.Bytes;
-import io.cornerstone.recipes.internal.KeyParts;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.WritableKey;
+import io.cornerstone.recipes.internal.layout.KeyParts;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 

@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.recipes.Hold;
-import io.cornerstone.recipes.internal.Arguments;
-import io.cornerstone.recipes.internal.RecipeKind;
 import io.cornerstone.recipes.internal.contention.Contention;
 import io.cornerstone.recipes.internal.contention.JointAcquirer;
 import io.cornerstone.recipes.internal.contention.QueueRule;
+import io.cornerstone.recipes.internal.layout.RecipeKind;
+import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.Collection;

@@ -8,7 +8,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.PutResult;
 import io.cornerstone.client.watch.WatchEnd;
-import io.cornerstone.recipes.internal.Arguments;
+import io.cornerstone.recipes.internal.plumbing.Arguments;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;

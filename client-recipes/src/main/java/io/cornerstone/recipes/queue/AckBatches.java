@@ -4,7 +4,7 @@ import com.google.common.collect.Lists;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.recipes.ReleaseOutcome;
-import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.queue.TakenItem.Ending;
 import io.cornerstone.recipes.session.Session;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.cornerstone.recipes.queue;
 
 import static java.util.Objects.requireNonNull;
 
-import io.cornerstone.recipes.internal.Arguments;
+import io.cornerstone.recipes.internal.plumbing.Arguments;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.cornerstone.recipes.queue;
 
 import io.cornerstone.client.Bytes;
-import io.cornerstone.recipes.internal.TraceParent;
+import io.cornerstone.recipes.internal.layout.TraceParent;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;

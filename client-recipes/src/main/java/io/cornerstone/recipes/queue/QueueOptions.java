@@ -3,7 +3,7 @@ package io.cornerstone.recipes.queue;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.internal.text.Durations;
-import io.cornerstone.recipes.internal.Arguments;
+import io.cornerstone.recipes.internal.plumbing.Arguments;
 import java.time.Duration;
 
 /**

@@ -8,7 +8,7 @@ import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
-import io.cornerstone.recipes.internal.WatchRetry;
+import io.cornerstone.recipes.internal.watch.WatchRetry;
 import java.util.List;
 import java.util.function.Consumer;
 

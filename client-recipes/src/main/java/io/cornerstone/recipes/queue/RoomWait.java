@@ -1,21 +1,24 @@
 package io.cornerstone.recipes.queue;
 
+import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.recipes.Hold;
-import io.cornerstone.recipes.internal.KeyWatch;
-import io.cornerstone.recipes.internal.SerialExecutor;
-import io.cornerstone.recipes.internal.WatchRetry;
 import io.cornerstone.recipes.internal.contention.Acquirer;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
+import io.cornerstone.recipes.internal.contention.QueueRule;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
+import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
+import io.cornerstone.recipes.internal.watch.KeyWatch;
+import io.cornerstone.recipes.internal.watch.WatchRetry;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +50,8 @@ final class RoomWait {
     this.owner = owner;
     this.session = session;
     this.layout = layout;
-    this.turn = new Acquirer<Hold>(session, layout.writersInLine(), OwnedKey::new).acquire();
+    QueueRule line = new QueueRule.Exclusive(layout.writersInLine(), Bytes.EMPTY, Optional.empty());
+    this.turn = new Acquirer<Hold>(session, line, OwnedKey::new).acquire();
     owner.whenDone(
         turn,
         first -> {

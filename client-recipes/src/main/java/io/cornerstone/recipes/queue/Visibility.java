@@ -3,7 +3,7 @@ package io.cornerstone.recipes.queue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
-import io.cornerstone.recipes.internal.Slot;
+import io.cornerstone.recipes.internal.plumbing.Slot;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 

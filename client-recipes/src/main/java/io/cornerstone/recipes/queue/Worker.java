@@ -7,11 +7,11 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.HoldLostException;
-import io.cornerstone.recipes.internal.Arguments;
-import io.cornerstone.recipes.internal.Blocking;
-import io.cornerstone.recipes.internal.Failures;
-import io.cornerstone.recipes.internal.Meters;
-import io.cornerstone.recipes.internal.RecipeKind;
+import io.cornerstone.recipes.internal.layout.RecipeKind;
+import io.cornerstone.recipes.internal.meters.Meters;
+import io.cornerstone.recipes.internal.plumbing.Arguments;
+import io.cornerstone.recipes.internal.plumbing.Blocking;
+import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.work.Lanes;
 import io.cornerstone.recipes.internal.work.QueueHold;
 import io.cornerstone.recipes.internal.work.Task;
@@ -136,7 +136,7 @@ public final class Worker<T> implements AutoCloseable {
     private final Task task;
 
     // The thread of the task owns these.
-    private Meters.Run meter = hasFailed -> {};
+    private Meters.HandlerMeter meter = hasFailed -> {};
     private List<Op> results = List.of();
 
     Handling(TakenItem<T> item) {

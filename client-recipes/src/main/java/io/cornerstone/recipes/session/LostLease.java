@@ -2,8 +2,8 @@ package io.cornerstone.recipes.session;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.lease.KeepAlive;
-import io.cornerstone.recipes.internal.Retry;
-import io.cornerstone.recipes.internal.Slot;
+import io.cornerstone.recipes.internal.plumbing.Retry;
+import io.cornerstone.recipes.internal.plumbing.Slot;
 import java.util.concurrent.CompletableFuture;
 
 /**

@@ -4,7 +4,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Header;
 import io.cornerstone.client.lease.LeaseId;
-import io.cornerstone.recipes.internal.Failures;
+import io.cornerstone.recipes.internal.plumbing.Failures;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 

@@ -12,7 +12,7 @@ import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
-import io.cornerstone.recipes.internal.SerialExecutor;
+import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;

@@ -7,8 +7,8 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.lease.LeaseId;
-import io.cornerstone.recipes.internal.Arguments;
-import io.cornerstone.recipes.internal.RangeFollower;
+import io.cornerstone.recipes.internal.plumbing.Arguments;
+import io.cornerstone.recipes.internal.watch.RangeFollower;
 import io.cornerstone.recipes.session.Session;
 import java.util.concurrent.CompletableFuture;
 

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.IndeterminateException;
-import io.cornerstone.recipes.internal.Arguments;
-import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.plumbing.Arguments;
+import io.cornerstone.recipes.internal.plumbing.Retry;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

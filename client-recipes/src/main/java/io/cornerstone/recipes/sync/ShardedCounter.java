@@ -3,7 +3,7 @@ package io.cornerstone.recipes.sync;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Client;
-import io.cornerstone.recipes.internal.Arguments;
+import io.cornerstone.recipes.internal.plumbing.Arguments;
 import java.util.concurrent.CompletableFuture;
 
 /**

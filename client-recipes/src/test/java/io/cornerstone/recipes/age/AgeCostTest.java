@@ -14,7 +14,7 @@ import io.cornerstone.recipes.LeaderTask;
 import io.cornerstone.recipes.Partitions;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.SimulatedEtcd;
-import io.cornerstone.recipes.internal.Deadline;
+import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.queue.ItemOptions;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.WorkQueue;

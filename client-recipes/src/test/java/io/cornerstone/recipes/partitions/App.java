@@ -6,7 +6,7 @@ import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.TappedClient;
-import io.cornerstone.recipes.internal.Deadline;
+import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.SimulatedProcess;
 import io.cornerstone.testkit.simulation.World;

@@ -8,7 +8,7 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.TappedClient;
-import io.cornerstone.recipes.internal.Failures;
+import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.session.SessionKeeper;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.World;

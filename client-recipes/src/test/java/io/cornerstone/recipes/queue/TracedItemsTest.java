@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.WorkInterceptor;
-import io.cornerstone.recipes.internal.TraceParent;
 import io.cornerstone.recipes.internal.layout.ItemIds;
+import io.cornerstone.recipes.internal.layout.TraceParent;
 import io.cornerstone.recipes.internal.work.PutTracer;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.io.IOException;

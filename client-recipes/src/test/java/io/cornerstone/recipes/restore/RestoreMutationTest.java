@@ -66,7 +66,7 @@ class RestoreMutationTest extends PlantedBugs {
               "false"),
           new Mutation(
               "recipes stop following their keys",
-              RECIPES + "internal/RangeFollower.java",
+              RECIPES + "internal/watch/RangeFollower.java",
               "RangeFollower.this::list",
               "() -> {}"),
           new Mutation(

@@ -3,7 +3,7 @@ package io.cornerstone.recipes.schedule;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CoordinatorOptions;
-import io.cornerstone.recipes.internal.Deadline;
+import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.SimulatedProcess;
 import io.cornerstone.testkit.simulation.World;

@@ -29,7 +29,7 @@ class JobMutationTest extends PlantedBugs {
                 "key.enterWith(List.of(),"),
             new Mutation(
                 "a job's outcome overwrites the state of a later run",
-                SOURCES + "Run.java",
+                SOURCES + "RunningJob.java",
                 "Txn txn = recording(change);",
                 "Txn txn = client.txn().then(change.writes(keys));"),
             new Mutation(

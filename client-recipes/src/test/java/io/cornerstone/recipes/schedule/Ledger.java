@@ -10,7 +10,7 @@ import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.recipes.JobOptions;
 import io.cornerstone.recipes.JobRecord.Outcome;
 import io.cornerstone.recipes.coordinator.internal.schedule.HistoryLine;
-import io.cornerstone.recipes.coordinator.internal.schedule.JobKeys;
+import io.cornerstone.recipes.internal.layout.JobKeys;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

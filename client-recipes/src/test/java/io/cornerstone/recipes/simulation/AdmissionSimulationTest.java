@@ -7,7 +7,7 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.SimulatedEtcd;
 import io.cornerstone.recipes.election.Election;
-import io.cornerstone.recipes.internal.KeyParts;
+import io.cornerstone.recipes.internal.layout.KeyParts;
 import io.cornerstone.recipes.lock.Mutex;
 import io.cornerstone.recipes.lock.ReadWriteLock;
 import io.cornerstone.recipes.lock.Semaphore;

@@ -7,7 +7,7 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Schedule;
-import io.cornerstone.recipes.internal.Deadline;
+import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.World;

@@ -24,7 +24,7 @@ import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.LeaderTask;
 import io.cornerstone.recipes.TappedClient;
 import io.cornerstone.recipes.election.Election;
-import io.cornerstone.recipes.internal.Deadline;
+import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.lock.MultiLock;
 import io.cornerstone.recipes.lock.Mutex;
 import io.cornerstone.recipes.queue.DeadLetter;

@@ -11,7 +11,7 @@ import io.cornerstone.recipes.JobRecord;
 import io.cornerstone.recipes.JobRecord.Outcome;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.WorkInterceptor;
-import io.cornerstone.recipes.internal.Deadline;
+import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.partitions.App;
 import io.cornerstone.recipes.queue.PermanentFailureException;
 import io.cornerstone.recipes.queue.QueueOptions;

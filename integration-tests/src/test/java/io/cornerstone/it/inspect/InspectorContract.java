@@ -1,10 +1,10 @@
 package io.cornerstone.it.inspect;
 
-import static io.cornerstone.recipes.internal.RecipeKind.ELECTION;
-import static io.cornerstone.recipes.internal.RecipeKind.GROUP;
-import static io.cornerstone.recipes.internal.RecipeKind.LOCK;
-import static io.cornerstone.recipes.internal.RecipeKind.QUEUE;
-import static io.cornerstone.recipes.internal.RecipeKind.SEMAPHORE;
+import static io.cornerstone.recipes.internal.layout.RecipeKind.ELECTION;
+import static io.cornerstone.recipes.internal.layout.RecipeKind.GROUP;
+import static io.cornerstone.recipes.internal.layout.RecipeKind.LOCK;
+import static io.cornerstone.recipes.internal.layout.RecipeKind.QUEUE;
+import static io.cornerstone.recipes.internal.layout.RecipeKind.SEMAPHORE;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -36,7 +36,7 @@ import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.Schedule;
-import io.cornerstone.recipes.coordinator.internal.schedule.JobKeys;
+import io.cornerstone.recipes.internal.layout.JobKeys;
 import io.cornerstone.recipes.lock.Mutex;
 import io.cornerstone.recipes.lock.ReadWriteLock;
 import io.cornerstone.recipes.lock.Semaphore;

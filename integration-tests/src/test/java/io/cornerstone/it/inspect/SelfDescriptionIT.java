@@ -22,7 +22,7 @@ import io.cornerstone.recipes.discovery.ServiceView;
 import io.cornerstone.recipes.election.Election;
 import io.cornerstone.recipes.group.Group;
 import io.cornerstone.recipes.group.Membership;
-import io.cornerstone.recipes.internal.Identity;
+import io.cornerstone.recipes.internal.layout.Identity;
 import io.cornerstone.recipes.lock.MultiLock;
 import io.cornerstone.recipes.lock.Mutex;
 import io.cornerstone.recipes.lock.ReadWriteLock;

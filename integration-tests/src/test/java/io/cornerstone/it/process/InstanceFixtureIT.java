@@ -11,7 +11,7 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.group.GroupMember;
-import io.cornerstone.recipes.internal.KeyParts;
+import io.cornerstone.recipes.internal.layout.KeyParts;
 import io.cornerstone.recipes.lock.ContenderView;
 import io.cornerstone.recipes.queue.DeadLetter;
 import io.cornerstone.recipes.queue.Delivery;

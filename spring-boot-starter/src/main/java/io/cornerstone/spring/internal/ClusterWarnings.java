@@ -3,7 +3,7 @@ package io.cornerstone.spring.internal;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.recipes.Coordinator;
-import io.cornerstone.recipes.internal.LastingData;
+import io.cornerstone.recipes.coordinator.internal.LastingData;
 import io.cornerstone.spring.CornerstoneConnectionDetails;
 import java.util.Collections;
 import java.util.List;

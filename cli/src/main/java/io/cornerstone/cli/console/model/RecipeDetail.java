@@ -5,7 +5,7 @@ import io.cornerstone.cli.inspect.Participant;
 import io.cornerstone.cli.inspect.Recipe;
 import io.cornerstone.cli.inspect.RecipeId;
 import io.cornerstone.cli.inspect.Timeline;
-import io.cornerstone.recipes.internal.RecipeKind;
+import io.cornerstone.recipes.internal.layout.RecipeKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import io.cornerstone.cli.inspect.Inspector;
 import io.cornerstone.cli.inspect.Participant;
 import io.cornerstone.cli.inspect.Recipe;
 import io.cornerstone.cli.inspect.RecipeJson;
-import io.cornerstone.recipes.internal.RecipeKind;
+import io.cornerstone.recipes.internal.layout.RecipeKind;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;

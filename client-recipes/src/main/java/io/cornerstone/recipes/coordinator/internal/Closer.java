@@ -3,9 +3,9 @@ package io.cornerstone.recipes.coordinator.internal;
 import io.cornerstone.client.Client;
 import io.cornerstone.internal.environment.CleanThreads;
 import io.cornerstone.internal.environment.Environment;
-import io.cornerstone.recipes.internal.Blocking;
-import io.cornerstone.recipes.internal.Deadline;
 import io.cornerstone.recipes.internal.contention.HeldWork;
+import io.cornerstone.recipes.internal.plumbing.Blocking;
+import io.cornerstone.recipes.internal.plumbing.Deadline;
 import java.util.concurrent.CompletableFuture;
 
 /** Closes a coordinator once, on a thread that the closing does not wait for. Thread-safe. */

@@ -4,7 +4,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.ReleaseOutcome;
-import io.cornerstone.recipes.internal.Blocking;
+import io.cornerstone.recipes.internal.plumbing.Blocking;
 import java.util.concurrent.CompletableFuture;
 
 /**

@@ -3,7 +3,7 @@ package io.cornerstone.recipes.coordinator.internal;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
-import io.cornerstone.recipes.internal.Deadline;
+import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.shared.SharedStates;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

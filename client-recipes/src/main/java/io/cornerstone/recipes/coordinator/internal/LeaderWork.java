@@ -1,7 +1,7 @@
 package io.cornerstone.recipes.coordinator.internal;
 
 import io.cornerstone.internal.environment.Environment;
-import io.cornerstone.recipes.internal.Once;
+import io.cornerstone.recipes.internal.plumbing.Once;
 import io.cornerstone.recipes.internal.work.Tasks;
 import java.util.concurrent.CompletableFuture;
 

@@ -5,7 +5,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.text.Durations;
-import io.cornerstone.recipes.internal.Deadline;
+import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.shared.SharedStates;
 import io.cornerstone.recipes.internal.work.RunningWork;
 import io.cornerstone.recipes.session.SessionKeeper;

@@ -1,7 +1,7 @@
 package io.cornerstone.recipes.coordinator.internal;
 
-import io.cornerstone.recipes.internal.Note;
-import io.cornerstone.recipes.internal.RecipeKind;
+import io.cornerstone.recipes.internal.layout.Note;
+import io.cornerstone.recipes.internal.layout.RecipeKind;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;

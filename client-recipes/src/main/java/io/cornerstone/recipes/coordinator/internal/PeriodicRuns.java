@@ -10,11 +10,11 @@ import io.cornerstone.client.txn.Txn;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
-import io.cornerstone.recipes.internal.Blocking;
-import io.cornerstone.recipes.internal.Deadline;
-import io.cornerstone.recipes.internal.KeyParts;
-import io.cornerstone.recipes.internal.Meters;
-import io.cornerstone.recipes.internal.Retry;
+import io.cornerstone.recipes.internal.layout.KeyParts;
+import io.cornerstone.recipes.internal.meters.Meters;
+import io.cornerstone.recipes.internal.plumbing.Blocking;
+import io.cornerstone.recipes.internal.plumbing.Deadline;
+import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.work.WorkEnd;
 import io.cornerstone.recipes.internal.work.WorkId;
 import java.time.Duration;
@@ -88,7 +88,7 @@ public final class PeriodicRuns implements LeaderWork.Code {
 
   /** Returns whether the run has succeeded. If not, another instance may do better. */
   private boolean runJob(Hold leadership) {
-    Meters.Run meter = Meters.handler(client, "job", name);
+    Meters.HandlerMeter meter = Meters.handler(client, "job", name);
     WorkEnd end =
         context
             .runner()

@@ -5,7 +5,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.LossCause;
-import io.cornerstone.recipes.internal.Blocking;
+import io.cornerstone.recipes.internal.plumbing.Blocking;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;

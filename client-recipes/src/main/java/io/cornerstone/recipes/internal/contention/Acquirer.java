@@ -1,6 +1,6 @@
 package io.cornerstone.recipes.internal.contention;
 
-import io.cornerstone.recipes.internal.Arguments;
+import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.List;

@@ -11,6 +11,7 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.keys.KeyOrder;
+import io.cornerstone.recipes.internal.layout.ContenderNames;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -10,6 +10,7 @@ import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
+import io.cornerstone.recipes.internal.layout.ContenderNames;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

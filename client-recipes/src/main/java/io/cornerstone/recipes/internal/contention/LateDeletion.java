@@ -1,8 +1,8 @@
 package io.cornerstone.recipes.internal.contention;
 
 import io.cornerstone.internal.environment.Environment;
-import io.cornerstone.recipes.internal.Backoff;
-import io.cornerstone.recipes.internal.Slot;
+import io.cornerstone.recipes.internal.plumbing.Backoff;
+import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -3,8 +3,9 @@ package io.cornerstone.recipes.internal.contention;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.KeyValue;
-import io.cornerstone.recipes.internal.RecipeKind;
-import io.cornerstone.recipes.internal.Subject;
+import io.cornerstone.recipes.internal.layout.ContenderNames;
+import io.cornerstone.recipes.internal.layout.RecipeKind;
+import io.cornerstone.recipes.internal.layout.Subject;
 import java.util.List;
 import java.util.Optional;
 

@@ -3,7 +3,7 @@ package io.cornerstone.recipes.internal.contention;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Client;
 import io.cornerstone.internal.text.Durations;
-import io.cornerstone.recipes.internal.Timeouts;
+import io.cornerstone.recipes.internal.plumbing.Timeouts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -1,7 +1,6 @@
 package io.cornerstone.recipes.internal.layout;
 
 import io.cornerstone.client.Bytes;
-import io.cornerstone.recipes.internal.Fields;
 import java.util.Optional;
 
 /**

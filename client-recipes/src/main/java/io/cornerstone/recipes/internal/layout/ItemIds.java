@@ -3,7 +3,6 @@ package io.cornerstone.recipes.internal.layout;
 import com.google.common.hash.Hashing;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
-import io.cornerstone.recipes.internal.TraceParent;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HexFormat;

@@ -1,8 +1,6 @@
 package io.cornerstone.recipes.internal.layout;
 
 import io.cornerstone.client.Bytes;
-import io.cornerstone.recipes.internal.Fields;
-import io.cornerstone.recipes.internal.KeyParts;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -5,8 +5,6 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.lease.LeaseId;
-import io.cornerstone.recipes.internal.Fields;
-import io.cornerstone.recipes.internal.contention.ContenderNames;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -5,10 +5,7 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.internal.keys.KeyOrder;
-import io.cornerstone.recipes.internal.Arguments;
-import io.cornerstone.recipes.internal.RecipeKind;
-import io.cornerstone.recipes.internal.Subject;
-import io.cornerstone.recipes.internal.contention.QueueRule;
+import io.cornerstone.recipes.internal.plumbing.Arguments;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -374,8 +371,7 @@ public final class QueueKeys {
   }
 
   /** The processes that wait for room. */
-  public QueueRule writersInLine() {
-    return new QueueRule.Exclusive(
-        folder(SessionPart.WAITING_WRITERS), Bytes.EMPTY, Optional.empty());
+  public Bytes writersInLine() {
+    return folder(SessionPart.WAITING_WRITERS);
   }
 }

@@ -1,7 +1,7 @@
 package io.cornerstone.recipes.internal.layout;
 
 import io.cornerstone.internal.text.Durations;
-import io.cornerstone.recipes.internal.Arguments;
+import io.cornerstone.recipes.internal.plumbing.Arguments;
 import java.time.Duration;
 
 /**

@@ -2,9 +2,6 @@ package io.cornerstone.recipes.internal.layout;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
-import io.cornerstone.recipes.internal.KeyParts;
-import io.cornerstone.recipes.internal.Note;
-import io.cornerstone.recipes.internal.RecipeKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -3,7 +3,7 @@ package io.cornerstone.recipes.internal.shared;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
-import io.cornerstone.recipes.internal.Slot;
+import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.time.Duration;
 import java.util.HashMap;

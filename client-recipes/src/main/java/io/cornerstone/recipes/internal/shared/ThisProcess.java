@@ -3,7 +3,7 @@ package io.cornerstone.recipes.internal.shared;
 import io.cornerstone.client.Client;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ProcessFacts;
-import io.cornerstone.recipes.internal.Identity;
+import io.cornerstone.recipes.internal.layout.Identity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.cornerstone.recipes.internal.thread;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Registration;
-import io.cornerstone.recipes.internal.Deadline;
-import io.cornerstone.recipes.internal.FairGate;
+import io.cornerstone.recipes.internal.plumbing.Deadline;
+import io.cornerstone.recipes.internal.plumbing.FairGate;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 

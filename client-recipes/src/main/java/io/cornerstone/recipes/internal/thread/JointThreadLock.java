@@ -1,7 +1,7 @@
 package io.cornerstone.recipes.internal.thread;
 
 import io.cornerstone.client.Registration;
-import io.cornerstone.recipes.internal.Deadline;
+import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.thread.LockOwners.Owner;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.cornerstone.recipes.internal.thread;
 
-import io.cornerstone.recipes.internal.FairGate;
-import io.cornerstone.recipes.internal.Slot;
+import io.cornerstone.recipes.internal.plumbing.FairGate;
+import io.cornerstone.recipes.internal.plumbing.Slot;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

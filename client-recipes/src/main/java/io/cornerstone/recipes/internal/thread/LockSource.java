@@ -2,8 +2,8 @@ package io.cornerstone.recipes.internal.thread;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.recipes.Hold;
-import io.cornerstone.recipes.internal.Blocking;
-import io.cornerstone.recipes.internal.Deadline;
+import io.cornerstone.recipes.internal.plumbing.Blocking;
+import io.cornerstone.recipes.internal.plumbing.Deadline;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 

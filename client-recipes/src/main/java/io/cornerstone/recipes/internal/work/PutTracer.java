@@ -1,8 +1,8 @@
 package io.cornerstone.recipes.internal.work;
 
 import io.cornerstone.recipes.WorkInterceptor;
-import io.cornerstone.recipes.internal.Failures;
-import io.cornerstone.recipes.internal.TraceParent;
+import io.cornerstone.recipes.internal.layout.TraceParent;
+import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -3,7 +3,7 @@ package io.cornerstone.recipes.internal.work;
 import io.cornerstone.client.Client;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.WorkInterceptor;
-import io.cornerstone.recipes.internal.LogContext;
+import io.cornerstone.recipes.internal.context.LogContext;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;

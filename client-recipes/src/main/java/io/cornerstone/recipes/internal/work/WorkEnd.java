@@ -1,8 +1,8 @@
 package io.cornerstone.recipes.internal.work;
 
 import io.cornerstone.recipes.HoldLostException;
-import io.cornerstone.recipes.internal.Failures;
-import io.cornerstone.recipes.internal.LogContext;
+import io.cornerstone.recipes.internal.context.LogContext;
+import io.cornerstone.recipes.internal.plumbing.Failures;
 import java.util.Optional;
 
 /** How a {@link Task} has ended. The recipe that has started it says what follows. */

@@ -1,6 +1,6 @@
 package io.cornerstone.recipes.observe.micrometer;
 
-import io.cornerstone.recipes.internal.TraceParent;
+import io.cornerstone.recipes.internal.layout.TraceParent;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;

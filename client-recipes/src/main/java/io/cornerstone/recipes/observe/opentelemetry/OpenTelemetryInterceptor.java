@@ -3,7 +3,7 @@ package io.cornerstone.recipes.observe.opentelemetry;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.recipes.WorkInterceptor;
-import io.cornerstone.recipes.internal.TraceParent;
+import io.cornerstone.recipes.internal.layout.TraceParent;
 import io.cornerstone.recipes.internal.work.WorkSpans;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.trace.Span;

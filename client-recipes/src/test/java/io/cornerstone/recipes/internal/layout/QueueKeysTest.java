@@ -45,7 +45,7 @@ class QueueKeysTest {
             layout.gate(),
             layout.writers(),
             layout.consumers(),
-            layout.writersInLine().ownPrefix())) {
+            layout.writersInLine())) {
       assertThat(layout.takeable().contains(other)).as(other.toString()).isFalse();
     }
   }

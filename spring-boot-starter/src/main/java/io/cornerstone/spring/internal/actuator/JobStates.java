@@ -1,9 +1,9 @@
 package io.cornerstone.spring.internal.actuator;
 
 import io.cornerstone.recipes.Coordinator;
-import io.cornerstone.recipes.coordinator.internal.schedule.JobKeys;
 import io.cornerstone.recipes.coordinator.internal.schedule.JobView;
-import io.cornerstone.recipes.internal.Failures;
+import io.cornerstone.recipes.internal.layout.JobKeys;
+import io.cornerstone.recipes.internal.plumbing.Failures;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.cornerstone.spring.internal.methods;
 import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.coordinator.internal.AsyncAccess;
 import io.cornerstone.recipes.coordinator.internal.AsyncEntry;
-import io.cornerstone.recipes.internal.Failures;
+import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.spring.LockTimeoutException;
 import io.cornerstone.spring.internal.Threads;
 import java.util.List;

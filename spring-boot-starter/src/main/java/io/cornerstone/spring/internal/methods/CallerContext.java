@@ -1,7 +1,7 @@
 package io.cornerstone.spring.internal.methods;
 
 import io.cornerstone.client.Registration;
-import io.cornerstone.recipes.internal.LogContext;
+import io.cornerstone.recipes.internal.context.LogContext;
 import io.micrometer.context.ContextSnapshot;
 import io.micrometer.context.ContextSnapshotFactory;
 import java.util.ArrayDeque;

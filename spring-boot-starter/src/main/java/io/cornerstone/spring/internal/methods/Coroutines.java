@@ -2,7 +2,7 @@ package io.cornerstone.spring.internal.methods;
 
 import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.Coordinator;
-import io.cornerstone.recipes.internal.WorkContext;
+import io.cornerstone.recipes.internal.context.WorkContext;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

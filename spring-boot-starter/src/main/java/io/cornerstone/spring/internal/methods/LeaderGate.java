@@ -5,7 +5,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.HoldLostException;
-import io.cornerstone.recipes.internal.StopSignal;
+import io.cornerstone.recipes.internal.context.StopSignal;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.HashSet;

@@ -4,7 +4,7 @@ import io.cornerstone.recipes.CoordinatedAccess;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.HoldTimeoutException;
-import io.cornerstone.recipes.internal.WorkContext;
+import io.cornerstone.recipes.internal.context.WorkContext;
 import io.cornerstone.spring.LockTimeoutException;
 import io.cornerstone.spring.UnderLock;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.cornerstone.spring.internal.transactions;
 
-import io.cornerstone.recipes.internal.CallerTransactions.Recipe;
+import io.cornerstone.recipes.internal.commit.CallerTransactions.Recipe;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

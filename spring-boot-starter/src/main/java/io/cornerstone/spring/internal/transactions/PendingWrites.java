@@ -1,7 +1,7 @@
 package io.cornerstone.spring.internal.transactions;
 
 import io.cornerstone.recipes.AfterCommitException;
-import io.cornerstone.recipes.internal.DeferredWrite;
+import io.cornerstone.recipes.internal.commit.DeferredWrite;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;

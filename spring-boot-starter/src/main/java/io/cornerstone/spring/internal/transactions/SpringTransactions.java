@@ -1,7 +1,7 @@
 package io.cornerstone.spring.internal.transactions;
 
-import io.cornerstone.recipes.internal.CallerTransactions;
-import io.cornerstone.recipes.internal.DeferredWrite;
+import io.cornerstone.recipes.internal.commit.CallerTransactions;
+import io.cornerstone.recipes.internal.commit.DeferredWrite;
 import java.util.ArrayList;
 import java.util.List;
 import org.springframework.transaction.ConfigurableTransactionManager;

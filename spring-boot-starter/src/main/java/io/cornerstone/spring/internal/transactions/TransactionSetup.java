@@ -1,9 +1,9 @@
 package io.cornerstone.spring.internal.transactions;
 
 import io.cornerstone.recipes.Coordinator;
-import io.cornerstone.recipes.internal.CallerTransactions;
-import io.cornerstone.recipes.internal.CommitSender;
-import io.cornerstone.recipes.internal.DeferredWrite;
+import io.cornerstone.recipes.internal.commit.CallerTransactions;
+import io.cornerstone.recipes.internal.commit.CommitSender;
+import io.cornerstone.recipes.internal.commit.DeferredWrite;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;

@@ -10,8 +10,8 @@ import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.recipes.PartitionHold.Conversion;
 import io.cornerstone.recipes.coordinator.internal.partitions.Generations.Generation;
-import io.cornerstone.recipes.internal.Blocking;
-import io.cornerstone.recipes.internal.Deadline;
+import io.cornerstone.recipes.internal.plumbing.Blocking;
+import io.cornerstone.recipes.internal.plumbing.Deadline;
 import java.util.Optional;
 
 /** The checkpoint of a partition, as its owner has read or written it last. Thread-safe. */

@@ -7,17 +7,17 @@ import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.JobClock;
 import io.cornerstone.recipes.CoordinatedQueue.Handler;
 import io.cornerstone.recipes.coordinator.internal.Context;
-import io.cornerstone.recipes.internal.Backoff;
-import io.cornerstone.recipes.internal.Blocking;
-import io.cornerstone.recipes.internal.Deadline;
-import io.cornerstone.recipes.internal.Failures;
-import io.cornerstone.recipes.internal.Meters;
-import io.cornerstone.recipes.internal.RangeFollower;
-import io.cornerstone.recipes.internal.RecipeKind;
-import io.cornerstone.recipes.internal.StoppedException;
-import io.cornerstone.recipes.internal.contention.ContenderNames;
 import io.cornerstone.recipes.internal.contention.HeldWork;
+import io.cornerstone.recipes.internal.context.StoppedException;
+import io.cornerstone.recipes.internal.layout.ContenderNames;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
+import io.cornerstone.recipes.internal.layout.RecipeKind;
+import io.cornerstone.recipes.internal.meters.Meters;
+import io.cornerstone.recipes.internal.plumbing.Backoff;
+import io.cornerstone.recipes.internal.plumbing.Blocking;
+import io.cornerstone.recipes.internal.plumbing.Deadline;
+import io.cornerstone.recipes.internal.plumbing.Failures;
+import io.cornerstone.recipes.internal.watch.RangeFollower;
 import io.cornerstone.recipes.internal.work.WorkEnd;
 import io.cornerstone.recipes.internal.work.WorkId;
 import io.cornerstone.recipes.queue.Delivery;
@@ -160,7 +160,7 @@ public final class InOrderConsumer<T> {
 
   /** Throws if the attempt is cut off. */
   private WorkEnd attempt(Delivery<T> item, int attempt) throws InterruptedException {
-    Meters.Run meter = Meters.handler(context.client(), RecipeKind.QUEUE.label(), name);
+    Meters.HandlerMeter meter = Meters.handler(context.client(), RecipeKind.QUEUE.label(), name);
     WorkEnd end =
         context
             .runner()

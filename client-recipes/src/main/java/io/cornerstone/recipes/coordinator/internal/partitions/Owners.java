@@ -2,9 +2,9 @@ package io.cornerstone.recipes.coordinator.internal.partitions;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.kv.GetOptions;
-import io.cornerstone.recipes.internal.Arguments;
-import io.cornerstone.recipes.internal.Blocking;
 import io.cornerstone.recipes.internal.layout.PartitionKeys;
+import io.cornerstone.recipes.internal.plumbing.Arguments;
+import io.cornerstone.recipes.internal.plumbing.Blocking;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 

@@ -3,11 +3,11 @@ package io.cornerstone.recipes.coordinator.internal.partitions;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.coordinator.internal.Context;
-import io.cornerstone.recipes.internal.Backoff;
-import io.cornerstone.recipes.internal.Failures;
-import io.cornerstone.recipes.internal.Meters;
-import io.cornerstone.recipes.internal.RecipeKind;
-import io.cornerstone.recipes.internal.Slot;
+import io.cornerstone.recipes.internal.layout.RecipeKind;
+import io.cornerstone.recipes.internal.meters.Meters;
+import io.cornerstone.recipes.internal.plumbing.Backoff;
+import io.cornerstone.recipes.internal.plumbing.Failures;
+import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.work.CallbackTerm;
 import io.cornerstone.recipes.internal.work.Tasks;
 import io.cornerstone.recipes.internal.work.WorkEnd;
@@ -112,7 +112,8 @@ public final class PartitionWork {
         return;
       }
       long startNanos = environment.nanos();
-      Meters.Run meter = Meters.handler(context.client(), RecipeKind.PARTITIONS.label(), name);
+      Meters.HandlerMeter meter =
+          Meters.handler(context.client(), RecipeKind.PARTITIONS.label(), name);
       attempts++;
       var unused =
           run.apply(this)

@@ -5,7 +5,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.maintenance.StatusResult;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.text.Durations;
-import io.cornerstone.recipes.internal.Failures;
+import io.cornerstone.recipes.internal.plumbing.Failures;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.base.Splitter;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
-import io.cornerstone.recipes.internal.Fields;
+import io.cornerstone.recipes.internal.layout.Fields;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.JobOptions;
 import io.cornerstone.recipes.JobRecord.Outcome;
 import io.cornerstone.recipes.coordinator.internal.schedule.JobState.Attempt;
+import io.cornerstone.recipes.internal.layout.JobKeys;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.cornerstone.recipes.coordinator.internal.schedule;
 
 import io.cornerstone.client.Bytes;
-import io.cornerstone.recipes.internal.Fields;
+import io.cornerstone.recipes.internal.layout.Fields;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -11,12 +11,13 @@ import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.coordinator.internal.schedule.Planner.Plan;
 import io.cornerstone.recipes.coordinator.internal.schedule.Planner.Wait;
 import io.cornerstone.recipes.coordinator.internal.schedule.Planner.Write;
-import io.cornerstone.recipes.internal.Backoff;
-import io.cornerstone.recipes.internal.Failures;
-import io.cornerstone.recipes.internal.Retry;
-import io.cornerstone.recipes.internal.SerialExecutor;
-import io.cornerstone.recipes.internal.Slot;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
+import io.cornerstone.recipes.internal.layout.JobKeys;
+import io.cornerstone.recipes.internal.plumbing.Backoff;
+import io.cornerstone.recipes.internal.plumbing.Failures;
+import io.cornerstone.recipes.internal.plumbing.Retry;
+import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
+import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.time.Instant;
@@ -91,7 +92,7 @@ final class Job {
   private boolean isLiveOutdated; // A write was sent, so the watch has more to report.
   private int hanging; // Runs that were given up or have lost the job, and have not returned.
   private @Nullable CompletableFuture<Void> undeclared; // Set by the stop.
-  private volatile @Nullable Run run;
+  private volatile @Nullable RunningJob run;
 
   Job(Scheduler.Shared shared, JobKeys keys, Planner planner, JobRun.Work work) {
     this.shared = shared;
@@ -126,7 +127,7 @@ final class Job {
   }
 
   boolean runsOnThisThread() {
-    Run current = run;
+    RunningJob current = run;
     return current != null && current.isOnThisThread();
   }
 
@@ -138,7 +139,7 @@ final class Job {
   }
 
   void supervise() {
-    Run current = run;
+    RunningJob current = run;
     if (current != null) {
       current.supervise();
     }
@@ -157,7 +158,7 @@ final class Job {
   }
 
   private void passOnStop() {
-    Run current = run;
+    RunningJob current = run;
     if (current != null && current.isStoppedIn(live)) {
       steps.deliver(current::stop);
     }
@@ -175,7 +176,7 @@ final class Job {
       undeclared = removal.orElseGet(() -> CompletableFuture.completedFuture(null));
       steps.deliver(() -> stored.complete(null));
     }
-    Run current = run;
+    RunningJob current = run;
     if (current != null) {
       current.onJobClosing(grace);
     }
@@ -353,7 +354,7 @@ final class Job {
 
   private void start(RunHold hold, Change claim) {
     log.onWritten(claim);
-    Run started = new Run(shared, keys, planner.options(), hold, claim.state());
+    RunningJob started = new RunningJob(shared, keys, planner.options(), hold, claim.state());
     run = started;
     passOnStop(); // The watch can be faster than the answer to the claim.
     boolean isWanted = undeclared == null;
@@ -362,7 +363,7 @@ final class Job {
   }
 
   /** A run counts against the limit as long as it has its thread. */
-  private void onReleased(Run released) {
+  private void onReleased(RunningJob released) {
     run = null;
     if (released.returned().isDone()) {
       endTurn();

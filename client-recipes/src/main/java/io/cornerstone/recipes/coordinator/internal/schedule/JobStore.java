@@ -12,6 +12,7 @@ import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.JobClock;
 import io.cornerstone.recipes.JobRecord.Outcome;
+import io.cornerstone.recipes.internal.layout.JobKeys;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

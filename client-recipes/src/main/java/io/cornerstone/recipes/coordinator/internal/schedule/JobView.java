@@ -3,6 +3,7 @@ package io.cornerstone.recipes.coordinator.internal.schedule;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.JobRecord.Outcome;
 import io.cornerstone.recipes.JobStatus;
+import io.cornerstone.recipes.internal.layout.JobKeys;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.recipes.JobRecord.Outcome;
+import io.cornerstone.recipes.internal.layout.JobKeys;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -11,11 +11,11 @@ import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.schedule.DueTimes;
 import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleText;
 import io.cornerstone.recipes.coordinator.internal.timers.ClaimedTimer.Next;
-import io.cornerstone.recipes.internal.Arguments;
-import io.cornerstone.recipes.internal.Failures;
-import io.cornerstone.recipes.internal.Meters;
-import io.cornerstone.recipes.internal.RecipeKind;
+import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
+import io.cornerstone.recipes.internal.meters.Meters;
+import io.cornerstone.recipes.internal.plumbing.Arguments;
+import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.work.Lanes;
 import io.cornerstone.recipes.internal.work.QueueHold;
 import io.cornerstone.recipes.internal.work.Task;
@@ -94,7 +94,7 @@ public final class TimerWorker {
     private final int attempt;
     private final Task task;
     private final Instant claimedAt = now();
-    private Meters.Run meter = hasFailed -> {}; // The thread of the task owns it.
+    private Meters.HandlerMeter meter = hasFailed -> {}; // The thread of the task owns it.
 
     Handling(Delivery<Bytes> delivery) {
       this.timer = new ClaimedTimer(context.client(), keys, delivery);

@@ -9,6 +9,7 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.recipes.JobRecord.Outcome;
+import io.cornerstone.recipes.internal.layout.JobKeys;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

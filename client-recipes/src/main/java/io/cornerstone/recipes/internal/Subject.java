@@ -1,4 +1,0 @@
-package io.cornerstone.recipes.internal;
-
-/** The recipe that a key belongs to, as notes and observers name it. */
-public record Subject(RecipeKind kind, String name) {}

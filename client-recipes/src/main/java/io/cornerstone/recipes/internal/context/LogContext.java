@@ -1,0 +1,43 @@
+package io.cornerstone.recipes.internal.context;
+
+import io.cornerstone.client.Registration;
+import java.util.HashMap;
+import java.util.Map;
+import org.slf4j.MDC;
+
+/** The values that a thread adds to its log lines, such as a trace id: a copy of SLF4J's MDC. */
+public record LogContext(Map<String, String> values) {
+  public static LogContext ofThisThread() {
+    Map<String, String> values = MDC.getCopyOfContextMap();
+    return new LogContext(values == null ? Map.of() : values);
+  }
+
+  public LogContext with(String key, String value) {
+    Map<String, String> more = new HashMap<>(values);
+    more.put(key, value);
+    return new LogContext(more);
+  }
+
+  /** Applies to the calling thread until it closes the result. */
+  public Registration enter() {
+    LogContext before = ofThisThread();
+    apply();
+    return before::apply;
+  }
+
+  /** Runs code that logs, with these values. */
+  public void run(Runnable logging) {
+    Registration entered = enter();
+    try (entered) {
+      logging.run();
+    }
+  }
+
+  private void apply() {
+    if (values.isEmpty()) {
+      MDC.clear();
+    } else {
+      MDC.setContextMap(values);
+    }
+  }
+}

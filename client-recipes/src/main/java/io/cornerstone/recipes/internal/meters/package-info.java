@@ -1,0 +1,5 @@
+/** Plumbing that measures holds, handlers and queues for observers. Not API. */
+@NullMarked
+package io.cornerstone.recipes.internal.meters;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,95 @@
+package io.cornerstone.recipes.internal.plumbing;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.cornerstone.client.Client;
+import io.cornerstone.internal.text.Durations;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeoutException;
+
+/** Waits for asynchronous calls, for the blocking methods of the API. */
+public final class Blocking {
+  private Blocking() {}
+
+  /** Waits for a call, and throws its failure unwrapped. An interrupt cancels the call. */
+  @CanIgnoreReturnValue
+  public static <T> T get(Client client, CompletableFuture<T> call) throws InterruptedException {
+    try {
+      Deadline.never(client).await(call);
+      return call.join();
+    } catch (InterruptedException e) {
+      call.cancel(true);
+      throw e;
+    } catch (CompletionException e) {
+      throw unchecked(e);
+    }
+  }
+
+  /** As {@link #get}, but an interrupt does not end the wait; it stays set. */
+  public static <T> T getUninterruptibly(Client client, CompletableFuture<T> call) {
+    Deadline.never(client).awaitUninterruptibly(call);
+    try {
+      return call.join();
+    } catch (CompletionException e) {
+      throw unchecked(e);
+    }
+  }
+
+  /**
+   * Waits for a call. A timeout and an interrupt cancel it. If the result arrives at the same
+   * moment, it is returned, so that no hold is left without an owner.
+   *
+   * @throws TimeoutException also if the call fails with it
+   * @throws CompletionException for any other failure
+   */
+  @CanIgnoreReturnValue
+  public static <T> T await(CompletableFuture<T> call, Deadline deadline)
+      throws InterruptedException, TimeoutException {
+    try {
+      if (!deadline.await(call) && call.cancel(true)) {
+        throw new TimeoutException("not done within " + Durations.text(deadline.timeout()));
+      }
+    } catch (InterruptedException e) {
+      if (call.cancel(true)) {
+        throw e;
+      }
+      Thread.currentThread().interrupt();
+    }
+    try {
+      return call.join();
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof TimeoutException late) {
+        throw late;
+      }
+      throw e;
+    }
+  }
+
+  /** The failure of a future, for a method that throws it unwrapped. */
+  public static RuntimeException unchecked(Throwable failure) {
+    Throwable cause = Failures.unwrap(failure);
+    if (cause instanceof Error error) {
+      throw error;
+    }
+    return cause instanceof RuntimeException runtime ? runtime : new IllegalStateException(cause);
+  }
+
+  /**
+   * Waits until something is closed, at most for the client's call timeout. Ignores failures:
+   * remaining keys are deleted with the session's lease.
+   */
+  public static void awaitEnd(Client client, CompletableFuture<?> closing) {
+    Deadline.ofCall(client).awaitUninterruptibly(closing);
+  }
+
+  /**
+   * Waits for a release, at most for the client's call timeout.
+   *
+   * @throws CompletionException if the cluster refuses it
+   */
+  public static void awaitRelease(Client client, CompletableFuture<?> release) {
+    if (Deadline.ofCall(client).awaitUninterruptibly(release)) {
+      release.join();
+    }
+  }
+}

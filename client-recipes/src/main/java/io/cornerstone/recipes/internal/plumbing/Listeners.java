@@ -1,0 +1,119 @@
+package io.cornerstone.recipes.internal.plumbing;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.cornerstone.client.Registration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Listeners for a single event. Each is called once, in a separate task, so that a blocking
+ * listener does not delay others. Listeners that are added after the event are called immediately.
+ *
+ * @param <T> the type of the event
+ */
+public final class Listeners<T> implements Registration {
+  private static final Logger LOG = LoggerFactory.getLogger(Listeners.class);
+
+  private final Executor executor;
+
+  @GuardedBy("this")
+  private final Set<Listener> waiting = new LinkedHashSet<>();
+
+  @GuardedBy("this")
+  private @Nullable T outcome;
+
+  @GuardedBy("this")
+  private boolean isClosed;
+
+  /**
+   * @param executor runs the listeners
+   */
+  public Listeners(Executor executor) {
+    this.executor = executor;
+  }
+
+  /** Calls code of the user, and logs whatever it throws. */
+  public static void callLogged(Logger log, String message, Runnable listener) {
+    try {
+      listener.run();
+    } catch (Throwable e) {
+      log.error(message, e);
+    }
+  }
+
+  /** Adds a listener. Closing the registration removes it. */
+  public Registration add(Consumer<? super T> consumer) {
+    Listener added = new Listener(consumer);
+    T value;
+    synchronized (this) {
+      value = outcome;
+      if (value != null || !isClosed) {
+        waiting.add(added);
+      }
+    }
+    if (value != null) { // The earlier listeners may have been called already.
+      executor.execute(() -> added.notifyListener(value));
+    }
+    return added;
+  }
+
+  /**
+   * Calls all listeners, in the order in which they were added. Only the first call has an effect.
+   */
+  public void notifyListeners(T value) {
+    List<Listener> due;
+    synchronized (this) {
+      if (outcome != null) {
+        return;
+      }
+      outcome = value;
+      due = List.copyOf(waiting);
+    }
+    due.forEach(listener -> executor.execute(() -> listener.notifyListener(value)));
+  }
+
+  /** How many listeners have not been called. */
+  public synchronized int size() {
+    return waiting.size();
+  }
+
+  /** Removes all listeners, because the event will not happen. */
+  @Override
+  public synchronized void close() {
+    isClosed = true;
+    waiting.clear();
+  }
+
+  @CanIgnoreReturnValue
+  private synchronized boolean remove(Listener listener) {
+    return waiting.remove(listener);
+  }
+
+  private final class Listener implements Registration {
+    private final Consumer<? super T> consumer;
+
+    Listener(Consumer<? super T> consumer) {
+      this.consumer = consumer;
+    }
+
+    void notifyListener(T value) {
+      if (!remove(this)) {
+        return;
+      }
+      callLogged(
+          LOG, "a listener threw; the others are still called", () -> consumer.accept(value));
+    }
+
+    @Override
+    public void close() {
+      remove(this);
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package io.cornerstone.recipes.internal.plumbing;
+
+import io.cornerstone.client.IndeterminateException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a {@linkplain Retry repeated} request has ended.
+ *
+ * @param <T> the response
+ */
+public sealed interface Outcome<T> {
+  /** The failure of an attempt that may have taken effect, or still may; null if there is none. */
+  @Nullable IndeterminateException doubt();
+
+  /** The last attempt has a response. With a doubt, that may show the effect of an earlier one. */
+  record Answered<T>(T response, @Nullable IndeterminateException doubt) implements Outcome<T> {}
+
+  /** No attempt has a response. */
+  sealed interface Failed<T> extends Outcome<T> {
+    /** The failure of the last attempt. */
+    Throwable cause();
+  }
+
+  /** No attempt has had an effect. */
+  record NotApplied<T>(Throwable cause) implements Failed<T> {
+    @Override
+    public @Nullable IndeterminateException doubt() {
+      return null;
+    }
+  }
+
+  /** An attempt may have had an effect. */
+  record Unknown<T>(Throwable cause, IndeterminateException doubt) implements Failed<T> {}
+
+  /** Passes the response, or the failure of the last attempt. */
+  default void accept(Consumer<? super T> onResponse, Consumer<Throwable> onFailure) {
+    if (this instanceof Answered<T> answered) {
+      onResponse.accept(answered.response());
+    } else {
+      onFailure.accept(((Failed<T>) this).cause());
+    }
+  }
+
+  /** A future with the response, or with the failure of the last attempt. */
+  default CompletableFuture<T> toFuture() {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    accept(result::complete, result::completeExceptionally);
+    return result;
+  }
+}

@@ -1,0 +1,270 @@
+package io.cornerstone.recipes.internal.watch;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.EtcdException;
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.Registration;
+import io.cornerstone.client.kv.GetResult;
+import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.watch.WatchBatch;
+import io.cornerstone.client.watch.WatchEnd;
+import io.cornerstone.client.watch.WatchEvent;
+import io.cornerstone.client.watch.WatchListener;
+import io.cornerstone.client.watch.Watcher;
+import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.protocol.StatusCode;
+import io.cornerstone.recipes.internal.plumbing.Backoff;
+import io.cornerstone.recipes.internal.plumbing.Failures;
+import io.cornerstone.recipes.internal.plumbing.Listeners;
+import io.cornerstone.recipes.internal.plumbing.Retry;
+import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
+import io.cornerstone.recipes.internal.plumbing.Slot;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a local copy of the keys in a range: starts a watcher, lists the keys, and applies the
+ * later events. Continues after lost connections, and starts again after a compaction or a restore.
+ * Ends if the client is closed, and by default if the cluster refuses a request.
+ *
+ * <p>The watcher comes first for the reason that {@link KeyWatch} gives. One thread at a time owns
+ * the copy: first that of the list, then that of the watcher. The listener runs on it, so a slow
+ * one holds the watcher back, which the steps of a {@link SerialExecutor} could not.
+ */
+public final class RangeFollower implements Registration {
+  private static final Logger LOG = LoggerFactory.getLogger(RangeFollower.class);
+  private static final Duration PAUSE_FIRST = Duration.ofMillis(500);
+  private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
+
+  private final Client client;
+  private final KeyRange range;
+  private final Listener listener;
+  private final Slot watcher = new Slot();
+  private final Map<Bytes, KeyValue> keys = new TreeMap<>(); // Calls come one after the other.
+  private final Backoff refusals; // Owned with the copy.
+
+  private volatile boolean isClosed;
+
+  /**
+   * Receives the keys on the callback executor, one call at a time. If a call throws an exception,
+   * it is logged, and the next change is still reported.
+   */
+  public interface Listener {
+    /**
+     * The copy is complete, or has changed. Changes that arrive together cause one call.
+     *
+     * @param keys a view of the copy in order of keys, valid during the call
+     */
+    void onKeys(Map<Bytes, KeyValue> keys);
+
+    /** Names each key that may differ in the next call of {@link #onKeys}. */
+    default void onChanged(Bytes key) {}
+
+    /** Precedes each {@link #onKeys}, with the revision that the copy is complete for. */
+    default void onRevision(long revision) {}
+
+    /** Whether {@link #onKeys} is called for each revision, even if several arrive together. */
+    default boolean needsEachRevision() {
+      return false;
+    }
+
+    /** Called for each refusal; if true, the follower lists the keys again after a pause. */
+    default boolean continuesAfter(EtcdException refusal) {
+      return false;
+    }
+
+    /** The last call: the cluster refuses to return the keys, or the client was closed. */
+    void onEnded(EtcdException cause);
+  }
+
+  private RangeFollower(Client client, KeyRange range, Listener listener) {
+    this.client = client;
+    this.range = range;
+    this.listener = listener;
+    this.refusals = new Backoff(Environment.of(client), PAUSE_FIRST, PAUSE_MAX);
+  }
+
+  /**
+   * Completes on the callback executor once the keys of a range have been seen to satisfy a
+   * condition. Fails if the condition throws, the cluster refuses to serve the keys, or the client
+   * is closed. Completing the future otherwise, for example by a timeout, ends the wait.
+   *
+   * <p>The condition is checked for the initial keys and then after each revision. A state can only
+   * be missed because of a compaction, or while the server has no room for the watcher.
+   */
+  public static CompletableFuture<Void> await(
+      Client client, KeyRange range, Predicate<? super Map<Bytes, KeyValue>> condition) {
+    CompletableFuture<Void> result = new CompletableFuture<>();
+    Listener waiting =
+        new Listener() {
+          @Override
+          public void onKeys(Map<Bytes, KeyValue> keys) {
+            try {
+              if (condition.test(keys)) {
+                result.complete(null);
+              }
+            } catch (Throwable e) {
+              result.completeExceptionally(e);
+            }
+          }
+
+          @Override
+          public boolean needsEachRevision() {
+            return true;
+          }
+
+          @Override
+          public void onEnded(EtcdException cause) {
+            result.completeExceptionally(cause);
+          }
+        };
+    RangeFollower follower = start(client, range, waiting);
+    var unused = result.whenComplete((done, failure) -> follower.close());
+    return result;
+  }
+
+  /** Starts to follow the keys of a range, until the follower is closed. */
+  public static RangeFollower start(Client client, KeyRange range, Listener listener) {
+    RangeFollower follower = new RangeFollower(client, range, listener);
+    follower.list();
+    return follower;
+  }
+
+  private void list() {
+    if (isClosed) {
+      return;
+    }
+    Events events = new Events();
+    Slot own = new Slot(); // First: the watcher may be replaced at once.
+    watcher.put(own);
+    Watcher started = client.watch().range(range).listen(new WatchRetry(client, events));
+    own.put(started::close);
+    // If the watcher is refused, the read names the cause more exactly.
+    var unused =
+        started
+            .created()
+            .handle((revision, refused) -> isClosed)
+            .thenCompose(
+                isOver ->
+                    isOver
+                        ? CompletableFuture.<GetResult>failedFuture(new CancellationException())
+                        : Retry.untilAnswered(client, () -> client.kv().get(range), e -> isClosed))
+            .whenCompleteAsync(
+                (found, failure) -> {
+                  if (failure == null) {
+                    events.listed(found);
+                  } else if (!isClosed) {
+                    own.close();
+                    end(asRefusal(Failures.unwrap(failure)));
+                  }
+                },
+                client.callbackExecutor());
+  }
+
+  private static EtcdException asRefusal(Throwable failure) {
+    return failure instanceof EtcdException refused
+        ? refused
+        : new EtcdException(StatusCode.INTERNAL, null, failure.toString());
+  }
+
+  private void report(long revision) {
+    listener.onRevision(revision);
+    call(() -> listener.onKeys(Collections.unmodifiableMap(keys)));
+  }
+
+  private void end(EtcdException cause) {
+    boolean isClientClosed = cause.code() == StatusCode.CANCELLED;
+    if (isClientClosed || !listener.continuesAfter(cause)) {
+      call(() -> listener.onEnded(cause));
+      return;
+    }
+    Environment.of(client).after(refusals.next(), this::list);
+  }
+
+  private void call(Runnable listenerCall) {
+    if (isClosed) {
+      return;
+    }
+    Listeners.callLogged(
+        LOG, "a listener threw; it is still called for later changes", listenerCall);
+  }
+
+  @Override
+  public void close() {
+    isClosed = true;
+    watcher.close();
+  }
+
+  private final class Events implements WatchListener {
+    private final CompletableFuture<Void> listed = new CompletableFuture<>();
+    private CompletableFuture<Void> lastCall = listed; // Only the calls of the watcher use it.
+    private long listedAt;
+
+    void listed(GetResult found) {
+      listedAt = found.revision();
+      keys.keySet().forEach(listener::onChanged);
+      keys.clear();
+      found.kvs().forEach(kv -> keys.put(kv.key(), kv));
+      keys.keySet().forEach(listener::onChanged);
+      report(listedAt);
+      listed.complete(null);
+    }
+
+    /** Runs a call of the watcher after the list and all earlier calls; never if the list fails. */
+    private void afterList(Runnable call) {
+      lastCall = lastCall.thenRun(() -> call(call));
+    }
+
+    @Override
+    public void onEvents(WatchBatch batch) {
+      afterList(
+          () ->
+              apply(batch.events().stream().filter(one -> one.modRevision() > listedAt).toList()));
+    }
+
+    private void apply(List<WatchEvent> events) {
+      if (events.isEmpty()) {
+        return;
+      }
+      refusals.reset();
+      long revision = 0;
+      for (WatchEvent event : events) {
+        if (listener.needsEachRevision() && isNext(event, revision)) {
+          report(revision);
+        }
+        revision = event.modRevision();
+        listener.onChanged(event.key());
+        if (event instanceof WatchEvent.Put put) {
+          keys.put(put.key(), put.kv());
+        } else {
+          keys.remove(event.key());
+        }
+      }
+      report(revision);
+    }
+
+    /** Whether the event starts a new revision: all changes of the previous one are known. */
+    private boolean isNext(WatchEvent event, long revision) {
+      return revision > 0 && event.modRevision() > revision;
+    }
+
+    @Override
+    public void onClosed(WatchEnd end) {
+      afterList(
+          end instanceof WatchEnd.Closed
+              ? () -> end(new EtcdException(StatusCode.CANCELLED, null, "the client is closed"))
+              : () ->
+                  KeyWatch.refusal(end)
+                      .ifPresentOrElse(RangeFollower.this::end, RangeFollower.this::list));
+    }
+  }
+}
