@@ -6,9 +6,11 @@ import io.cornerstone.client.internal.observe.Observers;
 import io.cornerstone.client.observe.QueueDepth;
 import io.cornerstone.client.observe.RecipeObserver;
 import io.cornerstone.client.observe.micrometer.MicrometerObserver;
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MockClock;
+import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.core.instrument.simple.SimpleConfig;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -37,6 +39,7 @@ class RecipeMetersTest {
     observer.holdEnded("lock", name, SECOND, Optional.of("KEY_DELETED"));
     observer.leaderChanged(name);
     observer.handlerEnded("queue", name, SECOND, true);
+    observer.handlerCutOff("queue", name, SECOND);
     observer.queueMeasured(name, new QueueDepth(1, 2, 3, 4, Optional.of(SECOND)));
   }
 
@@ -51,6 +54,21 @@ class RecipeMetersTest {
         .isEqualTo(2);
     assertThat(registry.get("etcd.recipes.losses").tag("cause", "KEY_DELETED").counter().count())
         .isEqualTo(2);
+  }
+
+  @Test
+  void theFirstRunCreatesTheSeriesOfAllEnds() {
+    MicrometerObserver observer = new MicrometerObserver(registry);
+
+    observer.handlerEnded("job", "bills", SECOND, false);
+    Timer failed = registry.get("etcd.recipes.handlers").tag("outcome", "failed").timer();
+    Counter cutOffs = registry.get("etcd.recipes.handlers.cutoffs").tag("name", "bills").counter();
+    assertThat(cutOffs.count()).isZero();
+
+    observer.handlerCutOff("job", "bills", SECOND);
+    assertThat(cutOffs.count()).isOne();
+    assertThat(failed.count()).isZero();
+    assertThat(registry.get("etcd.recipes.handlers").tag("outcome", "ok").timer().count()).isOne();
   }
 
   @Test
@@ -186,7 +204,7 @@ class RecipeMetersTest {
 
     assertThat(RecordingFile.readAllEvents(file))
         .filteredOn(event -> event.getEventType().getName().startsWith("io.cornerstone.recipes."))
-        .hasSize(5)
+        .hasSize(6)
         .allMatch(event -> event.getString("name").equals("recorded"));
   }
 }

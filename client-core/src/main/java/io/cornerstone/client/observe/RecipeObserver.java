@@ -37,8 +37,18 @@ public interface RecipeObserver extends ClientObserver {
   /** Called when a candidate on this client has become the leader: in one process per change. */
   default void leaderChanged(String election) {}
 
-  /** Called when the handler of a queue's worker, or a job, has returned or thrown. */
+  /**
+   * Called when a job, a handler or a task is complete or has failed. Work fails at the moment of
+   * its timeout, even if it still runs. Each run causes one call of this method or of {@link
+   * #handlerCutOff}.
+   */
   default void handlerEnded(String kind, String name, Duration took, boolean hasFailed) {}
+
+  /**
+   * Called when a job, a handler or a task has ended because it had to stop through no fault of its
+   * own: in a shutdown, in a hand-over, on request, or because its hold was no longer certain.
+   */
+  default void handlerCutOff(String kind, String name, Duration took) {}
 
   /**
    * Called every ten seconds for each queue that an open object has put to or taken from, for at

@@ -145,6 +145,11 @@ public final class Observers {
     }
 
     @Override
+    public void handlerCutOff(String kind, String name, Duration took) {
+      tell(one -> one.handlerCutOff(kind, name, took));
+    }
+
+    @Override
     public void queueMeasured(String name, QueueDepth depth) {
       tell(one -> one.queueMeasured(name, depth));
     }

@@ -20,6 +20,7 @@ final class RecipeRecorder implements Observers.RecipeRecording {
         || new HoldEnded().isEnabled()
         || new LeaderChanged().isEnabled()
         || new HandlerEnded().isEnabled()
+        || new HandlerCutOff().isEnabled()
         || new QueueMeasured().isEnabled();
   }
 
@@ -57,6 +58,15 @@ final class RecipeRecorder implements Observers.RecipeRecording {
     event.name = name;
     event.took = took.toNanos();
     event.failed = hasFailed;
+    event.commit();
+  }
+
+  @Override
+  public void handlerCutOff(String kind, String name, Duration took) {
+    HandlerCutOff event = new HandlerCutOff();
+    event.kind = kind;
+    event.name = name;
+    event.took = took.toNanos();
     event.commit();
   }
 
@@ -136,6 +146,22 @@ final class RecipeRecorder implements Observers.RecipeRecording {
 
     @Label("Failed")
     boolean failed;
+  }
+
+  @Name("io.cornerstone.recipes.HandlerCutOff")
+  @Label("Handler or job that was cut off")
+  @Category(CATEGORY)
+  @StackTrace(false)
+  static final class HandlerCutOff extends Event {
+    @Label("Kind")
+    String kind = "";
+
+    @Label("Name")
+    String name = "";
+
+    @Label("Took")
+    @Timespan
+    long took;
   }
 
   @Name("io.cornerstone.recipes.QueueMeasured")

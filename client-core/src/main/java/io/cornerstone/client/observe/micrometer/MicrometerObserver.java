@@ -9,6 +9,7 @@ import io.cornerstone.client.observe.ClientObserver;
 import io.cornerstone.client.observe.QueueDepth;
 import io.cornerstone.client.observe.RecipeObserver;
 import io.cornerstone.client.watch.WatchEnd;
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
@@ -43,6 +44,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <tr><td>{@code etcd.recipes.leading}<td>gauge by {@code name}
  * <tr><td>{@code etcd.recipes.leader.changes}<td>counter by {@code name}
  * <tr><td>{@code etcd.recipes.handlers}<td>timer by {@code kind}, {@code name} and {@code outcome}
+ * <tr><td>{@code etcd.recipes.handlers.cutoffs}<td>counter by {@code kind} and {@code name}
  * <tr><td>{@code etcd.recipes.partitions.owned}<td>gauge by {@code name}
  * <tr><td>{@code etcd.recipes.queue.items}<td>gauge by {@code name} and {@code state}
  * <tr><td>{@code etcd.recipes.queue.oldest.age}<td>gauge by {@code name}
@@ -168,8 +170,24 @@ public final class MicrometerObserver implements ClientObserver, RecipeObserver 
 
   @Override
   public void handlerEnded(String kind, String name, Duration took, boolean hasFailed) {
-    Tags run = of(kind, name).and("outcome", hasFailed ? "failed" : "ok");
-    registry.timer("etcd.recipes.handlers", run).record(took);
+    HandlerMeters meters = handlers(kind, name);
+    (hasFailed ? meters.failed() : meters.ok()).record(took);
+  }
+
+  @Override
+  public void handlerCutOff(String kind, String name, Duration took) {
+    handlers(kind, name).cutOffs().increment();
+  }
+
+  private record HandlerMeters(Timer ok, Timer failed, Counter cutOffs) {}
+
+  /** Creates all three series at once, so that an alert sees the first failure as an increase. */
+  private HandlerMeters handlers(String kind, String name) {
+    Tags recipe = of(kind, name);
+    return new HandlerMeters(
+        registry.timer("etcd.recipes.handlers", recipe.and("outcome", "ok")),
+        registry.timer("etcd.recipes.handlers", recipe.and("outcome", "failed")),
+        registry.counter("etcd.recipes.handlers.cutoffs", recipe));
   }
 
   @Override

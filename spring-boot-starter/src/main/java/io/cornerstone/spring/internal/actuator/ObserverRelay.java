@@ -142,6 +142,11 @@ final class ObserverRelay implements RecipeObserver {
   }
 
   @Override
+  public void handlerCutOff(String kind, String name, Duration took) {
+    targets.forEach(target -> target.handlerCutOff(kind, name, took));
+  }
+
+  @Override
   public void queueMeasured(String name, QueueDepth depth) {
     targets.forEach(target -> target.queueMeasured(name, depth));
   }
