@@ -12,8 +12,6 @@ import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.internal.layout.OnceRecord;
-import io.cornerstone.recipes.internal.layout.RecipeKind;
-import io.cornerstone.recipes.internal.meters.Meters;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Retry;
@@ -134,25 +132,20 @@ final class RunOnce {
 
   private <E extends Exception> boolean runAndRecord(
       CoordinatedHold hold, CoordinatedHold.Work<E> work) throws E, InterruptedException {
-    Meters.HandlerMeter meter = Meters.handler(client, RecipeKind.ONCE.label(), name);
     Task task = context.runner().task(new WorkId(WorkId.Kind.ONCE, name, 1));
-    try {
-      WorkEnd end = task.runStepHere(() -> work.run(hold));
-      hasBegun = task.hasBegun();
-      if (end instanceof WorkEnd.Failed failed) {
-        throw RunOnce.<E>ofWork(failed.failure());
-      } else if (end instanceof WorkEnd.CutOff cutOff) {
-        if (cutOff.thrown().isPresent()) {
-          throw RunOnce.<E>ofWork(cutOff.thrown().get());
-        }
-        Thread.interrupted(); // The exception stands for it.
-        throw new InterruptedException("the work was interrupted, and does not count: " + name);
+    WorkEnd end = task.runStepHere(() -> work.run(hold));
+    hasBegun = task.hasBegun();
+    if (end instanceof WorkEnd.Failed failed) {
+      throw RunOnce.<E>ofWork(failed.failure());
+    } else if (end instanceof WorkEnd.CutOff cutOff) {
+      if (cutOff.thrown().isPresent()) {
+        throw RunOnce.<E>ofWork(cutOff.thrown().get());
       }
-      record(hold);
-      return true;
-    } finally {
-      meter.ended(!isRecorded);
+      Thread.interrupted(); // The exception stands for it.
+      throw new InterruptedException("the work was interrupted, and does not count: " + name);
     }
+    record(hold);
+    return true;
   }
 
   private void record(Hold hold) {

@@ -7,8 +7,6 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.HoldLostException;
-import io.cornerstone.recipes.internal.layout.RecipeKind;
-import io.cornerstone.recipes.internal.meters.Meters;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Failures;
@@ -19,6 +17,7 @@ import io.cornerstone.recipes.internal.work.Tasks;
 import io.cornerstone.recipes.internal.work.WorkEnd;
 import io.cornerstone.recipes.internal.work.WorkId;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
@@ -135,14 +134,13 @@ public final class Worker<T> implements AutoCloseable {
     private final TakenItem<T> item;
     private final Task task;
 
-    // The thread of the task owns these.
-    private Meters.HandlerMeter meter = hasFailed -> {};
+    // The thread of the task owns this.
     private List<Op> results = List.of();
 
     Handling(TakenItem<T> item) {
       this.item = item;
       WorkId id = WorkId.ofItem(queue.name(), item.itemId(), item.deliveries());
-      this.task = tasks.create(id, this::onBegin, item::isOverdue);
+      this.task = tasks.create(id, Optional.empty(), item::isOverdue);
     }
 
     @Override
@@ -160,29 +158,19 @@ public final class Worker<T> implements AutoCloseable {
       return tasks.start(task, item, this::handle).thenCompose(this::settle);
     }
 
-    private void onBegin() {
-      meter = Meters.handler(client, RecipeKind.QUEUE.label(), queue.name());
-    }
-
     private void handle() throws Exception {
       results = List.copyOf(requireNonNull(handler.handle(item), "the handler returned null"));
     }
 
     private CompletableFuture<?> settle(WorkEnd end) {
       if (end instanceof WorkEnd.CutOff cutOff) {
-        return cutOff.holdLoss().isPresent() ? lose(cutOff.holdLoss().get()) : undo(cutOff);
+        return cutOff.holdLoss().isPresent() ? giveBack(cutOff.holdLoss().get()) : undo(cutOff);
       }
-      meter.ended(end instanceof WorkEnd.Failed);
       if (end instanceof WorkEnd.Failed failed) {
         failed.context().run(() -> log(failed.failure()));
         return item.fail(failed.failure());
       }
       return item.ack(results).exceptionallyCompose(refusal -> giveBack(Failures.unwrap(refusal)));
-    }
-
-    private CompletableFuture<?> lose(Throwable loss) {
-      meter.ended(true);
-      return giveBack(loss);
     }
 
     /** The coordinator closes. The item keeps its place, and the delivery does not count. */

@@ -306,6 +306,11 @@ class PartitionWorkSimulationTest {
                         String kind, String name, Duration time, boolean hasFailed) {
                       events.add(kind + " " + name + (hasFailed ? " failed" : " ok"));
                     }
+
+                    @Override
+                    public void handlerCutOff(String kind, String name, Duration time) {
+                      events.add(kind + " " + name + " cut off");
+                    }
                   });
           Partitions partitions =
               app.coordinator.partitions("p", 1, (partition, hold) -> app.sleepUntilInterrupted());
@@ -322,7 +327,7 @@ class PartitionWorkSimulationTest {
                   "lock o!once acquired",
                   "once o ok",
                   "lock o!once released",
-                  "partitions p ok",
+                  "partitions p cut off",
                   "partitions p released");
         });
   }

@@ -40,7 +40,7 @@ class JobMutationTest extends PlantedBugs {
             new Mutation(
                 "a job that was cut off is not repeated",
                 SOURCES + "Change.java",
-                "ended.cutOffs() < options.repeats()",
+                "!repeats.isLast(ended.cutOffs() + 1L)",
                 "false"),
             new Mutation(
                 "a job's missed times have no line",

@@ -6,9 +6,9 @@ import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.HoldTimeoutException;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.plumbing.Threads;
+import io.cornerstone.recipes.internal.work.TimeLimit;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,15 +23,15 @@ public final class HoldTimer implements Registration {
   private final Context context;
   private final String title;
   private final Duration limit;
-  private final Slot timer = new Slot();
-  private final ReentrantLock lock = new ReentrantLock(); // So that no stop follows the close.
-  private boolean isClosed; // Under the lock.
-  private boolean hasStopped; // Under the lock.
+  private final TimeLimit timer;
+  private final Slot warning = new Slot();
+  private volatile boolean hasStopped;
 
   public HoldTimer(Context context, String title, Duration limit) {
     this.context = context;
     this.title = title;
     this.limit = limit;
+    this.timer = new TimeLimit(Environment.of(context.client()));
   }
 
   /**
@@ -41,23 +41,21 @@ public final class HoldTimer implements Registration {
    * @param stop stops the work without blocking, and returns false if it was stopped before
    */
   public void start(@Nullable Thread thread, BooleanSupplier stop) {
-    timer.put(Environment.of(context.client()).after(limit, () -> expire(thread, stop)));
+    timer.start(
+        limit,
+        thread,
+        stack -> {
+          hasStopped = stop.getAsBoolean();
+          if (hasStopped) {
+            warn(thread, stack.orElse(null));
+          }
+        });
   }
 
-  private void expire(@Nullable Thread thread, BooleanSupplier stop) {
-    Throwable stack = stackOf(thread); // Before the interrupt, which moves the thread.
-    lock.lock();
-    try {
-      hasStopped = !isClosed && stop.getAsBoolean();
-      if (!hasStopped) {
-        return;
-      }
-    } finally {
-      lock.unlock();
-    }
+  private void warn(@Nullable Thread thread, @Nullable Throwable stack) {
     LOG.warn("{}, and is interrupted", describe(), stack);
     Duration patience = context.lifecycle().closeTimeout();
-    timer.put(
+    warning.put(
         Environment.of(context.client())
             .after(
                 patience,
@@ -83,9 +81,7 @@ public final class HoldTimer implements Registration {
   @Override
   public void close() {
     timer.close();
-    lock.lock();
-    isClosed = true;
-    lock.unlock();
+    warning.close();
   }
 
   /**

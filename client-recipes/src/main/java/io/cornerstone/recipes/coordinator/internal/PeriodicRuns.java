@@ -11,7 +11,6 @@ import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.layout.KeyParts;
-import io.cornerstone.recipes.internal.meters.Meters;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Retry;
@@ -88,13 +87,11 @@ public final class PeriodicRuns implements LeaderWork.Code {
 
   /** Returns whether the run has succeeded. If not, another instance may do better. */
   private boolean runJob(Hold leadership) {
-    Meters.HandlerMeter meter = Meters.handler(client, "job", name);
     WorkEnd end =
         context
             .runner()
             .task(new WorkId(WorkId.Kind.PERIODIC_JOB, name, 1))
             .runHere(() -> job.run(CoordinatedHold.of(client, leadership)));
-    meter.ended(!(end instanceof WorkEnd.Returned));
     if (end instanceof WorkEnd.Failed failed) {
       failed
           .context()

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Measures waits, holds and handlers for the observers of a client. Without one, it is idle. */
+/** Measures waits and holds for the observers of a client. Without one, it is idle. */
 public final class Meters {
   private final Client client;
   private final RecipeObserver observer;
@@ -95,18 +95,5 @@ public final class Meters {
             kind, subject.name(), meters.elapsed(), loss.map(LossCause::name));
       }
     };
-  }
-
-  /** The end of a handler's run. */
-  public interface HandlerMeter {
-    void ended(boolean hasFailed);
-  }
-
-  /** Measures a handler from now on. */
-  public static HandlerMeter handler(Client client, String kind, String name) {
-    Meters meters = start(client).orElse(null);
-    return meters == null
-        ? hasFailed -> {}
-        : hasFailed -> meters.observer.handlerEnded(kind, name, meters.elapsed(), hasFailed);
   }
 }

@@ -33,8 +33,8 @@ public final class CallbackTerm {
 
   private CallbackTerm(Tasks tasks, WorkId id, boolean isStrict) {
     this.tasks = tasks;
-    this.opening = tasks.create(id);
-    this.closing = tasks.create(id);
+    this.opening = tasks.createCallback(id);
+    this.closing = tasks.createCallback(id);
     this.isStrict = isStrict;
   }
 
@@ -63,6 +63,8 @@ public final class CallbackTerm {
 
   private CompletableFuture<WorkEnd> begin(Hold hold, Task.Code onBegin, Task.Code onEnd) {
     tasks.expect(ended);
+    WorkMeter meter = tasks.startMeter(opening.id());
+    var unusedCount = ended.thenAccept(meter::count);
     Task.Code open =
         () -> {
           onBegin.run();

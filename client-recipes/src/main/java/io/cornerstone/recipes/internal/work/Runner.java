@@ -43,7 +43,16 @@ public record Runner(
 
   /** A task for the calling thread. */
   public Task task(WorkId id) {
-    return new Task(this, id, interceptor);
+    return task(id, Optional.empty());
+  }
+
+  /** As {@link #task(WorkId)}, for work that is stopped and fails if it exceeds a timeout. */
+  public Task task(WorkId id, Optional<Duration> timeout) {
+    return new Task(this, id, Task.Role.RUN, timeout, () -> false);
+  }
+
+  WorkMeter startMeter(WorkId id) {
+    return WorkMeter.start(work.client(), id);
   }
 
   Environment environment() {

@@ -38,6 +38,10 @@ public final class RunningWork {
     this.client = client;
   }
 
+  Client client() {
+    return client;
+  }
+
   Environment environment() {
     return Environment.of(client);
   }
@@ -177,20 +181,35 @@ public final class RunningWork {
       return thread.equals(Thread.currentThread());
     }
 
-    /** Interrupts the thread, unless it is the calling one, or the work has ended. */
+    /** Stops all work of the thread, unless it is the calling one, or this work has ended. */
     public void interrupt() {
+      interrupt(true);
+    }
+
+    /** As {@link #interrupt()}, but the work around this one goes on when this one has ended. */
+    void interruptAlone() {
+      interrupt(false);
+    }
+
+    private void interrupt(boolean stopsOuterWork) {
       locked(
           () -> {
-            boolean isReached = !isOfCaller() && byThread.get(thread).contains(this);
+            List<Activity> ofThread = List.copyOf(byThread.get(thread));
+            boolean isReached = !isOfCaller() && ofThread.contains(this);
             if (isReached) {
+              int first = stopsOuterWork ? 0 : ofThread.indexOf(this);
               try {
-                byThread.get(thread).forEach(activity -> activity.signal.raise());
+                ofThread.subList(first, ofThread.size()).forEach(work -> work.signal.raise());
               } finally {
                 environment().interrupt(thread);
               }
             }
             return isReached;
           });
+    }
+
+    Throwable stack() {
+      return Threads.stackOf(thread);
     }
 
     /** Lets the work see its {@link StopSignal} until it closes the result. */

@@ -1,6 +1,7 @@
 package io.cornerstone.recipes.internal.work;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElseGet;
 
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.text.Durations;
@@ -11,12 +12,16 @@ import io.cornerstone.recipes.internal.context.StopSignal;
 import io.cornerstone.recipes.internal.context.WorkContext;
 import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.TraceParent;
+import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.plumbing.Threads;
 import io.cornerstone.recipes.internal.work.RunningWork.Activity;
 import io.cornerstone.recipes.internal.work.WorkEnd.Cause;
 import io.cornerstone.recipes.internal.work.WorkEnd.CutOff;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -25,18 +30,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One piece of the user's work, which runs once. This is the only place that calls such work, and
- * that decides how it has ended. Any thread can stop it.
- *
- * <pre>
- * the hold was not certain until the end       CutOff
- * else the work was interrupted                CutOff, even if it has returned
- * else it has thrown since a shutdown began    CutOff
- * else it has thrown                           Failed
- * else                                         Returned
- * </pre>
- *
- * <p>The recipe counts a cut-off by its timeout as a failure, and so interceptors see one.
+ * One piece of the user's work, which runs once. This is the only place that calls such work. It
+ * also enforces the timeout, asks the {@link Judge} how the work has ended, and counts that in the
+ * meters. Any thread can stop a task.
  */
 public final class Task {
   private static final Logger LOG = LoggerFactory.getLogger(Task.class);
@@ -46,30 +42,40 @@ public final class Task {
 
   private final Runner runner;
   private final WorkId id;
-  private final WorkInterceptor interceptor;
+  private final Role role;
+  private final Optional<Duration> timeout;
   private final BooleanSupplier isOverdue;
+  private final CompletableFuture<TimeoutException> timedOut = new CompletableFuture<>();
 
   private long earlierStops; // Only the thread of the work uses it.
 
   private volatile @Nullable Activity activity; // From the start on.
+  private volatile @Nullable WorkMeter meter;
   private volatile boolean isStopped;
   private volatile boolean isRecipeClosing;
-  private volatile boolean hasBegun;
+  private volatile boolean isComplete;
 
   /** Code of the user. */
   public interface Code {
     void run() throws Exception;
   }
 
-  Task(Runner runner, WorkId id, WorkInterceptor interceptor) {
-    this(runner, id, interceptor, () -> false);
+  /** Says whether the interceptor and the meters see a task. */
+  enum Role {
+    /** The task is a whole run of the user's work. Both see it. */
+    RUN,
+    /** The task is a part of a {@link CallbackTerm}, which counts its parts as one run. */
+    CALLBACK,
+    /** The task is our own code, which starts further tasks. Neither sees it. */
+    LOOP
   }
 
-  Task(Runner runner, WorkId id, WorkInterceptor interceptor, BooleanSupplier isOverdue) {
-    this.isOverdue = isOverdue;
+  Task(Runner runner, WorkId id, Role role, Optional<Duration> timeout, BooleanSupplier isOverdue) {
     this.runner = runner;
     this.id = id;
-    this.interceptor = interceptor;
+    this.role = role;
+    this.timeout = timeout;
+    this.isOverdue = isOverdue;
   }
 
   WorkId id() {
@@ -92,8 +98,30 @@ public final class Task {
     isRecipeClosing = true;
   }
 
+  /**
+   * Completes at the timeout, just before the interrupt. The exception has the stack of the work.
+   * The end of the work waits for the stages of the result, so they must be short.
+   */
+  public CompletionStage<TimeoutException> timedOut() {
+    return timedOut;
+  }
+
+  /**
+   * Reports that the work has stored its success while it still runs. The meters count it now. A
+   * later timeout still interrupts the work, but is no failure.
+   */
+  public void markComplete() {
+    isComplete = true;
+    count(new WorkEnd.Returned());
+  }
+
   public boolean hasBegun() {
-    return hasBegun;
+    return meter != null;
+  }
+
+  /** Returns where the work is now. The result is empty unless the work is running. */
+  public Optional<Throwable> stack() {
+    return Optional.ofNullable(activity).filter(begun -> !begun.hasEnded()).map(Activity::stack);
   }
 
   public boolean isOfCaller() {
@@ -119,7 +147,7 @@ public final class Task {
           }
           Call call = new Call(code);
           Throwable thrown = call.run();
-          return call.end(isInterrupted() || thrown instanceof InterruptedException);
+          return call.end(isInterrupted() || thrown instanceof InterruptedException, null);
         });
   }
 
@@ -137,10 +165,6 @@ public final class Task {
     return StopSignal.countRaisedHere() > earlierStops;
   }
 
-  private boolean hasTimedOut() {
-    return isStoppedHere() && isOverdue.getAsBoolean();
-  }
-
   /** Others wait for a clean-up from its start, so it is stuck without having been interrupted. */
   WorkEnd runCleanUp(boolean isInterruptible, Code code) {
     return asActivity(
@@ -156,7 +180,7 @@ public final class Task {
               timer) {
             var unused = call.run();
           }
-          return call.end(isStoppedHere());
+          return call.end(isStoppedHere(), null);
         });
   }
 
@@ -171,11 +195,30 @@ public final class Task {
             hold.call(() -> watched(call));
           } catch (Exception lost) { // Only the watchdog of the hold throws.
             call.thrown().ifPresent(lost::initCause);
-            return new CutOff(
-                hasBegun ? Cause.HOLD_LOST : Cause.NOT_BEGUN, call.thrown(), Optional.of(lost));
+            return hasBegun()
+                ? call.end(true, lost)
+                : new CutOff(Cause.NOT_BEGUN, Optional.empty(), Optional.of(lost));
           }
-          return call.end(isStoppedHere());
+          return call.end(isStoppedHere(), null);
         });
+  }
+
+  /** Ends a task that has got no thread, or whose runner has thrown. */
+  WorkEnd failWithoutWork(Throwable failure) {
+    WorkEnd end = new WorkEnd.Failed(failure, LogContext.ofThisThread());
+    requireNonNullElseGet(meter, this::startMeter).count(end);
+    return end;
+  }
+
+  private WorkMeter startMeter() {
+    return role == Role.RUN ? runner.startMeter(id) : WorkMeter.NONE;
+  }
+
+  private void count(WorkEnd end) {
+    WorkMeter started = meter;
+    if (started != null) {
+      started.count(end);
+    }
   }
 
   private WorkEnd asActivity(Supplier<WorkEnd> run) {
@@ -184,7 +227,9 @@ public final class Task {
       activity = begun;
       Registration signal = begun.enter();
       try (signal) {
-        return run.get();
+        WorkEnd end = run.get();
+        count(end);
+        return end;
       }
     } finally {
       begun.end();
@@ -220,24 +265,31 @@ public final class Task {
     return isRecipeClosing || runner.isClosing().getAsBoolean();
   }
 
-  /** The call of the work through the interceptor. Only the thread of the work uses it. */
+  /** The call of the work through the interceptor. */
   private final class Call implements WorkInterceptor.Invocation {
     private final Code code;
     private final Thread thread = Thread.currentThread();
-    private LogContext context = LogContext.ofThisThread().with(LOG_KEY, id.toString());
+    private volatile LogContext context = LogContext.ofThisThread().with(LOG_KEY, id.toString());
     private @Nullable Throwable thrown;
     private boolean hasProceeded;
     private volatile boolean isOver;
+    private volatile @Nullable TimeoutException late; // It is set if the timeout is a failure.
 
     Call(Code code) {
       this.code = code;
     }
 
     @Nullable Throwable run() {
-      hasBegun = true;
+      meter = startMeter();
       Registration logging = context.enter();
-      try (logging) {
-        interceptor.intercept(this);
+      Registration limit = timeout.map(this::startLimit).orElse(() -> {});
+      try (logging;
+          limit) {
+        if (role == Role.LOOP) {
+          proceed();
+        } else {
+          runner.interceptor().intercept(this);
+        }
         if (!hasProceeded) {
           thrown = new IllegalStateException("the interceptor has not called proceed for " + id);
         }
@@ -252,15 +304,43 @@ public final class Task {
       return Optional.ofNullable(thrown);
     }
 
-    WorkEnd end(boolean wasInterrupted) {
-      if (wasInterrupted) {
-        return new CutOff(Cause.INTERRUPTED, thrown(), Optional.empty());
-      } else if (thrown == null) {
-        return new WorkEnd.Returned();
+    private Registration startLimit(Duration duration) {
+      TimeLimit limit = new TimeLimit(runner.environment());
+      limit.start(duration, thread, stack -> timeOut(duration, stack.orElseThrow()));
+      return limit;
+    }
+
+    /** The run counts at once, so that the meters also show work that never returns. */
+    private void timeOut(Duration duration, Throwable stack) {
+      TimeoutException failure =
+          new TimeoutException("not done within " + Durations.text(duration));
+      failure.setStackTrace(stack.getStackTrace());
+      if (!isComplete) {
+        late = failure;
+        count(new WorkEnd.Failed(failure, context, true));
       }
-      return isClosing()
-          ? new CutOff(Cause.THREW_AT_SHUTDOWN, thrown(), Optional.empty())
-          : new WorkEnd.Failed(thrown, context);
+      timedOut.complete(failure);
+      requireNonNull(activity).interruptAlone();
+    }
+
+    /** Whether the work has exceeded its own timeout, or the time limit of its hold. */
+    private boolean hasTimedOut() {
+      return late != null || (isStoppedHere() && isOverdue.getAsBoolean());
+    }
+
+    WorkEnd end(boolean wasInterrupted, @Nullable Throwable holdLoss) {
+      Throwable ofTimeout = late;
+      if (ofTimeout == null) {
+        ofTimeout = holdLoss != null && isOverdue.getAsBoolean() ? holdLoss : null;
+      } else if (thrown != null && Failures.causes(thrown).noneMatch(ofTimeout::equals)) {
+        // As a cause, an exception that only follows from the stop could end the attempts.
+        ofTimeout.addSuppressed(thrown);
+      }
+      return judge(wasInterrupted).timeout(ofTimeout).holdLoss(holdLoss).decide();
+    }
+
+    private Judge judge(boolean wasInterrupted) {
+      return new Judge().thrown(thrown, context).interrupted(wasInterrupted).closing(isClosing());
     }
 
     @Override
@@ -274,7 +354,9 @@ public final class Task {
       try {
         code.run();
         if (hasTimedOut()) {
-          throw new TimeoutException("the work of " + id + " has returned after its timeout");
+          throw requireNonNullElseGet(
+              late,
+              () -> new TimeoutException("the work of " + id + " has returned after its timeout"));
         }
       } catch (Throwable e) {
         thrown = e;
@@ -285,7 +367,7 @@ public final class Task {
 
     @Override
     public boolean isCutOff() {
-      return !hasTimedOut() && end(isStoppedHere()) instanceof CutOff;
+      return !hasTimedOut() && judge(isStoppedHere()).decide() instanceof CutOff;
     }
 
     @Override

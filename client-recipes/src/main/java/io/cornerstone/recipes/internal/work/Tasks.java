@@ -2,8 +2,8 @@ package io.cornerstone.recipes.internal.work;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.recipes.Hold;
-import io.cornerstone.recipes.WorkInterceptor;
-import io.cornerstone.recipes.internal.context.LogContext;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,24 +37,31 @@ public final class Tasks implements Executor {
     return runner.task(id);
   }
 
+  /** Creates a task that is stopped, and fails, if its work exceeds a timeout. */
+  public Task create(WorkId id, Optional<Duration> timeout) {
+    return runner.task(id, timeout);
+  }
+
   /**
-   * For work with a time limit.
+   * As {@link #create(WorkId, Optional)}, for a hold that also has a time limit of its own.
    *
-   * @param onBegin runs on the thread of the work, before the interceptor
-   * @param isOverdue whether a stop of the work is due to that limit
+   * @param isOverdue whether that limit is the reason why the hold has stopped the work
    */
-  public Task create(WorkId id, Runnable onBegin, BooleanSupplier isOverdue) {
-    WorkInterceptor begins =
-        work -> {
-          onBegin.run();
-          runner.interceptor().intercept(work);
-        };
-    return new Task(runner, id, begins, isOverdue);
+  public Task create(WorkId id, Optional<Duration> timeout, BooleanSupplier isOverdue) {
+    return new Task(runner, id, Task.Role.RUN, timeout, isOverdue);
   }
 
   /** For a loop of ours, which runs the work of the user as tasks of their own. */
   public Task createLoop(WorkId id) {
-    return new Task(runner, id, WorkInterceptor.Invocation::proceed);
+    return new Task(runner, id, Task.Role.LOOP, Optional.empty(), () -> false);
+  }
+
+  Task createCallback(WorkId id) {
+    return new Task(runner, id, Task.Role.CALLBACK, Optional.empty(), () -> false);
+  }
+
+  WorkMeter startMeter(WorkId id) {
+    return runner.startMeter(id);
   }
 
   /** Runs work under a hold, unless the shutdown has begun. The result completes on its thread. */
@@ -89,7 +96,7 @@ public final class Tasks implements Executor {
     try {
       executor.execute(() -> ended.complete(runOnThread(isOwnThread, task, run)));
     } catch (Throwable noThread) {
-      ended.complete(new WorkEnd.Failed(noThread, LogContext.ofThisThread()));
+      ended.complete(task.failWithoutWork(noThread));
     }
     return ended;
   }
@@ -102,7 +109,7 @@ public final class Tasks implements Executor {
       running.add(task);
       return run.get();
     } catch (Throwable ofRunner) { // Such as an OutOfMemoryError.
-      return new WorkEnd.Failed(ofRunner, LogContext.ofThisThread());
+      return task.failWithoutWork(ofRunner);
     } finally {
       running.remove(task);
       if (isOwnThread) {

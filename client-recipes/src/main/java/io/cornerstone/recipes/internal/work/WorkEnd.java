@@ -11,11 +11,16 @@ public sealed interface WorkEnd {
   record Returned() implements WorkEnd {}
 
   /**
-   * The work has thrown on a healthy instance, or has got no thread.
+   * The work has thrown on a healthy instance, has exceeded a timeout, or has got no thread.
    *
    * @param context for the log line about the failure, so that it has the trace of the work
+   * @param isTimeout whether a timeout has stopped the work; the failure then stands for that
    */
-  record Failed(Throwable failure, LogContext context) implements WorkEnd {}
+  record Failed(Throwable failure, LogContext context, boolean isTimeout) implements WorkEnd {
+    public Failed(Throwable failure, LogContext context) {
+      this(failure, context, false);
+    }
+  }
 
   /**
    * The work may be incomplete, and that is not its fault.
@@ -27,6 +32,15 @@ public sealed interface WorkEnd {
       implements WorkEnd {
     public static final CutOff NOT_BEGUN =
         new CutOff(Cause.NOT_BEGUN, Optional.empty(), Optional.empty());
+
+    public boolean hasBegun() {
+      return cause != Cause.NOT_BEGUN;
+    }
+
+    /** Whether the work was stopped while its hold was still certain, as closing does. */
+    public boolean isShutdown() {
+      return holdLoss.isEmpty();
+    }
 
     /** What the work has thrown, unless it has only passed on its interrupt or the loss. */
     public Optional<Throwable> fault() {

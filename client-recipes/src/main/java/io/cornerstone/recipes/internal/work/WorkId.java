@@ -1,5 +1,7 @@
 package io.cornerstone.recipes.internal.work;
 
+import io.cornerstone.recipes.internal.layout.RecipeKind;
+
 /**
  * Names a piece of work for interceptors, threads and the log.
  *
@@ -9,18 +11,25 @@ package io.cornerstone.recipes.internal.work;
 public record WorkId(Kind kind, String name, String part, int attempt, String itemId) {
   /** The labels are API: interceptors get them. */
   public enum Kind {
-    JOB("job"),
-    PERIODIC_JOB("periodic-job"),
-    QUEUE("queue"),
-    TIMER("timer"),
-    PARTITION("partition"),
-    LEADER("leader"),
-    ONCE("once");
+    JOB("job", RecipeKind.JOB),
+    PERIODIC_JOB("periodic-job", RecipeKind.JOB),
+    QUEUE("queue", RecipeKind.QUEUE),
+    TIMER("timer", RecipeKind.TIMERS),
+    PARTITION("partition", RecipeKind.PARTITIONS),
+    LEADER("leader", RecipeKind.ELECTION),
+    ONCE("once", RecipeKind.ONCE);
 
     private final String label;
+    private final RecipeKind recipe;
 
-    Kind(String label) {
+    Kind(String label, RecipeKind recipe) {
       this.label = label;
+      this.recipe = recipe;
+    }
+
+    /** Returns the kind under which the meters count this work. */
+    RecipeKind recipe() {
+      return recipe;
     }
 
     String label() {

@@ -11,8 +11,6 @@ import io.cornerstone.recipes.internal.contention.HeldWork;
 import io.cornerstone.recipes.internal.context.StoppedException;
 import io.cornerstone.recipes.internal.layout.ContenderNames;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
-import io.cornerstone.recipes.internal.layout.RecipeKind;
-import io.cornerstone.recipes.internal.meters.Meters;
 import io.cornerstone.recipes.internal.plumbing.Backoff;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
@@ -160,7 +158,6 @@ public final class InOrderConsumer<T> {
 
   /** Throws if the attempt is cut off. */
   private WorkEnd attempt(Delivery<T> item, int attempt) throws InterruptedException {
-    Meters.HandlerMeter meter = Meters.handler(context.client(), RecipeKind.QUEUE.label(), name);
     WorkEnd end =
         context
             .runner()
@@ -173,7 +170,6 @@ public final class InOrderConsumer<T> {
       cutOff.thrown().ifPresent(stopped::initCause);
       throw stopped;
     }
-    meter.ended(end instanceof WorkEnd.Failed);
     return end;
   }
 }

@@ -3,8 +3,6 @@ package io.cornerstone.recipes.coordinator.internal.partitions;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.coordinator.internal.Context;
-import io.cornerstone.recipes.internal.layout.RecipeKind;
-import io.cornerstone.recipes.internal.meters.Meters;
 import io.cornerstone.recipes.internal.plumbing.Backoff;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Slot;
@@ -33,7 +31,6 @@ public final class PartitionWork {
   /** A run that fails later than this has worked in between. */
   private static final Duration SLOW_FAILURE_MAX = Duration.ofMinutes(5);
 
-  private final Context context;
   private final String name;
   private final Environment environment;
   private final Function<Runs, CompletableFuture<WorkEnd>> run;
@@ -49,7 +46,6 @@ public final class PartitionWork {
 
   private PartitionWork(
       Context context, String name, Function<Runs, CompletableFuture<WorkEnd>> run) {
-    this.context = context;
     this.name = name;
     this.environment = Environment.of(context.client());
     this.run = run;
@@ -112,15 +108,12 @@ public final class PartitionWork {
         return;
       }
       long startNanos = environment.nanos();
-      Meters.HandlerMeter meter =
-          Meters.handler(context.client(), RecipeKind.PARTITIONS.label(), name);
       attempts++;
       var unused =
           run.apply(this)
               .thenAccept(
                   end -> {
                     boolean hasFailed = end instanceof WorkEnd.Failed;
-                    meter.ended(hasFailed);
                     if (!hasFailed || environment.nanos() - startNanos > PAUSE_MAX.toNanos()) {
                       pauses.reset();
                     }

@@ -7,6 +7,7 @@ import io.cornerstone.recipes.JobOptions;
 import io.cornerstone.recipes.JobRecord.Outcome;
 import io.cornerstone.recipes.coordinator.internal.schedule.JobState.Attempt;
 import io.cornerstone.recipes.internal.layout.JobKeys;
+import io.cornerstone.recipes.internal.work.Attempts;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -68,11 +69,14 @@ record Change(JobState state, List<HistoryLine> lines) {
                 now,
                 detail,
                 Optional.empty()));
-    if (outcome == Outcome.CUT_OFF && ended.cutOffs() < options.repeats()) {
+    // A job has one limit for the attempts that are cut off, and one for those that fail.
+    Attempts repeats = Attempts.firstAnd(options.repeats());
+    Attempts retries = Attempts.firstAnd(options.retries());
+    if (outcome == Outcome.CUT_OFF && !repeats.isLast(ended.cutOffs() + 1L)) {
       return recorded.with(ended.waiting(ended.number(), ended.cutOffs() + 1, now));
     }
     boolean hasFailed = outcome == Outcome.FAILED || outcome == Outcome.TIMED_OUT;
-    if (hasFailed && ended.number() - ended.cutOffs() <= options.retries()) {
+    if (hasFailed && !retries.isLast(ended.number() - ended.cutOffs())) {
       Instant retryAt = now.plus(options.retryDelay()).truncatedTo(MILLIS);
       return recorded.with(ended.waiting(ended.number(), ended.cutOffs(), retryAt));
     }

@@ -9,7 +9,6 @@ import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.JobClock;
-import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.JobOptions;
@@ -17,7 +16,6 @@ import io.cornerstone.recipes.JobRecord.Outcome;
 import io.cornerstone.recipes.JobRun;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.internal.layout.JobKeys;
-import io.cornerstone.recipes.internal.meters.Meters;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.Slot;
@@ -29,6 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,7 +53,6 @@ final class RunningJob implements JobRun {
   private final Change claim;
   private final Tasks tasks;
   private final Task task;
-  private final Slot timeout = new Slot();
   private final Slot stopTimer = new Slot();
   private final Slot overrun = new Slot();
   private final Slot giveUpTimer = new Slot();
@@ -66,9 +64,7 @@ final class RunningJob implements JobRun {
   /** Completes when the work has returned or never will, or the hold is gone. */
   private final CompletableFuture<Void> releasable = new CompletableFuture<>();
 
-  private volatile Meters.HandlerMeter meter = hasFailed -> {};
   private volatile boolean isComplete;
-  private volatile boolean hasTimedOut;
   private volatile boolean isRecording; // The release follows by itself.
   private volatile @Nullable Change ending;
 
@@ -86,10 +82,12 @@ final class RunningJob implements JobRun {
     this.claim = Change.from(claimed);
     this.tasks = shared.tasks();
     WorkId id = new WorkId(WorkId.Kind.JOB, keys.name(), claim.attempt().number());
-    this.task = tasks.create(id, this::onBegin, () -> hasTimedOut);
+    this.task = tasks.create(id, options.timeout());
   }
 
   void start(Work work) {
+    var unusedTimeout = task.timedOut().thenAccept(this::timeOut);
+    startOverrunTimer();
     var unused =
         tasks
             .start(task, hold, () -> work.run(this))
@@ -151,7 +149,6 @@ final class RunningJob implements JobRun {
   void stop() {
     if (hasEnded.compareAndSet(false, true)) {
       LOG.warn("the job {} was stopped on request for {}", keys.name(), scheduledAt());
-      meter.ended(!isComplete);
       release();
     }
     interrupt();
@@ -203,16 +200,8 @@ final class RunningJob implements JobRun {
     isOverdue = returned.isDone();
   }
 
-  private void onBegin() {
-    meter = Meters.handler(client, "job", keys.name());
-    startTimers();
-  }
-
-  private void startTimers() {
+  private void startOverrunTimer() {
     Environment environment = Environment.of(client);
-    options
-        .timeout()
-        .ifPresent(limit -> timeout.put(environment.after(limit, () -> timeOut(limit))));
     Instant now = JobClock.now(client);
     claim
         .state()
@@ -225,9 +214,8 @@ final class RunningJob implements JobRun {
                     environment.after(Duration.between(now, next), () -> logOverrun(next))));
   }
 
-  private void timeOut(Duration limit) {
-    hasTimedOut = !isComplete;
-    end(Outcome.TIMED_OUT, "not done within " + Durations.text(limit), null);
+  private void timeOut(TimeoutException late) {
+    end(Outcome.TIMED_OUT, String.valueOf(late.getMessage()), null);
     interrupt();
   }
 
@@ -265,7 +253,6 @@ final class RunningJob implements JobRun {
     if (!hasEnded.compareAndSet(false, true)) {
       return;
     }
-    meter.ended(outcome != Outcome.SUCCEEDED && !isComplete);
     if (isComplete) {
       if (outcome != Outcome.SUCCEEDED) {
         LOG.warn("the job {} is complete, but then ended with: {}", keys.name(), detail, failure);
@@ -295,7 +282,6 @@ final class RunningJob implements JobRun {
 
   private void recordAndRelease(Change change) {
     ending = change;
-    timeout.close();
     overrun.close();
     Txn txn = recording(change);
     var unused =
@@ -330,7 +316,6 @@ final class RunningJob implements JobRun {
 
   /** Waits for work that still runs, however long it takes. */
   private void release() {
-    timeout.close();
     overrun.close();
     boolean isStuck = !releasable.isDone();
     var unused =
@@ -398,6 +383,7 @@ final class RunningJob implements JobRun {
     Bytes own = line.encode(); // An earlier request of unknown outcome may have written it.
     if (result.succeeded() || result.get(0).kvs().stream().anyMatch(kv -> kv.value().equals(own))) {
       isComplete = true;
+      task.markComplete();
     } else if (sent.doubt() != null) {
       throw sent.doubt();
     } else {

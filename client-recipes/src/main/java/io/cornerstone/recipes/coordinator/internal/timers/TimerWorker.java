@@ -11,9 +11,7 @@ import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.schedule.DueTimes;
 import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleText;
 import io.cornerstone.recipes.coordinator.internal.timers.ClaimedTimer.Next;
-import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
-import io.cornerstone.recipes.internal.meters.Meters;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.work.Lanes;
@@ -94,7 +92,6 @@ public final class TimerWorker {
     private final int attempt;
     private final Task task;
     private final Instant claimedAt = now();
-    private Meters.HandlerMeter meter = hasFailed -> {}; // The thread of the task owns it.
 
     Handling(Delivery<Bytes> delivery) {
       this.timer = new ClaimedTimer(context.client(), keys, delivery);
@@ -137,12 +134,9 @@ public final class TimerWorker {
         return bury(claimed);
       }
       Attempt run = new Attempt(timer.key(), claimed.payload(), scheduledAt, attempt, item());
-      return tasks.start(task, item(), () -> handle(run)).thenCompose(end -> ended(claimed, end));
-    }
-
-    private void handle(Attempt run) throws Exception {
-      meter = Meters.handler(context.client(), RecipeKind.TIMERS.label(), keys.name());
-      handler.handle(run);
+      return tasks
+          .start(task, item(), () -> handler.handle(run))
+          .thenCompose(end -> ended(claimed, end));
     }
 
     private boolean isLast(int number) {
@@ -161,7 +155,6 @@ public final class TimerWorker {
                         "a timer has thrown during the shutdown, and is repeated: {}", thrown));
         return item().undo();
       }
-      meter.ended(!(end instanceof WorkEnd.Returned));
       if (end instanceof WorkEnd.Failed failed) {
         failed.context().run(() -> log(claimed, failed.failure()));
         return fail(claimed, failed.failure());

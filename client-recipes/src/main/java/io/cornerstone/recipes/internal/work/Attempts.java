@@ -1,0 +1,77 @@
+package io.cornerstone.recipes.internal.work;
+
+import io.cornerstone.recipes.internal.plumbing.Failures;
+import java.util.function.Predicate;
+
+/**
+ * Decides whether an attempt counts towards a limit, and whether it was the last one. Attempts are
+ * numbered from 1. This class is pure.
+ */
+public final class Attempts {
+  private final long max;
+  private final Predicate<Throwable> isPermanent;
+
+  /** What follows an attempt. */
+  public enum Sequel {
+    /** The work is complete. */
+    DONE,
+    /** The attempt is taken back, because its work has not begun or a shutdown has cut it off. */
+    UNCOUNTED,
+    /** The attempt counts, and another one follows. */
+    RETRY,
+    /** The attempt counts, and it was the last one. */
+    GIVE_UP
+  }
+
+  private Attempts(long max, Predicate<Throwable> isPermanent) {
+    this.max = max;
+    this.isPermanent = isPermanent;
+  }
+
+  /**
+   * Allows {@code max} attempts, or any number if it is 0.
+   *
+   * @param permanent a failure of this type, or with such a cause, ends the attempts at once
+   */
+  public static Attempts upTo(int max, Class<? extends Throwable> permanent) {
+    return new Attempts(max == 0 ? Long.MAX_VALUE : max, permanent::isInstance);
+  }
+
+  /** Allows a first attempt and {@code further} more, whatever their failures are. */
+  public static Attempts firstAnd(int further) {
+    return new Attempts(further + 1L, failure -> false);
+  }
+
+  public boolean isLast(long attempt) {
+    return attempt >= max;
+  }
+
+  public boolean isLast(long attempt, Throwable failure) {
+    return isLast(attempt) || isPermanent(failure);
+  }
+
+  public boolean isPermanent(Throwable failure) {
+    return Failures.causes(failure).anyMatch(isPermanent);
+  }
+
+  /**
+   * Returns what follows an attempt at an item or a timer. Work that loses its hold while it runs
+   * counts, because it may be the cause: it can have paused its process or used up its memory.
+   */
+  public Sequel after(long attempt, WorkEnd end) {
+    if (end instanceof WorkEnd.Returned) {
+      return Sequel.DONE;
+    } else if (end instanceof WorkEnd.CutOff cutOff
+        && (!cutOff.hasBegun() || cutOff.isShutdown())) {
+      return Sequel.UNCOUNTED;
+    }
+    return isLast(attempt, failureOf(end)) ? Sequel.GIVE_UP : Sequel.RETRY;
+  }
+
+  /** Returns the error to store for an attempt whose sequel is a retry or the end of all. */
+  public static Throwable failureOf(WorkEnd end) {
+    return end instanceof WorkEnd.Failed failed
+        ? failed.failure()
+        : ((WorkEnd.CutOff) end).holdLoss().orElseThrow();
+  }
+}

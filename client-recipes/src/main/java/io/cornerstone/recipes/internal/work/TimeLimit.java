@@ -1,0 +1,61 @@
+package io.cornerstone.recipes.internal.work;
+
+import io.cornerstone.client.Registration;
+import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.recipes.internal.plumbing.Slot;
+import io.cornerstone.recipes.internal.plumbing.Threads;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stops one piece of work that runs for too long. This is the timeout of jobs, of handlers and of
+ * the work under a lock. The work keeps its hold until it ends.
+ */
+public final class TimeLimit implements Registration {
+  private final Environment environment;
+  private final Slot timer = new Slot();
+
+  /** The stop runs under this lock, so it either ends before the close or never runs. */
+  private final ReentrantLock lock = new ReentrantLock();
+
+  private boolean isClosed; // The lock guards it.
+
+  public TimeLimit(Environment environment) {
+    this.environment = environment;
+  }
+
+  /**
+   * Starts to measure.
+   *
+   * @param thread runs the work; it is null if the work has no thread of its own
+   * @param stop gets the stack of that thread, and stops the work without blocking
+   */
+  public void start(Duration limit, @Nullable Thread thread, Consumer<Optional<Throwable>> stop) {
+    timer.put(environment.after(limit, () -> expire(thread, stop)));
+  }
+
+  private void expire(@Nullable Thread thread, Consumer<Optional<Throwable>> stop) {
+    // The stack is taken first, because the interrupt makes the thread leave the place.
+    Optional<Throwable> stack = Optional.ofNullable(thread).map(Threads::stackOf);
+    lock.lock();
+    try {
+      if (!isClosed) {
+        stop.accept(stack);
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Reports that the work has ended. No stop runs after this call has returned. */
+  @Override
+  public void close() {
+    timer.close();
+    lock.lock();
+    isClosed = true;
+    lock.unlock();
+  }
+}
