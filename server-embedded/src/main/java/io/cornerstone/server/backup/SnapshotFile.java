@@ -12,7 +12,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.zip.CRC32C;
 
@@ -111,6 +113,24 @@ public final class SnapshotFile implements AutoCloseable {
 
   BoltReader reader() {
     return reader;
+  }
+
+  /** Returns the revision of the store in a file of this server. Reads only a few pages. */
+  public long revision() throws IOException {
+    List<byte[]> revisions = new ArrayList<>();
+    reader.lastKey(EtcdBuckets.KEY).ifPresent(revisions::add);
+    reader.forEach(
+        EtcdBuckets.META,
+        (key, value) -> {
+          if (EtcdBuckets.is(key, EtcdBuckets.SCHEDULED_COMPACT)) {
+            revisions.add(value); // A compaction may have removed the last change.
+          }
+        });
+    long greatest = 0;
+    for (byte[] revision : revisions) {
+      greatest = Math.max(greatest, EtcdBuckets.revision(revision).revision().main());
+    }
+    return greatest;
   }
 
   /** Reads the whole file and summarizes it. */

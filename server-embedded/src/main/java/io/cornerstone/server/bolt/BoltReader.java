@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -140,11 +141,26 @@ public final class BoltReader {
       return;
     }
     ItemVisitor plain = (flags, key, value) -> visitPlain(bucket, flags, key, value, visitor);
+    walkBucket(bucket, header, new Walk(plain, false));
+  }
+
+  /** Returns the greatest key of a bucket, and reads only the pages on the way to it. */
+  public Optional<byte[]> lastKey(String bucket) throws IOException {
+    byte[] header = buckets.get(bucket);
+    if (header == null) {
+      return Optional.empty();
+    }
+    Walk walk = new Walk((flags, key, value) -> {}, true);
+    walkBucket(bucket, header, walk);
+    return Optional.ofNullable(walk.lastKey);
+  }
+
+  private void walkBucket(String bucket, byte[] header, Walk walk) throws IOException {
     long root = ByteBuffer.wrap(header).order(ByteOrder.LITTLE_ENDIAN).getLong();
     if (root != 0) {
-      walk(root, plain);
+      walk.tree(root, 0);
     } else {
-      walkInline(bucket, header, plain);
+      walkInline(bucket, header, walk);
     }
   }
 
@@ -157,7 +173,7 @@ public final class BoltReader {
     visitor.visit(key, value);
   }
 
-  private void walkInline(String bucket, byte[] header, ItemVisitor visitor) throws IOException {
+  private void walkInline(String bucket, byte[] header, Walk walk) throws IOException {
     byte[] bytes = Arrays.copyOfRange(header, PageFormat.BUCKET_HEADER_BYTES, header.length);
     if (bytes.length < PageFormat.HEADER_BYTES) {
       throw new DamagedFileException(name, 0, "bucket " + bucket + " is truncated");
@@ -166,11 +182,11 @@ public final class BoltReader {
     if (!page.isLeaf()) {
       throw page.damaged(0, "bucket " + bucket + " has an inline page that is not a leaf");
     }
-    new Walk(visitor).leaf(page);
+    walk.leaf(page);
   }
 
   private void walk(long root, ItemVisitor visitor) throws IOException {
-    new Walk(visitor).tree(root, 0);
+    new Walk(visitor, false).tree(root, 0);
   }
 
   private interface ItemVisitor {
@@ -180,10 +196,12 @@ public final class BoltReader {
   /** A single walk over one tree. */
   private final class Walk {
     private final ItemVisitor visitor;
+    private final boolean skipsToLastLeaf;
     private long pagesRead;
     private byte @Nullable [] lastKey;
 
-    Walk(ItemVisitor visitor) {
+    Walk(ItemVisitor visitor, boolean skipsToLastLeaf) {
+      this.skipsToLastLeaf = skipsToLastLeaf;
       this.visitor = visitor;
     }
 
@@ -199,7 +217,7 @@ public final class BoltReader {
       if (page.count() == 0) {
         throw page.damaged(10, "a branch page has no children");
       }
-      for (int i = 0; i < page.count(); i++) {
+      for (int i = skipsToLastLeaf ? page.count() - 1 : 0; i < page.count(); i++) {
         tree(page.child(i), depth + 1);
       }
     }

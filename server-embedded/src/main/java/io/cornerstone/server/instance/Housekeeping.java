@@ -17,7 +17,6 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -104,19 +103,14 @@ public final class Housekeeping {
       }
       disk.rename(unfinished, path.resolve(name));
       disk.syncDirectory(path);
-      final List<String> all = folder.filesOf(clusterId, "");
-      for (String old : all.subList(0, Math.max(0, all.size() - FILES_KEPT))) {
-        if (!old.equals(name)) {
-          disk.delete(path.resolve(old));
-        }
-      }
+      folder.prune(clusterId, FILES_KEPT, name);
       log.info("wrote a snapshot file: file={}", path.resolve(name));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static void copy(SnapshotContent content, DiskFile file) throws IOException {
+  static void copy(SnapshotContent content, DiskFile file) throws IOException {
     while (content.measure()) {
       // Each call measures a part of the store.
     }

@@ -10,8 +10,11 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -20,7 +23,8 @@ import java.util.regex.Pattern;
 /**
  * The folder of periodic snapshot files, which several clusters may use one after the other or at
  * once. A file is {@code snapshot-TIME-CLUSTERID[-CLUSTERNAME].db}, or {@code snapshot-TIME.db} if
- * 0.2.0 wrote it. The names sort by time.
+ * 0.2.0 wrote it. The time is that of the writer's clock, which may be wrong. So the files of one
+ * cluster are ordered by the revisions in them.
  *
  * @param clusterName empty for none
  * @param isRestored whether a new cluster starts from the newest file
@@ -28,6 +32,7 @@ import java.util.regex.Pattern;
 public record SnapshotFolder(Disk disk, Path path, String clusterName, boolean isRestored) {
   static final String UNFINISHED = ".part";
 
+  private static final long UNREADABLE = -1;
   private static final ServerLog log = ServerLog.of(SnapshotFolder.class);
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("'snapshot-'uuuuMMdd'T'HHmmss'Z'", Locale.ROOT)
@@ -43,7 +48,10 @@ public record SnapshotFolder(Disk disk, Path path, String clusterName, boolean i
             clusterName.isEmpty() ? "" : "-" + clusterName);
   }
 
-  /** Returns the files of one cluster, oldest first, whose names end with this suffix. */
+  /**
+   * Returns the files of one cluster, in the order of their names, which names end with this
+   * suffix.
+   */
   List<String> filesOf(long clusterId, String suffix) throws IOException {
     final String id = "%016x".formatted(clusterId);
     return disk.list(path).stream()
@@ -58,7 +66,8 @@ public record SnapshotFolder(Disk disk, Path path, String clusterName, boolean i
   }
 
   /**
-   * Returns the files with this cluster name, newest first. Others may be another application's.
+   * Returns the files with this cluster name, the latest name first. Others may be another
+   * application's.
    */
   List<String> predecessors() throws IOException {
     final List<String> found = new ArrayList<>();
@@ -80,7 +89,7 @@ public record SnapshotFolder(Disk disk, Path path, String clusterName, boolean i
    */
   Optional<String> newestIntact() throws IOException {
     final List<String> problems = new ArrayList<>();
-    for (String name : predecessors()) {
+    for (String name : newestFirst()) {
       try (SnapshotFile unused = open(name)) {
         problems.forEach(problem -> log.warn("skipping a snapshot file: {}", problem));
         return Optional.of(name);
@@ -92,6 +101,61 @@ public record SnapshotFolder(Disk disk, Path path, String clusterName, boolean i
       throw new IOException("no file is intact; mend or move them: " + problems.get(0));
     }
     return Optional.empty();
+  }
+
+  /**
+   * Returns the predecessors, cluster by cluster. A cluster is as new as the name of its file with
+   * the greatest revision. Files whose revision cannot be read come first, so that they are
+   * reported.
+   */
+  private List<String> newestFirst() throws IOException {
+    final List<String> names = new ArrayList<>();
+    final Map<String, List<Stored>> byCluster = new HashMap<>();
+    for (Stored file : byRevision(predecessors())) {
+      if (file.revision() == UNREADABLE) {
+        names.add(file.name());
+      } else {
+        byCluster.computeIfAbsent(file.cluster(), id -> new ArrayList<>()).add(file);
+      }
+    }
+    byCluster.values().stream()
+        .sorted(Comparator.comparing((List<Stored> files) -> files.get(0).name()).reversed())
+        .forEach(files -> files.forEach(file -> names.add(file.name())));
+    return names;
+  }
+
+  /** Deletes the files of a cluster, except those with the greatest revisions and the given one. */
+  void prune(long clusterId, int count, String written) throws IOException {
+    final List<Stored> files = byRevision(filesOf(clusterId, ""));
+    for (Stored old : files.subList(Math.min(count, files.size()), files.size())) {
+      if (!old.name().equals(written)) {
+        disk.delete(path.resolve(old.name()));
+      }
+    }
+  }
+
+  private record Stored(String name, long revision) {
+    /** The files of 0.2.0 name no cluster, so each counts as one of its own. */
+    String cluster() {
+      final Matcher parts = NAME.matcher(name);
+      return parts.matches() && parts.group(1) != null ? parts.group(1) : name;
+    }
+  }
+
+  /** The greatest revision comes first, and among equal ones the latest name. */
+  private List<Stored> byRevision(List<String> names) {
+    return names.stream()
+        .map(name -> new Stored(name, revisionOf(name)))
+        .sorted(Comparator.comparingLong(Stored::revision).thenComparing(Stored::name).reversed())
+        .toList();
+  }
+
+  private long revisionOf(String name) {
+    try (SnapshotFile file = SnapshotFile.open(disk, path.resolve(name), false)) {
+      return file.revision();
+    } catch (IOException e) {
+      return UNREADABLE;
+    }
   }
 
   SnapshotFile open(String name) throws IOException {

@@ -3,6 +3,15 @@ package io.cornerstone.server.instance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.primitives.Longs;
+import com.google.protobuf.ByteString;
+import io.cornerstone.protocol.KeyValue;
+import io.cornerstone.server.backup.SnapshotContent;
+import io.cornerstone.server.env.DiskFile;
+import io.cornerstone.server.mvcc.Engine;
+import io.cornerstone.server.mvcc.HeapEngine;
+import io.cornerstone.server.mvcc.Revision;
+import io.cornerstone.server.raft.LogPosition;
 import io.cornerstone.testkit.simulation.internal.env.SimDisk;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class SnapshotFolderTest {
+  private static final long HOUR = 3_600_000;
   private static final Path PATH = Path.of("/snapshots");
   private static final String RELEASED = "snapshot-19700101T000001Z.db";
   private static final String UNNAMED = "snapshot-19700101T000002Z-0000000000000007.db";
@@ -50,5 +60,79 @@ class SnapshotFolderTest {
   void damagedFilesAreNoReasonToStartEmpty() throws IOException {
     assertThatThrownBy(folder("shop")::newestIntact).hasMessageContaining("no file is intact");
     assertThat(new SnapshotFolder(disk, Path.of("/absent"), "", true).newestIntact()).isEmpty();
+  }
+
+  /** The first file was written while the leader's clock was two hours ahead. */
+  @Test
+  void aClusterStartsFromTheGreatestRevisionOfItsPredecessor() throws IOException {
+    write(7, 2 * HOUR, 300);
+    write(7, 1_000, 400);
+    String newest = write(7, 2_000, 500);
+
+    assertThat(folder("app").newestIntact()).contains(newest);
+  }
+
+  @Test
+  void aStaleFileFromTheFutureDoesNotHideALaterCluster() throws IOException {
+    write(7, 2 * HOUR, 300);
+    write(7, 1_000, 400);
+    String ofLater = write(8, HOUR, 5);
+
+    assertThat(folder("app").newestIntact()).contains(ofLater);
+  }
+
+  @Test
+  void aDamagedFileIsSkipped() throws IOException {
+    String intact = write(7, 1_000, 400);
+    disk.create(PATH.resolve(folder("app").name(7, 2_000))).close();
+
+    assertThat(folder("app").newestIntact()).contains(intact);
+  }
+
+  @Test
+  void theFilesWithTheLeastRevisionsAreDeleted() throws IOException {
+    write(9, 2 * HOUR, 10);
+    write(9, 3 * HOUR, 20);
+    String second = write(9, 1_000, 30);
+    String latest = write(9, 2_000, 40);
+
+    folder("app").prune(9, 2, latest);
+
+    assertThat(folder("app").filesOf(9, "")).containsExactly(second, latest);
+  }
+
+  @Test
+  void aCompactionCountsIfItHasRemovedTheLastChange() throws IOException {
+    String compacted = write(7, 1_000, 10, 500);
+    write(7, 2 * HOUR, 400);
+
+    assertThat(folder("app").newestIntact()).contains(compacted);
+  }
+
+  private String write(long clusterId, long millis, int revision) throws IOException {
+    return write(clusterId, millis, revision, 0);
+  }
+
+  /** Writes a file with one change for each revision up to the given one. */
+  private String write(long clusterId, long millis, int revision, long compacted)
+      throws IOException {
+    HeapEngine engine = new HeapEngine();
+    for (int main = 2; main <= revision; main++) {
+      KeyValue change = KeyValue.newBuilder().setKey(ByteString.copyFromUtf8("key")).build();
+      engine.append(new Revision(main, 0), false, change);
+    }
+    if (compacted > 0) {
+      engine.putState(
+          "meta",
+          ByteString.copyFromUtf8("compactRevision"),
+          ByteString.copyFrom(Longs.toByteArray(compacted)));
+    }
+    engine.commit(LogPosition.ZERO);
+    String name = folder("app").name(clusterId, millis);
+    try (Engine.View view = engine.view();
+        DiskFile file = disk.create(PATH.resolve(name))) {
+      Housekeeping.copy(new SnapshotContent(view), file);
+    }
+    return name;
   }
 }
