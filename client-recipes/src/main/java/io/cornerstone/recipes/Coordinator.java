@@ -38,7 +38,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * The entry point to the recipes. Thread-safe; create one per application.
+ * The entry point to the recipes. Thread-safe; create one in each process, and share it.
  *
  * <pre>{@code
  * try (Coordinator coordinator = Coordinator.connect("http://127.0.0.1:2379")) {

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One wait of an {@link AsyncAccess}: for its turn in this process, for a session, and for the
- * cluster. It repeats the last two steps after the loss of a session.
+ * One wait of an {@link AsyncAccess}. It waits for its turn in this process, then for a session,
+ * and then for the cluster. It repeats the last two steps after the loss of a session.
  *
  * <p>One step runs at a time, and the end of the result cancels it. The last step either hands the
  * turn and the claim of the name to an entry, or gives them back.
@@ -79,7 +79,7 @@ final class AsyncWait {
         admitted,
         yes -> {
           turn.put(gate::leave);
-          // Not on this stack, where each waiter that fails at once would call the next one.
+          // Another thread goes on, or waiters that fail at once would call each other recursively.
           client.callbackExecutor().execute(() -> attempt(onTurn));
         });
   }

@@ -44,7 +44,10 @@ public final class ClusterLock implements LockSource<Acquisition> {
     Answer<?> send(Session session, Duration timeout);
   }
 
-  /** The future of a recipe itself, so that cancelling it ends the request. */
+  /**
+   * The pending result of a request. It keeps the original future of the recipe, because only
+   * cancelling that one ends the request.
+   */
   record Answer<V>(CompletableFuture<V> future, Function<V, Optional<? extends Hold>> hold) {}
 
   private ClusterLock(Context context, String kind, String name, NameUse use, Request request) {
@@ -208,7 +211,10 @@ public final class ClusterLock implements LockSource<Acquisition> {
     return kind.equals(READ_LOCK);
   }
 
-  /** Whether a holder of the other lock would wait for itself here. Permits are not reentrant. */
+  /**
+   * Whether a thread that holds the other lock would wait for itself if it asked for this one.
+   * Semaphores are left out, since their permits are not reentrant.
+   */
   boolean overlaps(ClusterLock held) {
     return use != NameUse.SEMAPHORE
         && use == held.use

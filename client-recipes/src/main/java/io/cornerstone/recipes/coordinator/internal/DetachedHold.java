@@ -16,10 +16,10 @@ public final class DetachedHold {
   private final Client client;
   private final Hold hold;
 
-  /** The user has released the hold, or it is lost. */
+  /** Completes when the user has released the hold, or the hold is lost. */
   private final CompletableFuture<Void> workEnded = new CompletableFuture<>();
 
-  /** The release has its answer, or the hold is lost. */
+  /** Completes when the cluster has answered the release, or the hold is lost. */
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
   /** Takes over a hold. Releases it and throws if the coordinator is closing. */
@@ -31,14 +31,14 @@ public final class DetachedHold {
     var unusedLink = ended.thenRun(() -> workEnded.complete(null));
     Lifecycle.Part part;
     try {
-      // In the last phase, where it can use up the whole close timeout.
+      // Closing waits for the hold in its last phase, where no later step needs any time.
       part = context.lifecycle().add(Lifecycle.Phase.LEAVE, ended::copy, isOfWork);
     } catch (IllegalStateException closed) {
       ended.complete(null);
       hold.release();
       throw closed;
     }
-    // A user may never close a hold that is lost.
+    // A loss ends the wait too, because the user might never close a lost hold.
     Registration loss = hold.onLost(cause -> ended.complete(null));
     var unused =
         ended.thenRun(

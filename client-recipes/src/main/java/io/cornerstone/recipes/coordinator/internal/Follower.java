@@ -11,24 +11,24 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A copy of keys in memory, such as a configuration, for an object that is never closed. A
- * coordinator always follows its first copies, about 200, which an application keeps in fields. A
- * further copy is closed when it is idle and read again at the next use, so any number of names
- * takes bounded memory.
+ * A copy of keys in memory, such as a configuration, for an object that users never close. An
+ * application usually keeps a few such objects in fields, so a coordinator keeps about its first
+ * 200 copies up to date at all times. It closes each further copy when that is idle, and reads it
+ * again at the next use. So any number of names takes bounded memory.
  *
  * @param <V> the recipe that has the copy
  */
 public final class Follower<V> {
-  /** How long the callers of a copy that is read again wait for it, before they use the old one. */
+  /** While a copy is read again, its callers wait this long for it, and then use the old one. */
   private static final Duration PATIENCE = Duration.ofSeconds(1);
 
-  /** What a copy weighs besides its name. */
+  /** The weight of a copy in the limit of kept copies. The length of its name is added. */
   private static final int WEIGHT = 256;
 
   private final Context context;
   private final SharedStates.Handle<Copy<V>> handle;
   private volatile Copy<V> known;
-  private volatile Copy<V> awaited; // Becomes the known one when it is read.
+  private volatile Copy<V> awaited; // It replaces the known copy when its keys are read.
 
   /**
    * One opening of the recipe.

@@ -36,7 +36,7 @@ public final class Holders {
   /** The oldest key in one queue of a name. */
   private record Holder(String name, KeyValue kv) {}
 
-  /** What keeps a caller from a lock, as a part of a sentence. */
+  /** Says what keeps a caller from a lock, as a part of a sentence. */
   static String describe(Context context, List<String> names, NameUse use)
       throws InterruptedException {
     if (context.sessions().current().isEmpty()) {
@@ -87,7 +87,10 @@ public final class Holders {
     return found.stream().min(Comparator.comparingLong(one -> one.kv().createRevision()));
   }
 
-  /** The key is read again, because the cluster may have just deleted it with its lease. */
+  /**
+   * Whether the key of a holder exists although its lease does not. The key is read after the
+   * lease, because the cluster may have just deleted both.
+   */
   private static boolean outlivesItsLease(Context context, KeyValue holder)
       throws InterruptedException {
     Client client = context.client();
@@ -105,7 +108,9 @@ public final class Holders {
     }
   }
 
-  /** Empty if there is none that this user may read. */
+  /**
+   * Reads the note of a holder. The result is empty if there is no note that this user may read.
+   */
   private static Optional<Note> note(Context context, String name, KeyValue holder)
       throws InterruptedException {
     String key = holder.key().utf8();
@@ -128,7 +133,8 @@ public final class Holders {
   }
 
   /**
-   * Reads the note of the oldest key, which may be that of a service or a lock of the same name.
+   * Returns the name of the leading instance. The oldest key may belong to a service or a lock of
+   * the same name, so its note is read to tell.
    */
   static CompletableFuture<Optional<String>> instanceOf(Client client, Optional<Leader> oldest) {
     if (oldest.isEmpty()) {

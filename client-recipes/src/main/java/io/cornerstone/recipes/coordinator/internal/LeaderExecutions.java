@@ -64,7 +64,7 @@ final class LeaderExecutions {
       }
     }
 
-    /** Only once: a second interrupt would break off the task's cleaning up. */
+    /** Interrupts the task only once, since a second interrupt would break off its cleaning up. */
     @Override
     public void interrupt() {
       if (!task.isOfCaller() && isInterrupted.compareAndSet(false, true)) {
@@ -132,7 +132,9 @@ final class LeaderExecutions {
       code.run(term);
     }
 
-    /** The loop sees the request in its next {@link LeaderLoop.Term#sleep}. */
+    /**
+     * Does nothing, because the loop sees the request in its next {@link LeaderLoop.Term#sleep}.
+     */
     @Override
     public void stop() {}
   }
@@ -195,7 +197,10 @@ final class LeaderExecutions {
     }
   }
 
-  /** The cluster can refuse a write before this process has noticed the loss. */
+  /**
+   * Logs a lost leadership as information only. The cluster can refuse a write of the task before
+   * this process has noticed the loss.
+   */
   private static void logFailure(String name, Throwable failure) {
     if (failure instanceof HoldLostException || failure instanceof SessionExpiredException) {
       LOG.info("the leadership of {} has ended: {}", name, failure.toString());

@@ -53,7 +53,9 @@ public final class LeaderLoop implements Registration {
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-  /** Is completed and replaced when a thread that waits for the leadership must look again. */
+  /**
+   * Wakes the threads that wait for the leadership. At each change it is completed and replaced.
+   */
   private final AtomicReference<CompletableFuture<Void>> news =
       new AtomicReference<>(new CompletableFuture<>());
 
@@ -281,7 +283,7 @@ public final class LeaderLoop implements Registration {
           });
     }
 
-    /** The candidate must not campaign again while the work may still run. */
+    /** Closes the candidate, which must not campaign again while the work may still run. */
     @Override
     public void onEnded(Leadership over) {
       steps.execute(() -> requireNonNull(candidate).closeAsync());

@@ -15,7 +15,10 @@ public interface LeaderWork {
     void run(LeaderLoop.Term term) throws Exception;
   }
 
-  /** The work of one term. Its methods do not block, and all but the first can be repeated. */
+  /**
+   * The work of one term. Its methods do not block. All of them except {@link #start} may be called
+   * more than once.
+   */
   interface Execution {
     /** Completes when the work has ended and that is logged. */
     CompletableFuture<?> start();

@@ -87,7 +87,7 @@ public final class NameClaims {
     return all;
   }
 
-  /** Returns the other uses. */
+  /** Records a use of a name, and returns the uses that the name had before. */
   private synchronized List<NameUse> add(String name, NameUse use) {
     Multiset<NameUse> uses =
         claims.computeIfAbsent(name, free -> EnumMultiset.create(NameUse.class));

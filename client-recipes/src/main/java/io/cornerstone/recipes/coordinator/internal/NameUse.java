@@ -53,7 +53,10 @@ public enum NameUse {
     this.kind = kind;
   }
 
-  /** The use that a note stands for, unless that is this one or has keys of its own. */
+  /**
+   * Returns the use that a note stands for. The result is empty if the note is of the same kind as
+   * this use, or of a recipe that has keys of its own.
+   */
   Optional<NameUse> otherUseOf(Note note) {
     return Arrays.stream(values())
         .filter(use -> use.kind == note.kind() && use.kind != kind)

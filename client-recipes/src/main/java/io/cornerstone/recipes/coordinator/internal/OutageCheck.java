@@ -53,7 +53,7 @@ final class OutageCheck {
     return watch;
   }
 
-  /** What a wait ends with. */
+  /** Returns the exception for a wait that this check has ended. */
   IllegalStateException failure() {
     return new IllegalStateException(
         "the application is shutting down, and the cluster has not answered for "

@@ -39,7 +39,10 @@ public final class Waits {
   private final OutageCheck outages;
   private final Deadline firstContact;
 
-  /** The last read that a caller has given up on. While it has no answer, none will have. */
+  /**
+   * The last read that a caller has given up on. While it has no answer, later reads would get none
+   * either, so their callers do not wait.
+   */
   private volatile CompletableFuture<?> lateRead = CompletableFuture.completedFuture(null);
 
   /**
@@ -60,7 +63,7 @@ public final class Waits {
     this.firstContact = Deadline.ofCall(client);
   }
 
-  /** For a call that waits without this class. */
+  /** Reports a use of the coordinator by a call that does not wait through this class. */
   public void noteUse() {
     quota.onUse();
   }
@@ -70,7 +73,7 @@ public final class Waits {
     outages.begin();
   }
 
-  /** Fails a wait that has no thread in such an outage. */
+  /** Fails an asynchronous wait if the cluster does not answer during the shutdown. */
   void failInOutage(CompletableFuture<?> wait) {
     CompletableFuture<Void> outage = new CompletableFuture<>();
     var unused =
@@ -132,8 +135,9 @@ public final class Waits {
   }
 
   /**
-   * Waits for a write that needs a session and continues in the background: for one call timeout,
-   * or without a session for what is left of the first call timeout of the coordinator.
+   * Waits for a write that needs a session and continues in the background. With a session, it
+   * waits for one call timeout. Without one, it waits only until the coordinator is one call
+   * timeout old, so that many such calls do not delay a start in an outage.
    *
    * @param started is closed if this method throws
    */
@@ -180,7 +184,7 @@ public final class Waits {
   }
 
   private Session session(Deadline deadline) throws InterruptedException, TimeoutException {
-    // Each wait of the loop is too short for a check of its own.
+    // One check covers the whole loop, since each single wait ends before a check could.
     try (OutageCheck.Watch watch = outages.watch(new CompletableFuture<>())) {
       return session(deadline, watch);
     }

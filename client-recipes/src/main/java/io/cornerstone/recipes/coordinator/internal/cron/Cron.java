@@ -98,7 +98,10 @@ public final class Cron {
     }
   }
 
-  /** What to write instead of a form of another scheduler, or of a wrong number of fields. */
+  /**
+   * Suggests what to write instead, if the expression has the form of another scheduler or a wrong
+   * number of fields.
+   */
   private static Optional<String> hintFor(String expression, int fields) {
     Matcher zoned = ZONE_PREFIX.matcher(expression);
     if (zoned.matches()) {

@@ -73,7 +73,10 @@ final class QuartzFields {
     return Arrays.stream(list.split(",", -1)).map(translation).collect(Collectors.joining(","));
   }
 
-  /** What means the same here stays as it is, so a step of minutes remains a step. */
+  /**
+   * Translates one item. An item that means the same in both dialects stays as it is, so a step of
+   * minutes remains a step.
+   */
   private static String numbered(CronField field, String item) {
     if (field == CronField.DAY_OF_MONTH && item.startsWith("L")) {
       return item.replaceFirst("^L-0+(W?)$", "L$1");

@@ -22,7 +22,7 @@ public final class LatestRates {
       return rate;
     }
 
-    /** Returns whether that is a change. */
+    /** Stores the rate, and returns whether it differs from the one before. */
     public boolean set(Rate latest) {
       boolean isChange = !rate.equals(latest);
       if (isChange) {

@@ -35,7 +35,9 @@ import java.util.function.Supplier;
  * saved up, a busy process doubles its spans, so that slow requests do not limit the rate.
  */
 public final class Limiter {
-  /** For a response or a timer to arrive. A permit that is older is dropped. */
+  /**
+   * How late a response or a timer may be. A reserved permit that is older than this is dropped.
+   */
   private static final long LATENESS_NANOS = Duration.ofMillis(100).toNanos();
 
   /** The longest turn of a process while others may wait, unless its first caller needs more. */
@@ -45,8 +47,9 @@ public final class Limiter {
   private static final long AHEAD_NANOS = Duration.ofMillis(250).toNanos();
 
   /**
-   * Later permits are not reserved yet, since they would be lost with the process. It grows with
-   * the time that a caller has waited, so that the process with the oldest caller comes first.
+   * A process reserves permits at most this far ahead, because they are lost if it dies. The
+   * horizon grows with the time that a caller has waited, so the process with the oldest caller
+   * comes first.
    */
   private static final long HORIZON_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -64,14 +67,14 @@ public final class Limiter {
   private Rate rate;
   private long stockFromNanos; // [from, until) is reserved and not yet granted.
   private long stockUntilNanos;
-  private Set<Waiter> covered = Set.of(); // The last span was reserved for them.
-  private long usedNanos; // Of the last span, unless the process has been idle since.
+  private Set<Waiter> covered = Set.of(); // The waiters whom the last span was reserved for.
+  private long usedNanos; // The granted part of the last span; 0 after an idle time.
   private long lastGrantNanos;
   private boolean isReserving;
   private long plannedEndNanos =
-      Long.MAX_VALUE; // Of the span that the covered ones wait to reserve.
-  private long permitsWanted; // Of all waiters.
-  private volatile boolean hasWaiters; // For the retries, which run outside of steps.
+      Long.MAX_VALUE; // The first planned end of a span that is not reserved yet.
+  private long permitsWanted; // The sum over all waiters.
+  private volatile boolean hasWaiters; // The retries read it outside of the steps.
 
   private record Waiter(int permits, Deadline deadline, CompletableFuture<Boolean> result) {}
 
@@ -107,7 +110,7 @@ public final class Limiter {
     return waiter.result();
   }
 
-  /** What is reserved stays: it is time, and buys permits at the new rate. */
+  /** Adopts the new rate. The reserved span of time stays, and now buys permits at that rate. */
   public void onRateChanged() {
     steps.execute(
         () -> {
@@ -120,7 +123,10 @@ public final class Limiter {
         });
   }
 
-  /** More than a burst is never in stock, so such a caller would reserve without end. */
+  /**
+   * Refuses a caller that wants more than a burst. The stock never holds that many permits, so the
+   * process would reserve without end.
+   */
   @CanIgnoreReturnValue
   private boolean refuseIfTooLarge(Waiter waiter) {
     if (waiter.permits() <= rate.burst()) {
@@ -170,7 +176,10 @@ public final class Limiter {
     steps.deliver(() -> waiter.result().complete(isGranted));
   }
 
-  /** Whether a number of permits from a time on ends after a waiter's deadline and a request. */
+  /**
+   * Whether these permits, counted from {@code start}, would be due after the deadline of the
+   * waiter. Even a waiter without time left waits as long as one request takes.
+   */
   private boolean isTooLate(Waiter waiter, long start, long permits, long now) {
     long patience = Math.max(waiter.deadline().leftNanos(), reservations.leadNanos());
     return (double) permits * rate.intervalNanos() + (start - now) > patience;
@@ -203,7 +212,7 @@ public final class Limiter {
     }
   }
 
-  /** Earlier if the test kit moves the time. */
+  /** Serves the waiters after this delay, or as soon as the test kit moves the time. */
   private void serveAfter(long nanos) {
     Registration due = steps.schedule(Duration.ofNanos(nanos), this::serve);
     Registration moves = JobClock.onMoved(() -> steps.execute(this::serve));
@@ -259,10 +268,11 @@ public final class Limiter {
   }
 
   /**
-   * The time that must be within the horizon before a span is reserved. That is its end, so that
-   * few permits are lost with the caller. Others go first meanwhile, but only until the end that
-   * was planned, which at most doubles the wait. A caller that cannot wait so long does not give
-   * way.
+   * Returns the time that must be within the horizon before a span is reserved. Normally that is
+   * the end of the span, so that few permits are lost if the process dies. Other processes may
+   * reserve first meanwhile, which moves that end. The caller gives way to them only until the end
+   * that it first planned, so its wait at most doubles. A caller whose deadline is too near for
+   * that does not give way.
    */
   private long dueForReserving(long start, long end, long now) {
     boolean canGiveWay = waiters.iterator().next().deadline().leftNanos() / 2 > end - now;
@@ -275,7 +285,10 @@ public final class Limiter {
     return HORIZON_NANOS + reservations.leadNanos() + waitedNanos / HORIZON_GROWTH_DIVISOR;
   }
 
-  /** A repetition of a request that has succeeded fails, so its permits count as spent. */
+  /**
+   * Sends a bid. If its response is lost, the repeated bid fails, and the permits of the first are
+   * spent without being used.
+   */
   private void send(Reservations.Bid bid) {
     isReserving = true;
     AtomicBoolean isAbandoned = new AtomicBoolean();

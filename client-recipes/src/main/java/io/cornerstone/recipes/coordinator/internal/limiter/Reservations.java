@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 final class Reservations {
   private static final Duration FRESH = Duration.ofSeconds(1);
 
-  /** A gap takes more permits than the callers need, so it is the last resort. */
+  /**
+   * A process leaves a gap only after it has lost for this long, because it may then get more
+   * permits than its callers need.
+   */
   private static final Duration LOSING_MAX = Duration.ofSeconds(1);
 
   private static final int LOSSES_MAX = 3;
@@ -59,7 +62,10 @@ final class Reservations {
     rate = next;
   }
 
-  /** The expected time of a request: the shorter of the last two, so an outage does not count. */
+  /**
+   * Returns how long a request is expected to take. That is the shorter time of the last two
+   * requests, so that one outage does not count.
+   */
   long leadNanos() {
     return leadNanos;
   }
@@ -70,7 +76,10 @@ final class Reservations {
     return seen == null ? oldest : Math.max(oldest, seen.state().spentNanos());
   }
 
-  /** Returns whether there was such knowledge. The next bid then reads the key. */
+  /**
+   * Forgets the value of the key if it is older than a second, and returns whether it did. The next
+   * bid then reads the key again.
+   */
   boolean forgetIfOld() {
     boolean isOld = seen != null && seen.fresh().leftNanos() == 0;
     if (isOld) {

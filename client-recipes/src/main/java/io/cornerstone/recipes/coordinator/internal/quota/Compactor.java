@@ -48,12 +48,13 @@ public final class Compactor implements Registration {
   private final Bytes key;
   private final Slot timer = new Slot();
 
-  private long seenRevision = -1; // Of the key, in the last round; 0 if it did not exist.
+  private long seenRevision = -1; // The key's revision in the last round; 0 if it was missing.
   private long seenNanos;
   private RevisionAges ages = RevisionAges.NONE;
 
   /**
-   * The revision of the store that the ages know of. A later one means that others have written.
+   * The latest revision of the store that the ages account for. A later one shows that others have
+   * written.
    */
   private long knownRevision;
 
@@ -116,7 +117,10 @@ public final class Compactor implements Registration {
             });
   }
 
-  /** Asks first, since a server logs an error for a compaction that it has already made. */
+  /**
+   * Tells whether the history before this revision still exists. A server would log an error if we
+   * asked for a compaction that it has already made.
+   */
   private CompletableFuture<Boolean> isPending(OptionalLong target) {
     if (target.orElse(0) <= 1) {
       return CompletableFuture.completedFuture(false);
@@ -160,7 +164,8 @@ public final class Compactor implements Registration {
   }
 
   /**
-   * A sample names a revision of this key, and so never that of a deletion, as old servers need.
+   * Stores the ages. The newest sample gets the revision of this write, because old servers must
+   * not be compacted at the revision of a deletion.
    */
   private CompletableFuture<Turn> write(RevisionAges next, GetResult read) {
     long readRevision = read.revision();

@@ -26,7 +26,10 @@ public final class QuotaCheck {
   private static final Duration INTERVAL_AFTER_WARNING = Duration.ofHours(1);
   private static final Duration INTERVAL_AFTER_EARLY_WARNING = Duration.ofHours(6);
 
-  /** A permission is seldom granted later, and a server may log each refusal. */
+  /**
+   * After a denial the check pauses this long, because a permission is seldom granted later, and a
+   * server may log each denial.
+   */
   private static final Duration INTERVAL_AFTER_DENIAL = Duration.ofDays(1);
 
   private final Client client;
@@ -47,7 +50,7 @@ public final class QuotaCheck {
     this.dueNanos = new AtomicLong(environment.nanos() + INTERVAL.toNanos());
   }
 
-  /** Cheap, and never blocks. */
+  /** Starts a check in the background if one is due. This method is cheap, and never blocks. */
   public void onUse() {
     long now = environment.nanos();
     long due = dueNanos.get();

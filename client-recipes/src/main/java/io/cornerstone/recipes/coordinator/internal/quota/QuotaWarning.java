@@ -70,7 +70,10 @@ public final class QuotaWarning {
         .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
   }
 
-  /** False also without an answer. The general remedy names compaction too. */
+  /**
+   * Tells whether the store was never compacted. Without an answer the result is false, which is
+   * harmless: the general warning recommends compaction too.
+   */
   private static CompletableFuture<Boolean> hasFirstRevision(Client client, Bytes key) {
     GetOptions first = GetOptions.DEFAULT.withRevision(1).withSerializable().withCountOnly();
     return client
@@ -132,7 +135,10 @@ public final class QuotaWarning {
     return Optional.of(state + remedy);
   }
 
-  /** Keeps two digits, so that the text stands still and watchers keep some history. */
+  /**
+   * Rounds down to two significant digits. The suggested command then changes seldom, and leaves
+   * some history for watchers.
+   */
   private static long roundedDown(long revision) {
     return revision < 100 ? revision : 10 * roundedDown(revision / 10);
   }

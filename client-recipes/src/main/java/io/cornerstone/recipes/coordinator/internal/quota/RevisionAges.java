@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 record RevisionAges(List<Sample> samples) {
   static final RevisionAges NONE = new RevisionAges(List.of());
 
-  /** Stands for the revision of the write that stores it. */
+  /** In a sample, this value stands for the revision of the write that stores the sample. */
   static final long THIS_WRITE = 0;
 
   /** Samples are about this fraction of the span apart, which bounds their number. */
@@ -75,7 +75,10 @@ record RevisionAges(List<Sample> samples) {
             .toList());
   }
 
-  /** Adds the present revision. It replaces the newest sample if the one before is recent too. */
+  /**
+   * Adds a sample for the present revision. If the last two samples are both recent, it replaces
+   * the newer one, so that the samples stay about a step apart.
+   */
   RevisionAges withPresent(Duration span) {
     List<Sample> next = new ArrayList<>(samples);
     if (next.size() > 1 && next.get(next.size() - 2).ageMillis() <= span.toMillis() / STEPS) {
@@ -93,7 +96,7 @@ record RevisionAges(List<Sample> samples) {
         .max();
   }
 
-  /** Without the samples before a revision. */
+  /** Returns these ages without the samples before a revision. */
   RevisionAges from(long revision) {
     return new RevisionAges(samples.stream().filter(one -> one.revision() >= revision).toList());
   }
