@@ -7,6 +7,8 @@ import static io.cornerstone.recipes.timers.Stage.time;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.JobStatus;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.TimerStatus;
 import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleText;
@@ -25,7 +27,11 @@ import org.junit.jupiter.api.Test;
 /** The keys of version 1 stay readable, and each kind of schedule can be stored. */
 class TimerFormatTest {
   private static Map<String, String> fixture() throws IOException {
-    try (InputStream file = TimerFormatTest.class.getResourceAsStream("timer-keys-v1.txt")) {
+    return fixture("timer-keys-v1.txt");
+  }
+
+  private static Map<String, String> fixture(String name) throws IOException {
+    try (InputStream file = TimerFormatTest.class.getResourceAsStream(name)) {
       return new String(file.readAllBytes(), StandardCharsets.UTF_8)
           .lines()
           .filter(line -> !line.startsWith("#"))
@@ -59,6 +65,23 @@ class TimerFormatTest {
                   "order-7 call 13:00 #1",
                   "tenant/3 report 13:00 #1");
           assertThat(stage.stored()).hasSize(2);
+        });
+  }
+
+  @Test
+  void clockMarksAndTheNewerSchedulesAreRead() {
+    Stage.run(
+        stage -> {
+          fixture("schedule-keys-0.5.0.txt")
+              .forEach((key, value) -> stage.world.await(stage.client.kv().put(key, value)));
+          Coordinator handler = stage.handle("a").coordinator();
+          stage.pass(90);
+          assertThat(stage.runs).contains("sync x 12:01 #1");
+          assertThat(stage.status("contract").schedule())
+              .isEqualTo(Schedule.every(Duration.ofDays(30), time("13:00")));
+          JobStatus job = handler.job("export").status().orElseThrow();
+          assertThat(ScheduleText.parse(job.schedule())).isEqualTo(Schedule.onDemand());
+          assertThat(job.nextRun()).isEmpty();
         });
   }
 

@@ -1,11 +1,14 @@
 package io.cornerstone.recipes.coordinator.internal.quota;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.io.Resources;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.kv.GetOptions;
+import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.Coordinator;
@@ -16,6 +19,7 @@ import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.SimulatedProcess;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.World;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -217,6 +221,21 @@ class CompactorSimulationTest {
           assertThat(store.has(old)).isFalse();
           assertThat(store.world.await(store.client.kv().get(KEY)).kvs().get(0).value().utf8())
               .matches(head + "ages=%d:21\\d{3} %d:2\\d{3}\n\n".formatted(old + 1, stored));
+        });
+  }
+
+  @Test
+  void theFixtureOfVersion1IsRead() throws IOException {
+    String text = Resources.toString(getClass().getResource("ages-v1.txt"), UTF_8);
+    run(
+        store -> {
+          for (int i = 0; i < 20; i++) { // The key must be newer than its samples.
+            var unused = store.putAges(text);
+          }
+          KeyValue stored = store.world.await(store.client.kv().get(KEY)).kvs().get(0);
+          assertThat(RevisionAges.decode(stored, 8_542_449_417_274_739_665L).samples())
+              .containsExactly(
+                  new RevisionAges.Sample(12, 10_012), new RevisionAges.Sample(16, 4_005));
         });
   }
 
