@@ -13,8 +13,8 @@ import io.cornerstone.recipes.internal.layout.Note;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.layout.QueueKeys.ItemPart;
 import io.cornerstone.recipes.internal.layout.QueueKeys.SessionPart;
+import io.cornerstone.recipes.internal.meters.FrontItems;
 import io.cornerstone.recipes.internal.meters.ItemCount;
-import io.cornerstone.recipes.internal.meters.OldestItem;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -62,7 +63,10 @@ final class Queues {
         .commit()
         .thenCompose(
             found -> {
-              var oldest = OldestItem.in(client, layout, revision);
+              var oldest =
+                  new FrontItems(client, layout, Set.of(), revision)
+                      .read(layout.allReady().key())
+                      .thenApply(front -> front.stream().findFirst().map(FrontItems.Item::entry));
               var retry = nextRetry(client, layout, found.get(0).kvs());
               return ready
                   .in(found)

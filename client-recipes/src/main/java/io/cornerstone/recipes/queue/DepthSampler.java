@@ -5,16 +5,11 @@ import static java.util.Objects.requireNonNull;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
-import io.cornerstone.client.kv.KeyValue;
-import io.cornerstone.client.observe.QueueDepth;
 import io.cornerstone.internal.environment.Environment;
-import io.cornerstone.internal.environment.JobClock;
-import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.shared.SharedStates;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -102,8 +97,9 @@ final class DepthSampler {
     }
     var unused =
         queue
-            .counts()
-            .thenCompose(counts -> queue.oldest().thenAccept(item -> report(name, counts, item)))
+            .depth()
+            .thenAccept(
+                depth -> client.recipeObserver().ifPresent(all -> all.queueMeasured(name, depth)))
             .whenComplete((done, failure) -> measureLater(name, failure));
   }
 
@@ -115,21 +111,5 @@ final class DepthSampler {
       LOG.debug("a queue was not measured", failure);
     }
     Environment.of(client).after(PERIOD, () -> measure(name));
-  }
-
-  private void report(String name, QueueCounts counts, Optional<KeyValue> oldest) {
-    Instant now = JobClock.now(client);
-    Optional<Duration> age =
-        oldest.isEmpty() ? Optional.of(Duration.ZERO) : age(ItemIds.idOf(oldest.get().key()), now);
-    QueueDepth depth =
-        new QueueDepth(counts.waiting(), counts.taken(), counts.delayed(), counts.dead(), age);
-    client.recipeObserver().ifPresent(all -> all.queueMeasured(name, depth));
-  }
-
-  /** Not negative, although the clock of the producer can be ahead. */
-  private static Optional<Duration> age(String id, Instant now) {
-    return ItemIds.putTime(id)
-        .map(put -> Math.max(put.toEpochMilli(), ItemIds.firstDueMillis(id)))
-        .map(since -> Duration.ofMillis(Math.max(0, now.toEpochMilli() - since)));
   }
 }

@@ -31,7 +31,7 @@ record GiveBack(boolean isFinal, long dueMillis, @Nullable ItemFailure failure) 
       ops.add(Op.put(entry, Codec.DECIMAL.encode(deliveries)));
     }
     if (failure != null) {
-      ops.add(Op.put(layout.lastError(id), FailureFormat.encode(failure)));
+      ops.add(Op.put(layout.lastError(id), FailureFormat.encode(failure, isFinal ? 0 : dueMillis)));
     }
     return ops;
   }

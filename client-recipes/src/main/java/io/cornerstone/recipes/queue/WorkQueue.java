@@ -5,16 +5,12 @@ import static java.util.Objects.requireNonNull;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.codec.Codec;
-import io.cornerstone.client.kv.KeyValue;
-import io.cornerstone.client.txn.Op;
+import io.cornerstone.client.observe.QueueDepth;
 import io.cornerstone.internal.environment.JobClock;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.internal.commit.CallerTransactions;
 import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
-import io.cornerstone.recipes.internal.layout.QueueKeys.ItemPart;
-import io.cornerstone.recipes.internal.meters.ItemCount;
-import io.cornerstone.recipes.internal.meters.OldestItem;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Timeouts;
@@ -22,7 +18,6 @@ import io.cornerstone.recipes.internal.shared.SharedStates;
 import io.cornerstone.recipes.internal.work.PutTracer;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -353,30 +348,12 @@ public final class WorkQueue<T> implements AutoCloseable {
    * Counts the items. It reads the keys of the taken items, and lets the cluster count the others.
    */
   public CompletableFuture<QueueCounts> counts() {
-    return counts.during(this::count);
+    return counts.during(ItemCounts::counts);
   }
 
-  private CompletableFuture<QueueCounts> count(ItemCounts items) {
-    QueueKeys layout = spec.layout();
-    List<Op> reads = new ArrayList<>(List.of(Op.get(layout.allTaken())));
-    ItemCount dead = ItemCount.addTo(reads, client(), layout, ItemPart.DEAD, 0);
-    return items
-        .with(reads)
-        .thenCompose(
-            found -> {
-              long taken =
-                  found.answer().get(0).kvs().stream()
-                      .filter(kv -> !layout.isNested(kv.key()) && ItemIds.isId(kv.value().utf8()))
-                      .count();
-              long waiting = Math.max(0, found.ready() - taken);
-              return dead.in(found.answer())
-                  .thenApply(letters -> new QueueCounts(waiting, taken, found.delayed(), letters));
-            });
-  }
-
-  /** The key of the oldest item. Call it after {@link #counts}, which reads the floor. */
-  CompletableFuture<Optional<KeyValue>> oldest() {
-    return counts.during(items -> OldestItem.above(client(), spec.layout(), items.floor()));
+  /** Counts the items, and finds the age of the oldest. */
+  CompletableFuture<QueueDepth> depth() {
+    return counts.during(ItemCounts::depth);
   }
 
   /** Cancels all waiting puts and takes. Delivered items can still be acknowledged. */

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.observe.QueueDepth;
+import io.cornerstone.client.observe.RecipeObserver;
 import io.cornerstone.recipes.CoordinatedAccess;
 import io.cornerstone.recipes.CoordinatedDoubleBarrier;
 import io.cornerstone.recipes.CoordinatedQueue;
@@ -47,13 +50,14 @@ class AgeCostTest {
     Operation on(App app) throws Exception;
   }
 
-  private static final class App {
+  private static final class App implements RecipeObserver {
     final World world;
     final SimulatedCluster cluster;
     final SimulatedProcess process;
     final Visits visits;
     final Coordinator coordinator;
     int handled;
+    int measured;
 
     App(World world) {
       this.world = world;
@@ -61,6 +65,11 @@ class AgeCostTest {
       this.process = world.process("app");
       this.visits = new Visits(world, cluster.newClient());
       this.coordinator = Coordinator.of(visits.counting(process.connect(cluster)));
+    }
+
+    @Override
+    public void queueMeasured(String name, QueueDepth depth) {
+      measured++;
     }
 
     Instant in(Duration time) {
@@ -237,6 +246,49 @@ class AgeCostTest {
   @MethodSource({"queues", "times"})
   void aRecipeWithNewKeysForEachOperationDoesNotAge(String name, Setup setup) {
     compare(name, setup, 4 * SCALE, 128);
+  }
+
+  static Stream<Arguments> gauges() {
+    return Stream.of(
+        row("queue", app -> app.items(QueueOptions.DEFAULT, ItemOptions.DEFAULT.withDelay(SOON))),
+        row(
+            "timers",
+            app -> {
+              CoordinatedTimers<String> timers = app.timers();
+              return app.handling(n -> timers.set("k" + n, Schedule.at(app.in(SOON)), ""));
+            }));
+  }
+
+  /** The floor of a queue is up to 128 items behind, and a count walks over only those. */
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("gauges")
+  void gaugesDoNotAgeAndCostNothingWithoutAnObserver(String name, Setup setup) {
+    Simulation.run(
+        1,
+        world -> {
+          SimulatedEtcd.only();
+          App app = new App(world);
+          Registration observing = app.coordinator.client().observe(app);
+          Operation operation = setup.on(app);
+          run(app, operation, 0, 420 * SCALE);
+          assertThat(nextMeasurement(app)).isBetween(1L, 160L);
+
+          observing.close();
+          world.advance(Duration.ofSeconds(25));
+          app.visits.take();
+          world.advance(Duration.ofSeconds(25));
+          assertThat(app.visits.take()).isZero();
+        });
+  }
+
+  /** Returns the visits of one measurement, after everything else has ended. */
+  private static long nextMeasurement(App app) {
+    app.world.advance(Duration.ofSeconds(1));
+    int before = app.measured;
+    app.world.await("a measurement", () -> app.measured > before);
+    app.visits.take();
+    app.world.await("the next measurement", () -> app.measured > before + 1);
+    return app.visits.take();
   }
 
   /** Compares the visits of some operations after N earlier ones with those after 100 N. */

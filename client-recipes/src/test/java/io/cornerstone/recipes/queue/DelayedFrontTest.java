@@ -91,7 +91,7 @@ class DelayedFrontTest {
           }
           rig.await(putInThePast(rig));
           rig.await(rig.other().put("urgent", ItemOptions.DEFAULT.withPriority(1)));
-          assertThat(rig.await(rig.queue.counts())).isEqualTo(new QueueCounts(1, 0, 1, 0));
+          assertThat(rig.await(rig.queue.counts())).isEqualTo(new QueueCounts(2, 0, 0, 0));
         });
   }
 

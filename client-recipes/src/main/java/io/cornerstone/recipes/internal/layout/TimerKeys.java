@@ -8,6 +8,7 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -45,6 +46,15 @@ public record TimerKeys(String name) {
     return end < 0 ? Optional.empty() : Optional.of(new TimerKeys(text.substring(0, end)));
   }
 
+  /** The timers whose items a queue has; empty for an ordinary queue. */
+  public static Optional<TimerKeys> behind(QueueKeys queue) {
+    String name = queue.subject().name();
+    int end = name.length() - SUFFIX.length();
+    return queue.isOfTimers() && end > 0
+        ? Optional.of(new TimerKeys(name.substring(0, end)))
+        : Optional.empty();
+  }
+
   /** Returns the key of a timer, or throws if no timer can have it. */
   @CanIgnoreReturnValue
   public static String requireKey(String key) {
@@ -72,6 +82,11 @@ public record TimerKeys(String name) {
 
   public Bytes failed(String key) {
     return key("failed/" + key);
+  }
+
+  /** Has one key for each timer with a dead letter. */
+  public KeyRange allFailed() {
+    return KeyRange.prefix(failed(""));
   }
 
   public Bytes fence() {
@@ -116,6 +131,15 @@ public record TimerKeys(String name) {
 
   public static long runMillis(String itemId) {
     return Long.parseUnsignedLong(itemId, TIME_START, TIME_END, 16);
+  }
+
+  /**
+   * Reads from the state of a timer when its item becomes ready: after a failure, that is later.
+   */
+  public static Optional<Instant> wakeTime(Bytes state) {
+    String text = state.utf8();
+    Bytes withoutPayload = Bytes.of(text.substring(0, text.indexOf("\n\n") + 1) + "\n");
+    return Fields.decodeVersioned(withoutPayload, fields -> fields.epochMillis("wake"));
   }
 
   /** The part after the name of the queue, of the key that a claim reads for a timer's item. */
