@@ -49,6 +49,8 @@ final class TimerHistory {
         }
       }
       sent.forEach(CompletableFuture::join);
+      // Real runs raise the floor. Without it, each of the first 16 runs would scan all history.
+      client.kv().put(keys.floor(), keys.ready(TimerKeys.itemId("earlier", end))).join();
     }
   }
 }
