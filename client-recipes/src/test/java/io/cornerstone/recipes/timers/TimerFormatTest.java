@@ -80,7 +80,7 @@ class TimerFormatTest {
           assertThat(stage.status("contract").schedule())
               .isEqualTo(Schedule.every(Duration.ofDays(30), time("13:00")));
           JobStatus job = handler.job("export").status().orElseThrow();
-          assertThat(ScheduleText.parse(job.schedule())).isEqualTo(Schedule.onDemand());
+          assertThat(job.schedule()).isEqualTo(Schedule.onDemand().toString());
           assertThat(job.nextRun()).isEmpty();
         });
   }
