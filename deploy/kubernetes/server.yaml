@@ -1,7 +1,8 @@
 # Three servers with kept disks. Push the image of ../Dockerfile to your registry, and set it below. Then:
 #   kubectl create secret generic cornerstone --from-literal=join-secret="$(openssl rand -hex 16)"
 #   kubectl apply -f server.yaml
-# Clients connect to https://cornerstone:2379 with that secret. After the loss of two volumes:
+# Applications connect to dns+https:///cornerstone-peers:2379 with that secret, so they can avoid a member
+# that is cut off. For single commands, https://cornerstone:2379 is enough. After the loss of two volumes:
 #   kubectl exec SURVIVOR -- cornerstone recover
 
 # The instances find each other here, also before they are ready.

@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A write was sent, and its outcome is unknown. It may also take effect later.
  *
- * <p>The client never repeats such a write. To find out the outcome, read the key; or repeat the
- * write in a transaction with a condition that fails if the first attempt took effect. {@code
- * NO_SPACE} is reported this way too: a server applies the write that exceeds its quota, and still
- * answers with that error.
+ * <p>The client never repeats such a write. A read cannot tell the outcome, since the write may
+ * still arrive. Repeat the write in a transaction with a condition that fails if the first attempt
+ * took effect. {@code NO_SPACE} is reported this way too: a server applies the write that exceeds
+ * its quota, and still answers with that error.
  */
 public final class IndeterminateException extends EtcdException {
   private static final long serialVersionUID = 1;
