@@ -220,8 +220,7 @@ public final class CoordinatedQueue<T> {
    */
   public void handleInOrder(Handler<? super T> handler) throws InterruptedException {
     requireNonNull(handler, "handler");
-    new InOrderConsumer<T>(context, name, options, handler)
-        .run(new WorkQueue<>(context.sessions(), name, codec, options));
+    new InOrderConsumer<T>(context, name, options, handler).run(codec);
   }
 
   /** The asynchronous recipe, which also counts and takes items. The coordinator closes it. */

@@ -4,14 +4,20 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.keys.KeyOrder;
+import io.cornerstone.recipes.internal.layout.DeliveryCount;
+import io.cornerstone.recipes.internal.layout.FailureFormat;
 import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -41,13 +47,21 @@ final class Backlog {
   private final List<Bytes> recentItems; // The ready key for each of the recent deliveries.
   private final List<KeyValue> items; // The ready keys that were read, without foreign ones.
   private final List<KeyValue> free;
+  private final Set<Bytes> heldBack; // The free items that this consumer must leave for now.
   private final boolean isReliable;
 
   /**
    * @param answer has the results of {@link Cursor#reads} from {@code index} on
    * @param later the keys of {@code later} that the same request has returned
+   * @param mustWait whether this consumer must leave a free item in the queue; see {@link Suspects}
    */
-  Backlog(QueueSpec<?> spec, Cursor cursor, TxnResult answer, int index, List<KeyValue> later) {
+  Backlog(
+      QueueSpec<?> spec,
+      Cursor cursor,
+      TxnResult answer,
+      int index,
+      List<KeyValue> later,
+      Predicate<KeyValue> mustWait) {
     this.spec = spec;
     this.layout = spec.layout();
     this.cursor = cursor;
@@ -62,6 +76,12 @@ final class Backlog {
     this.taken = new HashSet<>(recentItems);
     this.items = ready.kvs().stream().filter(layout::isItem).toList();
     this.free = items.stream().filter(kv -> !taken.contains(kv.key())).toList();
+    this.heldBack =
+        free()
+            .filter(mustWait)
+            .filter(kv -> !spec.isExhausted(deliveries(kv)))
+            .map(KeyValue::key)
+            .collect(Collectors.toSet());
     this.isReliable = hidesNothing();
   }
 
@@ -77,6 +97,15 @@ final class Backlog {
 
   private Stream<KeyValue> free() {
     return free.stream();
+  }
+
+  private boolean isHeldBack(KeyValue item) {
+    return !heldBack.isEmpty() && heldBack.contains(item.key());
+  }
+
+  /** Whether the first free item is held back, so that a consumer in order can take nothing. */
+  boolean isFrontHeldBack() {
+    return !free.isEmpty() && isHeldBack(free.get(0));
   }
 
   /** Whether the cursor hides nothing. */
@@ -117,7 +146,7 @@ final class Backlog {
 
   /** The items that can be taken, in the order of the queue. */
   List<KeyValue> candidates() {
-    return free().filter(kv -> !spec.isExhausted(deliveries(kv))).toList();
+    return free().filter(kv -> !isHeldBack(kv) && !spec.isExhausted(deliveries(kv))).toList();
   }
 
   private List<KeyValue> delayed() {
@@ -142,12 +171,31 @@ final class Backlog {
   }
 
   /** Makes dead letters of the items that were delivered too often. */
-  List<Move> burials() {
+  List<Move> burials(long nowMillis) {
     return free()
         .filter(kv -> spec.isExhausted(deliveries(kv)))
         .limit(Move.BATCH_MAX)
-        .map(kv -> new Move(kv, layout.dead(ItemIds.idOf(kv.key())), kv.value()))
+        .map(kv -> burial(kv, nowMillis))
         .toList();
+  }
+
+  /** A worker that has died could not store an error, so the burial stores one for it. */
+  private Move burial(KeyValue entry, long nowMillis) {
+    String id = ItemIds.idOf(entry.key());
+    DeliveryCount count = DeliveryCount.of(entry.value());
+    ItemFailure death =
+        new ItemFailure(
+            DeliveryCount.DEATH,
+            Instant.ofEpochMilli(nowMillis),
+            DeliveryCount.UNKNOWN_WORKER,
+            (int) count.deliveries());
+    return new Move(
+        entry,
+        layout.dead(id),
+        DeliveryCount.reported(count.deliveries()).encode(),
+        count.unreported() == 0
+            ? List.of()
+            : List.of(Op.put(layout.lastError(id), FailureFormat.encode(death))));
   }
 
   /** What a consumer waits for if there is no free item. */
@@ -155,19 +203,33 @@ final class Backlog {
     return new ClaimResult.Empty<>(revision, delayed.keys(), delayed.hasMore(), sweepMillis);
   }
 
+  /** The result for a consumer that can take nothing, even when a delayed item becomes due. */
+  <T> ClaimResult<T> emptyUntilWoken() {
+    return new ClaimResult.Empty<>(revision, List.of(), false, Arrivals.NEVER);
+  }
+
   /** Where the next read begins and ends, for a consumer that needs {@code count} items. */
   Cursor next(int count) {
     Bytes start = cursor.floor();
+    int passed = 2 * heldBack.size(); // The doubling gets past many such items in a few reads.
     if (!isReliable()) {
       return new Cursor(
-          start, start, cursor.until(), cursor.width(), 0, (int) takenCount, skipsLater(count));
+          start,
+          start,
+          cursor.until(),
+          cursor.width(),
+          0,
+          (int) takenCount + passed,
+          skipsLater(count));
     }
     Bytes from = takenCount < SKIP_MIN ? start : afterTakenItems();
     int foreign = ready.kvs().size() - items.size();
-    long skipped = foreign + (from.equals(start) ? takenCount : deliveriesFrom(from).count());
+    long skipped =
+        foreign + passed + (from.equals(start) ? takenCount : deliveriesFrom(from).count());
     long since = from.equals(start) ? 0 : oldestDelivery(from) - 1;
-    boolean isLong = ready.more() || (cursor.until() != null && free().count() >= count);
-    if (!isLong || free().findAny().isEmpty()) { // An end would hide the keys to be skipped.
+    int available = free.size() - heldBack.size();
+    boolean isLong = ready.more() || (cursor.until() != null && available >= count);
+    if (!isLong || available == 0) { // An end would hide the keys to be skipped.
       long width = isRangeUsedUp() ? wider() : cursor.width();
       return new Cursor(start, from, null, width, since, (int) skipped, skipsLater(count));
     }

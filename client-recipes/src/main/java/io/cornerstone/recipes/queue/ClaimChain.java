@@ -1,7 +1,6 @@
 package io.cornerstone.recipes.queue;
 
 import io.cornerstone.client.Bytes;
-import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.PutOptions;
@@ -9,6 +8,7 @@ import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import java.util.ArrayList;
@@ -81,7 +81,7 @@ record ClaimChain(
     return new Op.Nested(
         List.of(compare(entry, Relation.EQUAL)),
         List.of(
-            Op.put(entry.key(), Codec.DECIMAL.encode(Backlog.deliveries(entry) + 1)),
+            Op.put(entry.key(), DeliveryCount.of(entry.value()).claimed().encode()),
             Op.put(slot, Bytes.of(id), attached),
             Op.get(layout.content(id))),
         List.of());

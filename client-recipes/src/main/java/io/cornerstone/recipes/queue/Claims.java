@@ -13,11 +13,13 @@ import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
+import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.plumbing.Outcome;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
+import io.cornerstone.recipes.internal.work.WorkerTakes;
 import io.cornerstone.recipes.queue.ClaimChain.Won;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
@@ -57,6 +59,8 @@ final class Claims<T> {
   private final Floor floor;
   private final Sweeps sweeps;
   private final DelayedFront delayed;
+  private final Suspects suspects;
+  private final Runnable wakeUp;
 
   private Cursor cursor;
   private boolean hasWarned;
@@ -74,13 +78,20 @@ final class Claims<T> {
   /**
    * @param onMissed runs in a step if an attempt that found no item may have overlooked one
    */
-  Claims(Client client, QueueSpec<T> spec, SerialExecutor owner, Runnable onMissed) {
+  Claims(
+      Client client,
+      QueueSpec<T> spec,
+      SerialExecutor owner,
+      Suspects suspects,
+      Runnable onMissed) {
     this.spec = spec;
     this.layout = spec.layout();
     this.owner = owner;
     this.floor = new Floor(layout);
     this.sweeps = new Sweeps(client, layout, owner, onMissed);
-    this.delayed = new DelayedFront(client, layout, () -> owner.execute(onMissed));
+    this.suspects = suspects;
+    this.wakeUp = () -> owner.execute(onMissed);
+    this.delayed = new DelayedFront(client, layout, wakeUp);
     this.cursor = Cursor.start(floor.key());
   }
 
@@ -88,9 +99,15 @@ final class Claims<T> {
    * Takes up to {@code count} items, and reports the result in a later step.
    *
    * @param isLastTry whether a caller gives up if there is no item, so that none may be overlooked
+   * @param worker null if the application takes the items itself, and so gets suspects like others
    */
-  void take(Session session, int count, boolean isLastTry, Consumer<ClaimResult<T>> onResult) {
-    new Attempt(session, count, isLastTry, onResult).read(List.of());
+  void take(
+      Session session,
+      int count,
+      boolean isLastTry,
+      @Nullable WorkerTakes worker,
+      Consumer<ClaimResult<T>> onResult) {
+    new Attempt(session, count, isLastTry, worker, onResult).read(List.of());
   }
 
   /** Ends the watchers, and deletes the key of this consumer. No attempt may be under way. */
@@ -113,11 +130,19 @@ final class Claims<T> {
     private final int count;
     private final Consumer<ClaimResult<T>> onResult;
     private final boolean isLastTry;
+    private final @Nullable WorkerTakes worker;
+    private final Suspects.Seats seats = suspects.new Seats();
     private final long startNanos;
     private boolean hasPromoted;
     private boolean mustSweep;
 
-    Attempt(Session session, int count, boolean isLastTry, Consumer<ClaimResult<T>> onResult) {
+    Attempt(
+        Session session,
+        int count,
+        boolean isLastTry,
+        @Nullable WorkerTakes worker,
+        Consumer<ClaimResult<T>> onResult) {
+      this.worker = worker;
       this.session = session;
       this.client = session.client();
       this.count = count;
@@ -131,7 +156,12 @@ final class Claims<T> {
     }
 
     private void fail(Throwable failure) {
+      seats.close();
       onResult.accept(new ClaimResult.Failed<>(failure));
+    }
+
+    private boolean mustWait(KeyValue entry) {
+      return worker != null && suspects.mustWait(entry, worker, wakeUp);
     }
 
     /** A step that throws must end the attempt, or the callers would wait for ever. */
@@ -178,7 +208,7 @@ final class Claims<T> {
               due = found.kvs();
             }
             if (floor.update(answer.get(writes.size()).first(), sweeps.hasFound(answer, now))) {
-              decide(new Backlog(spec, cursor, answer, first.size(), due));
+              decide(new Backlog(spec, cursor, answer, first.size(), due, this::mustWait));
             } else {
               cursor = Cursor.start(floor.key());
               read(List.of());
@@ -206,8 +236,12 @@ final class Claims<T> {
         read(List.of());
         return;
       }
+      if (worker != null && worker.keepsOrder() && backlog.isFrontHeldBack()) {
+        onResult.accept(backlog.emptyUntilWoken());
+        return;
+      }
       List<KeyValue> candidates = backlog.candidates();
-      List<Move> moves = new ArrayList<>(backlog.burials());
+      List<Move> moves = new ArrayList<>(backlog.burials(spec.clock().millis()));
       if (!hasPromoted || candidates.isEmpty()) {
         List<Move> due = backlog.promotions(spec.clock().millis());
         hasPromoted |= !due.isEmpty();
@@ -216,7 +250,7 @@ final class Claims<T> {
       if (!moves.isEmpty() || (candidates.size() < count && backlog.isRangeUsedUp())) {
         read(moves);
       } else if (!candidates.isEmpty()) {
-        withFence(own -> claim(own, candidates));
+        withFence(own -> reserve(own, candidates));
       } else if (backlog.isCut() || front.isUnknown()) {
         read(List.of());
       } else if (isLastTry && sweepMillis != Arrivals.NEVER) {
@@ -240,6 +274,16 @@ final class Claims<T> {
             next.accept(fence);
           },
           failure -> owner.whenDone(place.abandon(), done -> fail(failure), this::fail));
+    }
+
+    /** Another queue of this process may have taken the seats since the read. */
+    private void reserve(Fence own, List<KeyValue> candidates) {
+      List<KeyValue> admitted = worker == null ? candidates : seats.reserve(candidates, worker);
+      if (admitted.isEmpty()) {
+        read(List.of());
+      } else {
+        claim(own, admitted);
+      }
     }
 
     private void claim(Fence own, List<KeyValue> candidates) {
@@ -355,10 +399,14 @@ final class Claims<T> {
         unused.remove(place);
         floor.taken(item.entry().key());
         String id = ItemIds.idOf(item.entry().key());
-        long deliveries = Backlog.deliveries(item.entry()) + 1;
-        items.add(
-            new TakenItem<>(spec, place, item.token(), id, deliveries, item.body()).started());
+        DeliveryCount before = DeliveryCount.of(item.entry().value());
+        TakenItem<T> delivery = new TakenItem<>(spec, place, item.token(), id, before, item.body());
+        if (worker != null) {
+          seats.handOver(item.entry(), worker, delivery);
+        }
+        items.add(delivery.started());
       }
+      seats.close();
       cursor = cursor.skipping(items.size());
       unused.forEach(ContenderKey::abandon);
       onResult.accept(new ClaimResult.Claimed<>(items));

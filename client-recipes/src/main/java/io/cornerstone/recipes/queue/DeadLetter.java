@@ -51,9 +51,10 @@ public final class DeadLetter<T> {
   }
 
   /**
-   * The last failure that a worker has recorded. A delivery records none if its process dies or
-   * loses its session, if it ends with {@code nack}, or in a release before 0.3.0. The result is
-   * then empty, or the failure of an earlier {@linkplain ItemFailure#delivery delivery}.
+   * The last failure that was recorded. If the process of the last delivery has died or lost its
+   * session, the error says so, and the worker is {@code unknown}. A delivery records none if it
+   * ends with {@code nack}, or in a release before 0.3.0. The result is then empty, or the failure
+   * of an earlier {@linkplain ItemFailure#delivery delivery}.
    */
   public Optional<ItemFailure> lastFailure() {
     return lastFailure;

@@ -1,8 +1,9 @@
 package io.cornerstone.recipes.queue;
 
 import io.cornerstone.client.Bytes;
-import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
+import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.layout.FailureFormat;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.plumbing.Failures;
@@ -22,13 +23,18 @@ record GiveBack(boolean isFinal, long dueMillis, @Nullable ItemFailure failure) 
     return Failures.causes(cause).anyMatch(PermanentFailureException.class::isInstance);
   }
 
-  /** The transaction that ends the delivery with this key. */
-  List<Op> ops(QueueKeys layout, Bytes delivery, String id, long deliveries) {
-    List<Op> ops = new ArrayList<>(List.of(Op.delete(delivery)));
+  /** The transaction that ends a delivery. Its count shows that the worker has not died. */
+  List<Op> ops(QueueKeys layout, Delivery<?> delivery) {
+    String id = delivery.itemId();
+    Bytes count = DeliveryCount.reported(delivery.deliveries()).encode();
+    List<Op> ops = new ArrayList<>(List.of(Op.delete(delivery.key())));
     if (isFinal || dueMillis > 0) {
       Bytes entry = isFinal ? layout.dead(id) : layout.later(dueMillis, id);
       ops.add(Op.delete(layout.ready(id)));
-      ops.add(Op.put(entry, Codec.DECIMAL.encode(deliveries)));
+      ops.add(Op.put(entry, count));
+    } else {
+      Bytes entry = layout.ready(id); // The application may have deleted it.
+      ops.add(Op.when(Compare.exists(entry)).then(Op.put(entry, count)));
     }
     if (failure != null) {
       ops.add(Op.put(layout.lastError(id), FailureFormat.encode(failure, isFinal ? 0 : dueMillis)));

@@ -5,15 +5,20 @@ import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Changes the state of an item: replaces one of its keys by another. Has no effect if the old key
  * has changed, so it can be repeated. Pure.
  */
-record Move(KeyValue from, Bytes to, Bytes value) {
+record Move(KeyValue from, Bytes to, Bytes value, List<Op> furtherWrites) {
   /** The most moves that fit into one transaction. */
   static final int BATCH_MAX = 40;
+
+  Move(KeyValue from, Bytes to, Bytes value) {
+    this(from, to, value, List.of());
+  }
 
   /** The move alone, whatever becomes of the others in its transaction. */
   Op op() {
@@ -25,6 +30,8 @@ record Move(KeyValue from, Bytes to, Bytes value) {
   }
 
   List<Op> writes() {
-    return List.of(Op.delete(from.key()), Op.put(to, value));
+    List<Op> writes = new ArrayList<>(List.of(Op.delete(from.key()), Op.put(to, value)));
+    writes.addAll(furtherWrites);
+    return writes;
   }
 }

@@ -6,7 +6,6 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.Registration;
-import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
@@ -23,11 +22,10 @@ import io.cornerstone.recipes.internal.contention.HeldWork;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
 import io.cornerstone.recipes.internal.contention.WorkGroup;
 import io.cornerstone.recipes.internal.context.StoppedException;
+import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
-import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Outcome;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
-import io.cornerstone.recipes.internal.shared.Describer;
 import io.cornerstone.recipes.internal.work.QueueHold;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
@@ -50,16 +48,16 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class TakenItem<T> extends AbstractHold implements Delivery<T>, QueueHold {
-  private static final String TIMED_OUT = "the visibility timeout has passed";
-
   private final QueueSpec<T> spec;
   private final Session session;
   private final OwnedKey hold;
   private final String id;
-  private final int deliveries;
+  private final DeliveryCount countBefore;
+  private final GiveBacks giveBacks;
   private final @Nullable Bytes body;
   private final Visibility visibility;
   private final WorkGroup work;
+  private final CompletableFuture<Void> finished = new CompletableFuture<>();
 
   private final SerialExecutor steps;
   private State state = State.OPEN;
@@ -102,21 +100,28 @@ final class TakenItem<T> extends AbstractHold implements Delivery<T>, QueueHold 
       ContenderKey place,
       long token,
       String id,
-      long deliveries,
+      DeliveryCount countBefore,
       @Nullable Bytes body) {
     this.spec = spec;
     this.session = place.session();
     this.hold = new OwnedKey(place, token);
     this.id = id;
-    this.deliveries = (int) deliveries;
+    this.countBefore = countBefore;
+    this.giveBacks = new GiveBacks(spec, session, deliveries());
     this.body = body;
     this.work = new WorkGroup(client());
     this.steps = SerialExecutor.withoutHandOff(Environment.of(session.client()));
     this.visibility = new Visibility(Environment.of(client()), this::timeOut);
   }
 
+  /** Closes a resource when the delivery or its session has ended. */
+  void keepUntilEnd(Registration resource) {
+    var unused = finished.thenRun(resource::close);
+  }
+
   /** Starts the visibility timeout, if there is one. */
   TakenItem<T> started() {
+    keepUntilEnd(session.onEnded(last -> finished.complete(null)));
     if (!spec.options().visibilityTimeout().isZero()) {
       visibility.limit(spec.options().visibilityTimeout());
     }
@@ -162,7 +167,12 @@ final class TakenItem<T> extends AbstractHold implements Delivery<T>, QueueHold 
 
   @Override
   public int deliveries() {
-    return deliveries;
+    return (int) countBefore.deliveries() + 1;
+  }
+
+  @Override
+  public DeliveryCount countBefore() {
+    return countBefore;
   }
 
   @Override
@@ -224,7 +234,7 @@ final class TakenItem<T> extends AbstractHold implements Delivery<T>, QueueHold 
   public List<Op> ackOps() {
     return Stream.concat(
             Stream.of(Op.delete(key()), Op.delete(spec.layout().ready(id))),
-            spec.layout().deleteContent(id, deliveries > 1).stream())
+            spec.layout().deleteContent(id, deliveries() > 1).stream())
         .toList();
   }
 
@@ -257,7 +267,7 @@ final class TakenItem<T> extends AbstractHold implements Delivery<T>, QueueHold 
 
   /** Whether this failure makes the item a dead letter. */
   boolean isFinal(Throwable cause) {
-    return spec.isExhausted(deliveries) || GiveBack.isPermanent(cause);
+    return giveBacks.isFinal(cause);
   }
 
   private HoldLostException over() {
@@ -285,7 +295,7 @@ final class TakenItem<T> extends AbstractHold implements Delivery<T>, QueueHold 
 
   @Override
   public CompletableFuture<Void> nack(Duration delay) {
-    return giveBack(after(Arguments.requireNotNegative(delay, "delay"), null))
+    return giveBack(giveBacks.after(Arguments.requireNotNegative(delay, "delay")))
         .thenAccept(done -> {});
   }
 
@@ -294,32 +304,19 @@ final class TakenItem<T> extends AbstractHold implements Delivery<T>, QueueHold 
     if (cause instanceof StoppedException) {
       return undo().thenAccept(done -> {});
     }
-    ItemFailure failure = failure(textOf(requireNonNull(cause, "cause")));
-    long dueMillis = spec.dueMillis(spec.backoff(deliveries, Environment.of(client()).random()));
-    return giveBack(new GiveBack(isFinal(cause), dueMillis, failure)).thenAccept(done -> {});
+    return giveBack(giveBacks.afterFailure(requireNonNull(cause, "cause"), isOverdue()))
+        .thenAccept(done -> {});
   }
 
   @Override
   public CompletableFuture<ReleaseOutcome> release() {
-    return giveBack(after(Duration.ZERO, null));
+    return giveBack(giveBacks.after(Duration.ZERO));
   }
 
   /** Does not wait for the work: the timeout is meant for work that hangs. */
   private void timeOut() {
-    GiveBack way = after(Duration.ZERO, failure(TIMED_OUT));
+    GiveBack way = giveBacks.afterVisibilityTimeout();
     giveBack(way, new Settlement(Kind.TIMEOUT), CompletableFuture.completedFuture(null));
-  }
-
-  private GiveBack after(Duration delay, @Nullable ItemFailure failure) {
-    return new GiveBack(spec.isExhausted(deliveries), spec.dueMillis(delay), failure);
-  }
-
-  /** In an outage each item fails many times, so only a dead letter gets the whole text. */
-  private String textOf(Throwable cause) {
-    if (cause instanceof HoldLostException && isOverdue()) {
-      return TIMED_OUT;
-    }
-    return isFinal(cause) ? Failures.describe(cause) : Failures.summarize(cause);
   }
 
   /** Work is stopped a margin before the visibility timeout. */
@@ -333,11 +330,6 @@ final class TakenItem<T> extends AbstractHold implements Delivery<T>, QueueHold 
     return !hold.isHeld() && !isOverdue();
   }
 
-  private ItemFailure failure(String error) {
-    String worker = Describer.of(session).instanceName();
-    return new ItemFailure(error, spec.clock().instant(), worker, deliveries);
-  }
-
   private CompletableFuture<ReleaseOutcome> giveBack(GiveBack way) {
     Settlement next = new Settlement(Kind.GIVE_BACK);
     work.detachCaller();
@@ -348,7 +340,7 @@ final class TakenItem<T> extends AbstractHold implements Delivery<T>, QueueHold 
 
   /** Waits for an acknowledgement that is under way, and gives the item back if that fails. */
   private void giveBack(GiveBack way, Settlement next, CompletableFuture<Void> workStopped) {
-    List<Op> ops = way.ops(spec.layout(), key(), id, deliveries);
+    List<Op> ops = way.ops(spec.layout(), this);
     begin(
         next,
         () ->
@@ -363,7 +355,7 @@ final class TakenItem<T> extends AbstractHold implements Delivery<T>, QueueHold 
 
   @Override
   public CompletableFuture<?> undo() {
-    Op uncount = Op.put(spec.layout().ready(id), Codec.DECIMAL.encode(deliveries - 1L));
+    Op uncount = Op.put(spec.layout().ready(id), countBefore.encode());
     return endUnlessEnded(next -> settle(List.of(Op.delete(key()), uncount), next));
   }
 
@@ -439,6 +431,7 @@ final class TakenItem<T> extends AbstractHold implements Delivery<T>, QueueHold 
     } else {
       if (next.kind() != Kind.ACK) {
         ackDoubt = null;
+        steps.deliver(() -> finished.complete(null)); // No worker tries again.
       } else if (doubt != null) {
         ackDoubt = doubt;
       }
@@ -486,6 +479,7 @@ final class TakenItem<T> extends AbstractHold implements Delivery<T>, QueueHold 
     visibility.close();
     steps.deliver(
         () -> {
+          finished.complete(null);
           if (last.kind() != Kind.TIMEOUT) { // After a timeout, the listeners hear of the loss.
             hold.release();
           }

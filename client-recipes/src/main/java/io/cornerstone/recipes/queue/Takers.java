@@ -7,6 +7,7 @@ import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
+import io.cornerstone.recipes.internal.work.WorkerTakes;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionExpiredException;
 import io.cornerstone.recipes.session.SessionKeeper;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,7 @@ final class Takers<T> implements TakerLine.Listener {
   private final QueueSpec<T> spec;
   private final SerialExecutor owner;
   private final Claims<T> claims;
+  private final Supplier<Registration> keepOpen;
   private final Set<Caller<?>> callers = new LinkedHashSet<>();
   private final List<Registration> sessionWait = new ArrayList<>();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
@@ -63,6 +66,7 @@ final class Takers<T> implements TakerLine.Listener {
     final Function<List<Delivery<T>>, R> toResult;
     final CompletableFuture<R> result = new CompletableFuture<>();
     Runnable whenNoItem = () -> {};
+    @Nullable WorkerTakes worker; // Null if the application takes the items itself.
 
     Caller(int count, boolean canWait, Function<List<Delivery<T>>, R> toResult) {
       this.count = count;
@@ -76,11 +80,17 @@ final class Takers<T> implements TakerLine.Listener {
     }
   }
 
-  Takers(SessionKeeper sessions, QueueSpec<T> spec) {
+  /**
+   * @param keepOpen keeps this object from being closed as idle. While an item is taken, the key of
+   *     the consumer must stay, since its note tells operators which instance has the item
+   */
+  Takers(SessionKeeper sessions, QueueSpec<T> spec, Supplier<Registration> keepOpen) {
+    this.keepOpen = keepOpen;
     this.sessions = sessions;
     this.spec = spec;
     this.owner = new SerialExecutor(Environment.of(sessions.client()));
-    this.claims = new Claims<>(sessions.client(), spec, owner, this::mayHaveMissed);
+    this.claims =
+        new Claims<>(sessions.client(), spec, owner, Suspects.of(sessions), this::mayHaveMissed);
   }
 
   /**
@@ -89,6 +99,12 @@ final class Takers<T> implements TakerLine.Listener {
   CompletableFuture<Delivery<T>> take(CompletableFuture<Void> foundNone) {
     Caller<Delivery<T>> caller = new Caller<>(1, true, items -> items.get(0));
     caller.whenNoItem = () -> foundNone.complete(null);
+    return add(caller);
+  }
+
+  CompletableFuture<Delivery<T>> takeFor(WorkerTakes worker) {
+    Caller<Delivery<T>> caller = new Caller<>(1, true, items -> items.get(0));
+    caller.worker = worker;
     return add(caller);
   }
 
@@ -226,7 +242,21 @@ final class Takers<T> implements TakerLine.Listener {
     attempts.removeIf(CompletableFuture::isDone);
     attempts.add(attempt);
     claims.take(
-        session, count, !present.isEmpty(), result -> ended(session, present, result, attempt));
+        session,
+        count,
+        !present.isEmpty(),
+        anyWorker(),
+        result -> ended(session, present, result, attempt));
+  }
+
+  /** Any caller can get any item of a claim, so the rules of a worker then apply to all of them. */
+  private @Nullable WorkerTakes anyWorker() {
+    for (Caller<?> caller : callers) {
+      if (caller.worker != null) {
+        return caller.worker;
+      }
+    }
+    return null;
   }
 
   private void ended(
@@ -235,6 +265,7 @@ final class Takers<T> implements TakerLine.Listener {
       ClaimResult<T> result,
       CompletableFuture<Void> attempt) {
     if (result instanceof ClaimResult.Claimed<T> claimed) {
+      claimed.items().forEach(item -> item.keepUntilEnd(keepOpen.get()));
       var unused = handOut(claimed.items()).whenComplete((done, failure) -> attempt.complete(null));
       advance();
       return;

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.observe.QueueDepth;
 import io.cornerstone.internal.environment.JobClock;
@@ -16,6 +17,7 @@ import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Timeouts;
 import io.cornerstone.recipes.internal.shared.SharedStates;
 import io.cornerstone.recipes.internal.work.PutTracer;
+import io.cornerstone.recipes.internal.work.WorkerTakes;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.time.Duration;
 import java.util.Collection;
@@ -114,7 +116,9 @@ public final class WorkQueue<T> implements AutoCloseable {
     this.transactions = sessions.attachment(CallerTransactions.class, CallerTransactions::new);
     this.producer =
         states.handle(new Object(), () -> new Producer(sessions, spec), Producer::close);
-    this.takers = states.handle(new Object(), () -> new Takers<>(sessions, spec), Takers::close);
+    this.takers =
+        states.handle(
+            new Object(), () -> new Takers<>(sessions, spec, this::keepInUse), Takers::close);
     this.counts =
         states.handle(
             new Object(),
@@ -249,8 +253,26 @@ public final class WorkQueue<T> implements AutoCloseable {
    * @throws IllegalStateException if the queue object is closed
    */
   public CompletableFuture<Delivery<T>> take() {
+    Optional<WorkerTakes> worker = WorkerTakes.attachedTo(spec.codec());
+    if (worker.isPresent()) {
+      return takeFor(worker.get());
+    }
     beginUse();
     return takers.during(open -> open.take(new CompletableFuture<>()));
+  }
+
+  CompletableFuture<Delivery<T>> takeFor(WorkerTakes worker) {
+    beginUse();
+    return takers.during(open -> open.takeFor(worker));
+  }
+
+  /** Keeps the key of the consumer and the gauges until the result is closed. */
+  Registration keepInUse() {
+    return takers.use().end();
+  }
+
+  QueueSpec<T> spec() {
+    return spec;
   }
 
   /**

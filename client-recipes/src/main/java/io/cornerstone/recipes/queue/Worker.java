@@ -16,6 +16,7 @@ import io.cornerstone.recipes.internal.work.Task;
 import io.cornerstone.recipes.internal.work.Tasks;
 import io.cornerstone.recipes.internal.work.WorkEnd;
 import io.cornerstone.recipes.internal.work.WorkId;
+import io.cornerstone.recipes.internal.work.WorkerTakes;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -70,11 +71,12 @@ public final class Worker<T> implements AutoCloseable {
     this.client = queue.client();
     this.tasks = Tasks.around(client, requireNonNull(executor, "executor"));
     this.handler = requireNonNull(handler, "handler");
+    WorkerTakes takes = new WorkerTakes(queue.spec().options().deliveriesMax(), false);
     this.lanes =
         new Lanes<>(
             queue.sessions(),
             concurrency,
-            queue::take,
+            () -> queue.takeFor(takes),
             item -> new Handling((TakenItem<T>) item),
             LOG);
   }

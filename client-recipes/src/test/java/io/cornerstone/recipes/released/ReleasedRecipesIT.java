@@ -182,6 +182,21 @@ class ReleasedRecipesIT {
     assertThat(current.replayDead(queue)).isEmpty();
   }
 
+  @Test
+  void theReleaseReadsTheCountOfAnItemWhoseWorkerHasDied() {
+    String queue = "died";
+    current.put(queue, "first", 0, Duration.ZERO);
+    current.put(queue, "second", 0, Duration.ZERO);
+    get(current.take(queue));
+    get(current.take(queue)).nack().run();
+    get(current.take(queue));
+    current.expire();
+
+    assertThat(handle(released, queue)).isEqualTo("first 2");
+    assertThat(released.replayDead(queue)).containsExactly("second");
+    assertThat(handle(current, queue)).isEqualTo("second 1");
+  }
+
   private static final class Tracing implements WorkInterceptor {
     @Override
     public void intercept(Invocation work) throws Exception {

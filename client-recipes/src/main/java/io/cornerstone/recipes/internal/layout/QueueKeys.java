@@ -34,6 +34,7 @@ public final class QueueKeys {
   private static final String LAST_ERROR = "last-error/";
   private static final String LATER = "later/";
   private static final String READY = "ready/";
+  private static final String STUCK = "stuck/";
   private static final String UNIQUE = "unique/";
 
   private static final String ID = ItemIds.EXPRESSION;
@@ -144,6 +145,7 @@ public final class QueueKeys {
       return sessionFolder(folder).filter(found -> found.part().canHold(kv)).isPresent();
     }
     return (UNIQUE_KEY.matcher(text).find() && ItemIds.isId(value))
+        || (text.contains("/" + STUCK) && StuckRun.decode(kv.value()).isPresent())
         || (last.equals(FLOOR) && value.contains("/" + READY))
         || (last.equals(GATE) && value.isEmpty());
   }
@@ -229,7 +231,7 @@ public final class QueueKeys {
     return deletions;
   }
 
-  /** Exists while the item waits or is taken. Its value is the number of deliveries. */
+  /** Exists while the item waits or is taken. Its value is a {@link DeliveryCount}. */
   public Bytes ready(String id) {
     return key(READY + id);
   }
@@ -281,6 +283,15 @@ public final class QueueKeys {
 
   public KeyRange allTaken() {
     return KeyRange.prefix(taken());
+  }
+
+  /** Exists while the handler of a delivery runs after its timeout; see {@link StuckRun}. */
+  public Bytes stuck(String id, long fencingToken) {
+    return key(STUCK + id + "/" + fencingToken);
+  }
+
+  public KeyRange allStuck() {
+    return all(STUCK);
   }
 
   /** The part of a folder in which items can be: their names start with a hexadecimal number. */

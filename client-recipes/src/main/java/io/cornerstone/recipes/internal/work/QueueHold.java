@@ -2,6 +2,7 @@ package io.cornerstone.recipes.internal.work;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -11,6 +12,9 @@ public interface QueueHold extends Hold {
   Optional<Bytes> body();
 
   boolean hasSessionEnded();
+
+  /** The count that the item had before this delivery. */
+  DeliveryCount countBefore();
 
   /** Returns the item to its place, and does not count the delivery. No work may run under it. */
   CompletableFuture<?> undo();

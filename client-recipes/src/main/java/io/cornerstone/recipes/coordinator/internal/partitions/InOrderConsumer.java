@@ -3,6 +3,7 @@ package io.cornerstone.recipes.coordinator.internal.partitions;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
+import io.cornerstone.client.codec.Codec;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.JobClock;
 import io.cornerstone.recipes.CoordinatedQueue.Handler;
@@ -18,6 +19,7 @@ import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.watch.RangeFollower;
 import io.cornerstone.recipes.internal.work.WorkEnd;
 import io.cornerstone.recipes.internal.work.WorkId;
+import io.cornerstone.recipes.internal.work.WorkerTakes;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.PermanentFailureException;
 import io.cornerstone.recipes.queue.QueueOptions;
@@ -56,13 +58,15 @@ public final class InOrderConsumer<T> {
     this.handler = handler;
   }
 
-  /** Never returns normally. Closes the queue object, and leaves no item taken. */
-  public void run(WorkQueue<T> queue) throws InterruptedException {
+  /** Never returns normally. Leaves no item taken. */
+  public void run(Codec<T> codec) throws InterruptedException {
     if (!HeldWork.isOnThisThread()) {
       throw new IllegalStateException(
           "handleInOrder needs to be the only consumer of %s; call it in the task of partitions or lead"
               .formatted(name));
     }
+    WorkerTakes takes = new WorkerTakes(options.deliveriesMax(), true);
+    WorkQueue<T> queue = new WorkQueue<>(context.sessions(), name, takes.attachTo(codec), options);
     try {
       awaitPredecessor();
       while (true) {

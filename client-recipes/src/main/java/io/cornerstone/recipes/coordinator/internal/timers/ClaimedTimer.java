@@ -2,7 +2,6 @@ package io.cornerstone.recipes.coordinator.internal.timers;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
-import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
@@ -10,6 +9,7 @@ import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.internal.environment.JobClock;
 import io.cornerstone.recipes.coordinator.internal.timers.TimerState.Item;
+import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.work.QueueHold;
@@ -38,10 +38,10 @@ final class ClaimedTimer {
   private final String key;
   private final int deliveries;
 
-  /** The next state of a timer, and the number of deliveries that its item starts with. */
-  record Next(TimerState state, int deliveries) {
+  /** The next state of a timer, and the count of deliveries that its item starts with. */
+  record Next(TimerState state, DeliveryCount count) {
     static Next withNewItem(TimerState state) {
-      return new Next(state.withNewItem(), 0);
+      return new Next(state.withNewItem(), DeliveryCount.reported(0));
     }
   }
 
@@ -139,12 +139,12 @@ final class ClaimedTimer {
     if (state == null) {
       LOG.warn("a timer has an unknown format, and is left to others: timers={}", keys.name());
       Bytes delayed = keys.queue().later(postponedUntil(), id);
-      return List.of(Op.put(delayed, Codec.DECIMAL.encode(deliveries - 1L)));
+      return List.of(Op.put(delayed, hold.countBefore().encode()));
     } else if (!ownsItem(state)) {
       return List.of(); // Another client has deleted the state, and the timer was set again.
     }
     Next next = next(state, outcome);
-    return new TimerWrites(keys, key, state).storeAndDelay(next.state(), next.deliveries());
+    return new TimerWrites(keys, key, state).storeAndDelay(next.state(), next.count());
   }
 
   private Next next(TimerState state, Function<TimerState, Next> outcome) {
@@ -155,7 +155,7 @@ final class ClaimedTimer {
       return outcome.apply(state);
     } catch (IllegalArgumentException e) {
       LOG.warn("a timer is left to others: timers={}: {}", keys.name(), e.getMessage());
-      return new Next(state.wakingAt(postponedUntil()), deliveries - 1);
+      return new Next(state.wakingAt(postponedUntil()), hold.countBefore());
     }
   }
 

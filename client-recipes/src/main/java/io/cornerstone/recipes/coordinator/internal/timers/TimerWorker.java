@@ -11,6 +11,7 @@ import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.schedule.DueTimes;
 import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleText;
 import io.cornerstone.recipes.coordinator.internal.timers.ClaimedTimer.Next;
+import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Failures;
@@ -20,6 +21,7 @@ import io.cornerstone.recipes.internal.work.Task;
 import io.cornerstone.recipes.internal.work.Tasks;
 import io.cornerstone.recipes.internal.work.WorkEnd;
 import io.cornerstone.recipes.internal.work.WorkId;
+import io.cornerstone.recipes.internal.work.WorkerTakes;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.ItemFailure;
 import io.cornerstone.recipes.queue.PermanentFailureException;
@@ -62,7 +64,8 @@ public final class TimerWorker {
     this.options = options;
     this.handler = handler;
     this.tasks = context.runner().tasks();
-    this.queue = new WorkQueue<>(context.sessions(), keys.queueName(), Codec.BYTES, ENDLESS);
+    Codec<Bytes> codec = new WorkerTakes(options.deliveriesMax(), false).attachTo(Codec.BYTES);
+    this.queue = new WorkQueue<>(context.sessions(), keys.queueName(), codec, ENDLESS);
     this.clocks = new ClockMarks(context.sessions(), keys, options.backoffMax());
     this.lanes = new Lanes<>(context.sessions(), concurrency, queue::take, Handling::new, LOG);
   }
@@ -117,7 +120,7 @@ public final class TimerWorker {
       }
       Instant scheduledAt = claimed.runAt().orElseThrow();
       if (scheduledAt.isAfter(claimedAt)) { // An instance whose clock is ahead has made it ready.
-        return timer.settle(state -> again(claimed, state, attempt - 1));
+        return timer.settle(state -> again(claimed, state, item().countBefore()));
       }
       try {
         var unused = ScheduleText.parse(claimed.schedule());
@@ -182,32 +185,42 @@ public final class TimerWorker {
               options.backoffMax(),
               Environment.of(context.client()).random());
       long wake = now().plusNanos(backoff.pauseNanos(Math.min(attempt, Long.SIZE))).toEpochMilli();
-      return timer.settle(state -> again(claimed, state.failed(failure).wakingAt(wake), attempt));
+      DeliveryCount count = DeliveryCount.reported(attempt);
+      return timer.settle(state -> again(claimed, state.failed(failure).wakingAt(wake), count));
     }
 
     /** A replay that has come in the meantime runs first. */
-    private Next again(TimerState claimed, TimerState state, int deliveries) {
+    private Next again(TimerState claimed, TimerState state, DeliveryCount count) {
       return state.runAt().equals(claimed.runAt())
-          ? new Next(state, deliveries)
+          ? new Next(state, count)
           : Next.withNewItem(state);
     }
 
-    /** The last permitted attempt has not reported its end. */
+    /**
+     * Gives up a run whose last permitted attempt has not reported its end. The next run of a
+     * recurring timer will probably kill its process too, so it starts as a suspect.
+     */
     private CompletableFuture<?> bury(TimerState claimed) {
-      String error = "the instance that ran the timer has died or lost its session";
-      return finish(claimed, Optional.of(failure(error, attempt - 1)));
+      ItemFailure death =
+          new ItemFailure(DeliveryCount.DEATH, now(), DeliveryCount.UNKNOWN_WORKER, attempt - 1);
+      return finish(claimed, Optional.of(death), DeliveryCount.ofNewSuspect());
+    }
+
+    private CompletableFuture<?> finish(TimerState claimed, Optional<ItemFailure> failure) {
+      return finish(claimed, failure, DeliveryCount.reported(0));
     }
 
     /**
      * A first attempt counts for all times that were due at its start, so an outage is caught up
      * with one run. Times that came during retries get a run of their own.
      */
-    private CompletableFuture<?> finish(TimerState claimed, Optional<ItemFailure> failure) {
+    private CompletableFuture<?> finish(
+        TimerState claimed, Optional<ItemFailure> failure, DeliveryCount ofNextRun) {
       Instant reached = attempt == 1 ? claimedAt : claimed.runAt().orElseThrow();
       Instant now = now(); // The clock may have been corrected during the run.
       Instant covered = DueTimes.isFarAhead(reached, now) ? now : reached;
       return timer.settle(
-          state -> Next.withNewItem(state.ran(claimed, covered, failure)),
+          state -> new Next(state.ran(claimed, covered, failure).withNewItem(), ofNextRun),
           () -> failure.ifPresent(last -> logDeadLetter(claimed, last)));
     }
 

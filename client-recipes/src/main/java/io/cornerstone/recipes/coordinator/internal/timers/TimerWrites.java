@@ -1,10 +1,10 @@
 package io.cornerstone.recipes.coordinator.internal.timers;
 
 import io.cornerstone.client.Bytes;
-import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.coordinator.internal.timers.TimerState.Item;
+import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ record TimerWrites(TimerKeys keys, String key, TimerState before) {
       return store(after);
     }
     TimerState next = after.withNewItem();
-    List<Op> replace = new ArrayList<>(storeAndDelay(next, 0));
+    List<Op> replace = new ArrayList<>(storeAndDelay(next, DeliveryCount.reported(0)));
     Item old = before.item().orElse(null);
     if (old == null) {
       return replace;
@@ -34,11 +34,9 @@ record TimerWrites(TimerKeys keys, String key, TimerState before) {
   }
 
   /** Stores a state, and puts its item, if it has one, among the delayed items. */
-  List<Op> storeAndDelay(TimerState after, int deliveries) {
+  List<Op> storeAndDelay(TimerState after, DeliveryCount count) {
     List<Op> ops = new ArrayList<>(store(after));
-    after
-        .item()
-        .ifPresent(item -> ops.add(Op.put(delayed(item), Codec.DECIMAL.encode((long) deliveries))));
+    after.item().ifPresent(item -> ops.add(Op.put(delayed(item), count.encode())));
     return ops;
   }
 

@@ -1,0 +1,50 @@
+package io.cornerstone.recipes.queue;
+
+import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.internal.plumbing.Failures;
+import io.cornerstone.recipes.internal.shared.Describer;
+import io.cornerstone.recipes.session.Session;
+import java.time.Duration;
+
+/**
+ * Chooses the {@link GiveBack} for each way in which one delivery can end without an
+ * acknowledgement.
+ *
+ * @param deliveries the number of that delivery, from 1
+ */
+record GiveBacks(QueueSpec<?> spec, Session session, int deliveries) {
+  private static final String TIMED_OUT = "the visibility timeout has passed";
+
+  /** Whether this failure makes the item a dead letter. */
+  boolean isFinal(Throwable cause) {
+    return spec.isExhausted(deliveries) || GiveBack.isPermanent(cause);
+  }
+
+  GiveBack after(Duration delay) {
+    return new GiveBack(spec.isExhausted(deliveries), spec.dueMillis(delay), null);
+  }
+
+  GiveBack afterVisibilityTimeout() {
+    return new GiveBack(spec.isExhausted(deliveries), 0, failure(TIMED_OUT));
+  }
+
+  /**
+   * @param isOverdue whether the visibility timeout has stopped the work
+   */
+  GiveBack afterFailure(Throwable cause, boolean isOverdue) {
+    Duration backoff = spec.backoff(deliveries, Environment.of(session.client()).random());
+    String error = cause instanceof HoldLostException && isOverdue ? TIMED_OUT : textOf(cause);
+    return new GiveBack(isFinal(cause), spec.dueMillis(backoff), failure(error));
+  }
+
+  /** In an outage each item fails many times, so only a dead letter gets the whole text. */
+  private String textOf(Throwable cause) {
+    return isFinal(cause) ? Failures.describe(cause) : Failures.summarize(cause);
+  }
+
+  private ItemFailure failure(String error) {
+    String worker = Describer.of(session).instanceName();
+    return new ItemFailure(error, spec.clock().instant(), worker, deliveries);
+  }
+}

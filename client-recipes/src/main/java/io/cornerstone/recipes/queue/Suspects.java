@@ -1,0 +1,143 @@
+package io.cornerstone.recipes.queue;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Registration;
+import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.recipes.internal.layout.DeliveryCount;
+import io.cornerstone.recipes.internal.work.WorkerTakes;
+import io.cornerstone.recipes.session.SessionKeeper;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the items apart that have returned because their process died, so that an item which kills
+ * its process does not use up the deliveries of the others. All queues and timers of a session
+ * keeper share one object, since they die together. Thread-safe.
+ *
+ * <p>A worker needs a <i>seat</i> to take such an item. A {@linkplain DeliveryCount#isSuspect
+ * suspect} gets a seat only if there is no other one, and no further seat is given until its
+ * delivery has ended. Items without a death need no seat, so the workers go on with new items. If a
+ * suspect kills one of those, that item needs a seat from then on, and never meets the suspect
+ * again.
+ *
+ * <p>An item without a seat is not claimed, because a claim counts as a delivery. It stays free for
+ * the other instances.
+ */
+final class Suspects {
+  private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
+
+  @GuardedBy("this")
+  private final Set<Runnable> waiting = new LinkedHashSet<>();
+
+  @GuardedBy("this")
+  private int seats;
+
+  @GuardedBy("this")
+  private boolean hasSuspect;
+
+  @SuppressWarnings("deprecation") // Attachments are meant for the recipes.
+  static Suspects of(SessionKeeper sessions) {
+    return sessions.attachment(Suspects.class, Suspects::new);
+  }
+
+  private static boolean needsSeat(KeyValue entry) {
+    return DeliveryCount.unreportedIn(entry.value()) > 0;
+  }
+
+  private static boolean isSuspect(KeyValue entry, WorkerTakes worker) {
+    return DeliveryCount.of(entry.value()).isSuspect(worker.deliveriesMax());
+  }
+
+  /**
+   * Whether a free item must stay in the queue for now.
+   *
+   * @param onRoom runs once when that may have changed, if the result is true
+   */
+  boolean mustWait(KeyValue entry, WorkerTakes worker, Runnable onRoom) {
+    if (!needsSeat(entry)) {
+      return false;
+    }
+    synchronized (this) {
+      if (hasRoom(isSuspect(entry, worker))) {
+        return false;
+      }
+      waiting.add(onRoom);
+      return true;
+    }
+  }
+
+  private synchronized boolean hasRoom(boolean isSuspect) {
+    return isSuspect ? seats == 0 : !hasSuspect;
+  }
+
+  private synchronized boolean enter(boolean isSuspect) {
+    if (!hasRoom(isSuspect)) {
+      return false;
+    }
+    seats++;
+    hasSuspect = isSuspect;
+    return true;
+  }
+
+  private void leave() {
+    List<Runnable> woken;
+    synchronized (this) {
+      if (--seats > 0) {
+        return;
+      }
+      hasSuspect = false;
+      woken = List.copyOf(waiting);
+      waiting.clear();
+    }
+    woken.forEach(Runnable::run);
+  }
+
+  /** The seats for the candidates of one claim. Belongs to the executor of that claim. */
+  final class Seats implements Registration {
+    private final Set<Bytes> seated = new HashSet<>();
+
+    /** Returns the candidates that have got a seat or need none. */
+    List<KeyValue> reserve(List<KeyValue> candidates, WorkerTakes worker) {
+      List<KeyValue> admitted = new ArrayList<>(candidates.size());
+      for (KeyValue entry : candidates) {
+        if (!needsSeat(entry)) {
+          admitted.add(entry);
+        } else if (enter(isSuspect(entry, worker))) {
+          seated.add(entry.key());
+          admitted.add(entry);
+        } else if (worker.keepsOrder()) {
+          break;
+        }
+      }
+      return admitted;
+    }
+
+    /** Passes the seat of an item that was won, if it has one, to its delivery. */
+    void handOver(KeyValue entry, WorkerTakes worker, TakenItem<?> delivery) {
+      if (seated.isEmpty() || !seated.remove(entry.key())) {
+        return;
+      }
+      delivery.keepUntilEnd(Suspects.this::leave);
+      if (isSuspect(entry, worker)) {
+        LOG.warn(
+            "an item is suspected of ending its process, and is kept apart from the other items"
+                + " whose process has died or lost its session: key={}, deliveries={}",
+            entry.key().utf8(),
+            delivery.deliveries());
+      }
+    }
+
+    /** Frees the seats of the items that were not won. */
+    @Override
+    public void close() {
+      seated.forEach(unused -> leave());
+      seated.clear();
+    }
+  }
+}
