@@ -27,6 +27,8 @@ class ReplacedVotersSimulationTest {
   Stream<DynamicTest> twoVotersThatDieFiveSecondsApartCostNoMajority() {
     return seeds(
         run -> {
+          // The network could otherwise spend four of the five seconds on copying the data.
+          run.site.network().makeTransfersQuick();
           run.anyVoter().kill(false);
           final List<SimInstance> others = run.voters();
           run.site.run(5 * SECOND);

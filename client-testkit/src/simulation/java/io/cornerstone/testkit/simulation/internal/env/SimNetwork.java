@@ -70,6 +70,7 @@ public final class SimNetwork {
   private BiConsumer<Long, Message> observer = (member, message) -> {};
   private boolean isBad;
   private boolean arePacesHidden;
+  private boolean areTransfersQuick;
 
   /**
    * @param heldUntil returns the time until which messages to a paused member are held back
@@ -93,6 +94,11 @@ public final class SimNetwork {
   /** Lets all members answer like those up to 0.4.0, which do not report their pace. */
   public void hidePaces() {
     arePacesHidden = true;
+  }
+
+  /** Ends each transfer of a snapshot with its last chunk. Otherwise it can take seconds more. */
+  public void makeTransfersQuick() {
+    areTransfersQuick = true;
   }
 
   /** Repairs all connections. */
@@ -322,7 +328,7 @@ public final class SimNetwork {
       final CompletableFuture<Void> result = new CompletableFuture<>();
       if (!chunks.hasNext()) {
         events.after(
-            random.nextBoolean() ? 0 : random.nextLong(TRANSFER_NANOS_MAX),
+            areTransfersQuick || random.nextBoolean() ? 0 : random.nextLong(TRANSFER_NANOS_MAX),
             () ->
                 incoming
                     .finish(digest)
