@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +21,13 @@ import org.jspecify.annotations.Nullable;
  * <p>A vote also moves to a standby that improves the {@link Placement}, by the same steps.
  */
 final class MembershipPlanner {
-  /** A learner passes if it has the log up to {@code index} at the end, and was always healthy. */
-  private record Trial(long start, long index, boolean isPassed) {}
+  /**
+   * A learner passes if it has the log up to {@code index} at the end, and was always healthy.
+   *
+   * @param passedAt since when it has passed each of its trials; empty if it has not passed the
+   *     last
+   */
+  private record Trial(long start, long index, OptionalLong passedAt) {}
 
   private final long self;
   private final int expected;
@@ -82,10 +88,12 @@ final class MembershipPlanner {
     if (trial != null && roster.viewAt() - trial.start() < timing.trial()) {
       return trial;
     }
-    final boolean isPassed =
-        trial != null
-            && roster.view().matchIndexes().getOrDefault(learner.id(), 0L) >= trial.index();
-    return new Trial(roster.viewAt(), roster.view().commitIndex(), isPassed);
+    OptionalLong passedAt = OptionalLong.empty();
+    if (trial != null
+        && roster.view().matchIndexes().getOrDefault(learner.id(), 0L) >= trial.index()) {
+      passedAt = OptionalLong.of(trial.passedAt().orElse(roster.viewAt()));
+    }
+    return new Trial(roster.viewAt(), roster.view().commitIndex(), passedAt);
   }
 
   Recruiter recruiter() {
@@ -101,6 +109,12 @@ final class MembershipPlanner {
   List<String> urlsToCall() {
     final List<String> urls = new ArrayList<>(roster.urlsOfMissingMembers());
     recruiter.candidate().ifPresent(standby -> urls.add(standby.url()));
+    trials.forEach(
+        (id, trial) -> {
+          if (trial.passedAt().isPresent()) {
+            contacts.fresh(id, roster.viewAt()).ifPresent(learner -> urls.add(learner.url()));
+          }
+        });
     return urls;
   }
 
@@ -266,12 +280,16 @@ final class MembershipPlanner {
         .isPresent();
   }
 
-  /** A learner that has died stays healthy for longer than a trial takes, but no longer calls. */
+  /**
+   * A learner that has died stays healthy for longer than a trial takes. So it must answer a call
+   * that was sent after its trial, and must still be heard if its promotion has had to wait.
+   */
   private boolean hasPassed(MemberInfo learner) {
     final Trial trial = trials.get(learner.id());
     final Contacts.Contact contact = contacts.of(learner.id());
     return trial != null
-        && trial.isPassed()
+        && trial.passedAt().isPresent()
+        && contacts.ranAfter(learner.id(), trial.passedAt().getAsLong() + 1)
         && contact != null
         && roster.viewAt() - contact.at() <= 3 * timing.tick();
   }

@@ -198,6 +198,20 @@ class MembershipPlannerTest extends Instances {
   }
 
   @Test
+  void aLearnerThatDiesJustBeforeTheEndOfItsTrialIsNotPromoted() {
+    leaveC();
+    final List<MemberInfo> four = new ArrayList<>(members());
+    four.add(new MemberInfo(4, "d", List.of("d"), List.of(), true));
+    member("d", 7, 4).runs(four, LogEnd.UNKNOWN, 0);
+    pass(1);
+    leader.leads(new LeaderView(1, 1, four, members(), Set.of(), Map.of(2L, 1L, 4L, 1L)));
+    pass(1); // The trial ends with the next tick.
+    reachable.remove("d");
+    pass(2);
+    assertThat(leader.changes).isEmpty();
+  }
+
+  @Test
   void aLeaderWhoseMemberHangsStopsRestingBeforeItMustStopReplying() {
     pass(5);
     assertThat(leader.autopilot.isResting(now)).isTrue();

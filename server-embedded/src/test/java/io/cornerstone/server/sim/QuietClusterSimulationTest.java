@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.server.autopilot.Seeds;
 import io.cornerstone.server.autopilot.Tolerance;
+import io.cornerstone.server.member.RunningMember;
 import io.cornerstone.server.raft.Role;
 import io.cornerstone.testkit.simulation.internal.env.SimEvents;
 import java.util.ArrayList;
@@ -117,7 +118,11 @@ class QuietClusterSimulationTest {
 
     site.run(4 * SECOND);
     assertThat(standby.status().tolerance()).isEqualTo(new Tolerance(0, 0));
-    site.run(10 * SECOND);
+    site.run(8 * SECOND);
+    final RunningMember learner = standby.member().orElseThrow();
+    // The time for the copying depends on the seed, and is not the autopilot's.
+    site.await("the copy of the data", learner.ready()::isDone);
+    site.run(2 * SECOND + SECOND / 5); // It may fail one trial, and must answer after the next.
     assertThat(standby.isVoter()).isTrue();
     site.run(SECOND);
     assertThat(standby.status().tolerance()).isEqualTo(new Tolerance(1, 1));
