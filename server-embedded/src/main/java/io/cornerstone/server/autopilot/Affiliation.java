@@ -13,9 +13,9 @@ final class Affiliation {
   private InstanceState state;
   private Phase phase;
 
-  Affiliation(InstanceState state, RandomGenerator random, Effects effects) {
-    this.state = state;
-    this.phase = Phase.of(state);
+  Affiliation(Stored stored, RandomGenerator random, Effects effects) {
+    this.state = stored.state();
+    this.phase = stored.stop().isEmpty() ? Phase.of(state) : Phase.STOPPED;
     this.random = random;
     this.effects = effects;
   }
@@ -107,6 +107,18 @@ final class Affiliation {
 
   void recovered() {
     phase = Phase.MEMBER;
+  }
+
+  /** Stops the member, and keeps its data. */
+  void stop(String reason) {
+    phase = Phase.STOPPED;
+    effects.stop(state, reason);
+  }
+
+  /** Runs the member of a stopped instance again. */
+  void goOn() {
+    effects.inform("the cluster has gone on with member %x, so it runs again".formatted(id()));
+    run();
   }
 
   /** Deletes the member, and goes on in the same cluster under a new id. */

@@ -13,18 +13,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It exchanges reports, follows the leader, and passes the rest to its parts: {@link Binding}
  * chooses the cluster, {@link MembershipPlanner} changes the members while this instance leads,
- * {@link Recovery} overcomes a lost majority, and {@link Departure} ends it. {@link Phase} lists
- * the transitions.
+ * {@link Recovery} overcomes a lost majority, {@link Meetings} settles which of two clusters goes
+ * on, and {@link Departure} ends the instance. {@link Phase} lists the transitions.
  */
 public final class Autopilot {
-  /** What an instance waits for before it is ready. */
-  private enum Readiness {
-    AWAITS_WHOLE_CLUSTER,
-    /** It has started with the data of a member, so it has taken no vote away. */
-    AWAITS_OWN_VOTE,
-    REACHED
-  }
-
   private final Profile self;
   private final Timing timing;
   private final Effects effects;
@@ -40,17 +32,16 @@ public final class Autopilot {
   private final Notices notices;
   private final Diagnosis diagnosis;
   private final Stalls stalls;
+  private final Readiness readiness;
+  private final Seniority seniority;
+  private final Rivalry rivalry;
 
   private MemberStatus member = MemberStatus.NONE;
-  private Readiness readiness = Readiness.AWAITS_OWN_VOTE;
   private @Nullable MembershipPlanner planner; // While it leads.
 
-  /**
-   * @param state as it is on disk
-   */
   public Autopilot(
       Profile self,
-      InstanceState state,
+      Stored stored,
       Timing timing,
       RandomGenerator random,
       Effects effects,
@@ -58,7 +49,7 @@ public final class Autopilot {
     this.self = self;
     this.timing = timing;
     this.effects = effects;
-    this.own = new Affiliation(state, random, effects);
+    this.own = new Affiliation(stored, random, effects);
     final Surroundings around = new Surroundings(self, timing, now);
     this.contacts = around.contacts();
     this.survey = around.survey();
@@ -66,12 +57,19 @@ public final class Autopilot {
     this.poller = new Poller(around, now);
     this.news = new News(timing);
     this.notices = new Notices(self.url(), timing, effects, now);
-    this.binding =
-        new Binding(own, around, new Forming(self, timing, random, effects, now), notices, now);
-    this.recovery = new Recovery(own, around, binding, effects);
+    this.seniority = new Seniority(own, around, stored.lineage(), effects);
+    final Verdicts verdicts = new Verdicts(own, survey, seniority);
+    final Forming forming = new Forming(self, timing, random, effects, now);
+    this.binding = new Binding(verdicts, around, forming, notices, now);
+    this.recovery = new Recovery(verdicts, around, binding, effects);
     this.departure = new Departure(own, around, binding);
-    this.diagnosis = new Diagnosis(own, around, binding, notices, now);
+    this.diagnosis = new Diagnosis(verdicts, around, binding, notices, now);
+    this.readiness = new Readiness(own, link, departure, effects);
+    this.rivalry = new Rivalry(verdicts, around, recovery, notices, now);
     this.stalls = new Stalls(timing, now);
+    if (own.phase() == Phase.STOPPED) {
+      notices.stopped(stored.stop(), true);
+    }
   }
 
   /** The configured addresses were resolved. */
@@ -86,6 +84,7 @@ public final class Autopilot {
     stalls.memberIs(current, now);
     if (!current.leads()) {
       planner = null;
+      rivalry.resign();
     }
     if (!link.isSteady(now)) {
       link.membersAre(current.members());
@@ -105,13 +104,17 @@ public final class Autopilot {
       news.update(current, false, now);
       return;
     }
-    if (!own.state().isMember() && readiness == Readiness.AWAITS_OWN_VOTE) {
-      readiness = Readiness.AWAITS_WHOLE_CLUSTER;
+    if (own.phase() == Phase.STOPPED) {
+      news.update(current, false, now);
+      departure.end();
+      poller.stopped(current, now).forEach(url -> ask(url, News.NONE, now));
+      return;
     }
+    readiness.tick();
     binding.tick(current, now);
     recovery.tick(current, member.ttl(), now);
     final LeaderReply reply = replyTo(current, now);
-    final Report answer = report(reply, now);
+    final Report answer = report(reply, now).with(reply == null ? null : rivalry.bid());
     if (reply != null) {
       follow(answer, reply, now, now);
     }
@@ -120,13 +123,14 @@ public final class Autopilot {
     if (departure.hasBegun()) {
       departure.tick(now);
     } else {
-      diagnosis.tick(current, readiness == Readiness.AWAITS_WHOLE_CLUSTER, now);
+      diagnosis.tick(current, readiness.isNewcomer(), now);
     }
   }
 
   /** Whether nothing is happening to this instance, so that it needs few ticks and calls. */
   public boolean isResting(long now) {
-    if (readiness != Readiness.REACHED
+    if (!readiness.isReached()
+        || rivalry.isUrgent(now)
         || departure.hasBegun()
         || recovery.isRequested()
         || !link.isSteady(now)) {
@@ -165,7 +169,9 @@ public final class Autopilot {
     // A change depends on current reports of the members.
     final boolean mayRest =
         reply != null && planner != null && (!caller.state().isMember() || planner.isAtRest(now));
-    return report(PaxosRequest.NONE, reply, false, mayRest ? news.number() : News.NONE, now);
+    final Report answer =
+        report(PaxosRequest.NONE, reply, false, mayRest ? news.number() : News.NONE, now);
+    return isLeading(now) ? answer.with(rivalry.answerTo(caller, now)) : answer;
   }
 
   /**
@@ -176,19 +182,25 @@ public final class Autopilot {
   public void answered(String url, Report question, @Nullable Report received, long now) {
     final long sentAt = poller.ended(url, question.awaitsNews());
     final Report answer = received != null && accepts(received, now) ? received : null;
-    survey.answered(url, answer, sentAt, now);
+    survey.answered(url, received, now);
     binding.onCallEnded(url, answer, now);
     if (answer != null) {
       onReport(answer, now);
+    }
+    if (answer != null && !answer.isStopped()) {
       contacts.answered(answer, url, sentAt);
       binding.onAnswer(url, answer, now);
     } else {
       contacts.missed(url, now);
     }
+    rivalry.answered(url, question, answer, sentAt, now);
+    if (own.phase() == Phase.STOPPED) {
+      return;
+    }
     final LeaderReply reply = answer == null ? null : answer.reply();
     if (answer == null || reply == null || answer.clusterId() != own.clusterId()) {
       link.missed(url);
-    } else if (isRival(answer, now)) {
+    } else if (rivalry.isRival(answer, member, isLeading(now), now)) {
       notices.rival(answer, now);
       poller.lookAgainAt(url);
     } else {
@@ -243,9 +255,15 @@ public final class Autopilot {
   /**
    * This instance's member leads, and no change of its own is in progress.
    *
+   * @param view requested after the last call of this method
+   * @param revision the revision of the member's store
    * @return the change to make now
    */
-  public Optional<Change> leads(LeaderView view, long now) {
+  public Optional<Change> leads(LeaderView view, long revision, long now) {
+    if (own.phase() == Phase.STOPPED) {
+      return Optional.empty();
+    }
+    rivalry.leads(view, revision, now);
     MembershipPlanner current = planner;
     if (current == null || current.term() != view.term()) {
       final Roster roster = new Roster(own.id(), self.voters(), timing, contacts, view, now);
@@ -273,6 +291,9 @@ public final class Autopilot {
 
   /** The end of {@link Effects#recover}. */
   public void recovered(boolean hasSucceeded) {
+    if (hasSucceeded) {
+      seniority.recovered();
+    }
     recovery.done(hasSucceeded);
   }
 
@@ -304,21 +325,7 @@ public final class Autopilot {
    * @param needsLeader false if an instance that was ready stays so without a leader
    */
   String obstacle(boolean needsLeader, long now) {
-    if (departure.hasBegun()) {
-      return "the instance is leaving";
-    }
-    if (readiness == Readiness.REACHED && (link.hasLeader(now) || !needsLeader)) {
-      return "";
-    }
-    if (own.phase() == Phase.EMPTY) {
-      return "there is no cluster yet";
-    }
-    if (!link.hasLeader(now)) {
-      return "the cluster has no leader";
-    }
-    return own.state().isMember() && member.condition() == Report.Condition.IDLE
-        ? "the member has not caught up with the leader yet"
-        : "the cluster does not have all its voters yet";
+    return readiness.obstacle(member, needsLeader, now);
   }
 
   /**
@@ -343,6 +350,10 @@ public final class Autopilot {
   }
 
   private void onReport(Report other, long now) {
+    rivalry.heard(other, now);
+    if (other.isStopped()) {
+      return; // It is neither a voter nor a standby, even if it has this cluster's id.
+    }
     if (other.run() != self.run()) {
       contacts.heard(other, now);
     }
@@ -354,25 +365,19 @@ public final class Autopilot {
     }
   }
 
-  private @Nullable LeaderReply replyTo(Report asker, long now) {
-    final MembershipPlanner current = planner;
-    return current != null
-            && current.isCurrent(now)
-            && !departure.hasEnded()
-            && (!asker.isBound() || asker.clusterId() == own.clusterId())
-        ? current.replyTo(asker, now)
-        : null;
+  private boolean isLeading(long now) {
+    return planner != null
+        && planner.isCurrent(now)
+        && !departure.hasEnded()
+        && own.phase() != Phase.STOPPED;
   }
 
-  /**
-   * Whether a leader contradicts the one that still answers this instance. A cluster that was
-   * recovered while the old one runs has its id, and would have it delete its data.
-   */
-  private boolean isRival(Report leader, long now) {
-    return leader.id() != own.id()
-        && (recovery.isDecided()
-            || (planner != null && planner.isCurrent(now))
-            || link.isContradictedBy(leader, contacts, now));
+  private @Nullable LeaderReply replyTo(Report asker, long now) {
+    return planner != null
+            && isLeading(now)
+            && (!asker.isBound() || asker.clusterId() == own.clusterId())
+        ? planner.replyTo(asker, now)
+        : null;
   }
 
   private void follow(Report leader, LeaderReply reply, long sentAt, long now) {
@@ -383,18 +388,16 @@ public final class Autopilot {
       return;
     }
     final Standing standing = reply.standing();
-    if (standing == Standing.WHOLE
-        || (standing == Standing.VOTING && readiness == Readiness.AWAITS_OWN_VOTE)) {
-      if (readiness != Readiness.REACHED) {
-        effects.inform(
-            "the instance is ready, as a " + (own.state().isMember() ? "voter" : "standby"));
-      }
-      readiness = Readiness.REACHED;
-      own.confirm();
-    }
-    if (departure.hasBegun() && (standing == Standing.DISMISSED || standing == Standing.REMOVED)) {
+    final boolean isLetGo = standing == Standing.DISMISSED || standing == Standing.REMOVED;
+    if (departure.hasBegun() && isLetGo) {
       departure.end(); // It keeps its data: the last copy, if the other voters never return.
-    } else if (standing == Standing.REMOVED) {
+      return;
+    }
+    if (!rivalry.follow(leader, standing, now)) {
+      return;
+    }
+    readiness.told(standing);
+    if (standing == Standing.REMOVED) {
       // Only a leader's word counts: until there is one, this member's vote may be needed.
       stalls.memberRemoved(now);
       own.removed(MemberInfo.contains(leader.members(), own.id()));
@@ -423,6 +426,7 @@ public final class Autopilot {
     if (planner != null) {
       urls.addAll(planner.urlsToCall());
       urls.addAll(contacts.unprovenOriginals(now));
+      urls.addAll(rivalry.urlsToCall(poller, now));
     }
     urls.forEach(url -> ask(url, News.NONE, now));
   }
@@ -445,7 +449,8 @@ public final class Autopilot {
     binding.vote(request, departure.hasBegun(), now);
     poller.sent(url, knownNews != News.NONE, now);
     final Report question = report(request, null, survey.isSeed(url), knownNews, now);
-    effects.ask(url, question.with(binding.stateFor(url)));
+    final Rank.Bid bid = isLeading(now) ? rivalry.bidFor(url) : null;
+    effects.ask(url, question.with(binding.stateFor(url)).with(bid));
   }
 
   private Report report(@Nullable LeaderReply reply, long now) {
@@ -459,11 +464,18 @@ public final class Autopilot {
         self,
         own.state(),
         member.condition(),
-        departure.hasBegun(),
+        // A leader of an earlier release must not choose a stopped standby for a vote.
+        departure.hasBegun() || (own.phase() == Phase.STOPPED && !own.state().isMember()),
         member.members(),
         request,
         reply,
         new Report.Details(
-            link.url(now), log, recovery.isRequested(), isToSeed, number, stalls.fitness(now)));
+            link.url(now),
+            log,
+            recovery.isRequested(),
+            isToSeed,
+            number,
+            stalls.fitness(now),
+            seniority.rank(now)));
   }
 }

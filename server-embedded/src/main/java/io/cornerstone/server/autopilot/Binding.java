@@ -21,12 +21,15 @@ final class Binding {
   private final Forming forming;
   private final Notices notices;
   private final DuplicateCheck duplicates;
-  private long rivalVoters; // The most voters of another cluster that were seen since the start.
+  private final Verdicts verdicts;
+  private final Resumption resumption;
   private long candidateUntil; // It has voted, and may still learn that it is a founder.
 
-  Binding(Affiliation own, Surroundings around, Forming forming, Notices notices, long now) {
+  Binding(Verdicts verdicts, Surroundings around, Forming forming, Notices notices, long now) {
     this.timing = around.timing();
-    this.own = own;
+    this.own = verdicts.own();
+    this.verdicts = verdicts;
+    this.resumption = new Resumption(own, around, verdicts, now);
     this.around = around;
     this.survey = around.survey();
     this.link = around.link();
@@ -87,7 +90,7 @@ final class Binding {
         && survey.leadsOnlyTo(answer.clusterId())) {
       join(new BootstrapConfig(answer.clusterId(), List.of()), now);
     } else if (link.hasLeader(now) && answer.hasLeader() && survey.seeds().urls().contains(url)) {
-      notices.foreignCluster(own.clusterId(), answer);
+      notices.foreignCluster(own.clusterId(), answer, now);
     }
   }
 
@@ -131,9 +134,9 @@ final class Binding {
 
   private boolean mayVote() {
     return own.phase() == Phase.EMPTY
-        && survey.isComplete()
+        && !verdicts.has(Verdict.UNASKED)
         && survey.boundNeighbour().isEmpty()
-        && survey.withOtherSecret().isEmpty();
+        && !verdicts.has(Verdict.OTHER_SECRET);
   }
 
   /** Returns this instance, and its neighbours that run now. */
@@ -154,35 +157,9 @@ final class Binding {
     }
   }
 
-  /**
-   * Starts the member of a returning instance whose leader has not answered. The last voter of a
-   * dead cluster would elect itself, and grant the locks of the cluster that has followed. So once
-   * another cluster was seen, the instances with data of this one must outnumber it. A copy of a
-   * directory would vote beside the original, so the member's old address is called first.
-   */
+  /** Starts the member of a returning instance whose leader has not answered, if that is safe. */
   void resumeIfAlone(long now) {
-    if (own.phase() != Phase.RETURNING) {
-      return;
-    }
-    final List<Report> rivals = survey.rivalsOf(own.clusterId());
-    rivalVoters = Math.max(rivalVoters, rivals.stream().map(Report::id).distinct().count());
-    for (Report rival : rivals) {
-      rivalVoters = Math.max(rivalVoters, MemberInfo.voters(rival.members()).size());
-    }
-    final long siblings =
-        around.contacts().of(own.clusterId(), timing.fresh(), now).stream()
-            .filter(one -> one.id() != own.id() && one.state().isMember())
-            .count();
-    if (siblings > 0 && rivals.isEmpty() && survey.allAnswer()) {
-      rivalVoters = 0; // It was a stale address.
-    }
-    final boolean hasLooked =
-        (survey.isComplete() && !survey.seeds().equals(Seeds.NONE))
-            || link.silence(now) > timing.leaderless();
-    // The first calls of a process often time out if it has little CPU.
-    final boolean mayMissRival =
-        siblings == 0 && !survey.isConclusive() && link.silence(now) <= timing.dead();
-    if (hasLooked && !mayMissRival && siblings + 1 > rivalVoters && !link.isSteady(now)) {
+    if (own.phase() == Phase.RETURNING && resumption.mayResume(now)) {
       resume(now);
     }
   }
@@ -213,7 +190,8 @@ final class Binding {
   }
 
   boolean isHeldBack(long now) {
-    return own.phase() == Phase.RETURNING && (rivalVoters > 0 || duplicate(now).isPresent());
+    return own.phase() == Phase.RETURNING
+        && (resumption.isHeldBack() || duplicate(now).isPresent());
   }
 
   /**
@@ -227,7 +205,7 @@ final class Binding {
             && (own.phase().isVacant() || (own.phase() == Phase.MEMBER && current.log().isBlank()));
     if (!(own.phase() == Phase.JOINING || isUnusedFounder)
         || link.silence(now) <= timing.dead()
-        || !survey.allAnswer()) {
+        || !verdicts.allAnswer()) {
       return false;
     }
     final List<Report> siblings = around.contacts().of(own.clusterId(), timing.leaderless(), now);

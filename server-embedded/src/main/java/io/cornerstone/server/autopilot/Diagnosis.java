@@ -12,17 +12,21 @@ import java.util.Optional;
  */
 final class Diagnosis {
   private final Affiliation own;
+  private final String url;
   private final Timing timing;
   private final Contacts contacts;
   private final Survey survey;
   private final LeaderLink link;
+  private final Verdicts verdicts;
   private final Binding binding;
   private final Notices notices;
   private long tickedAt;
   private long watchingSince;
 
-  Diagnosis(Affiliation own, Surroundings around, Binding binding, Notices notices, long now) {
-    this.own = own;
+  Diagnosis(Verdicts verdicts, Surroundings around, Binding binding, Notices notices, long now) {
+    this.own = verdicts.own();
+    this.verdicts = verdicts;
+    this.url = around.self().url();
     this.timing = around.timing();
     this.contacts = around.contacts();
     this.survey = around.survey();
@@ -45,8 +49,8 @@ final class Diagnosis {
       return;
     }
     final boolean isStarting = !link.hasHadLeader() && link.silence(now) < timing.starting();
-    if (!survey.withOtherSecret().isEmpty()) {
-      notices.otherSecret(survey.withOtherSecret());
+    if (verdicts.has(Verdict.OTHER_SECRET)) {
+      notices.otherSecret(verdicts.with(Verdict.OTHER_SECRET));
     } else if (own.phase() == Phase.EMPTY) {
       explainNoCluster(current, isStarting, now);
     } else if (own.phase() == Phase.RETURNING) {
@@ -69,13 +73,17 @@ final class Diagnosis {
           current.profile(),
           binding.candidates(current, now),
           survey.seeds(),
-          survey.silent(),
+          verdicts.with(Verdict.UNKNOWN, Verdict.OTHER_NAME).stream()
+              .filter(url -> !url.equals(current.url()))
+              .toList(),
           isStarting);
     }
   }
 
   private void explainNoLeader(boolean isStarting, long now) {
-    final boolean isSure = now - watchingSince > timing.patience() && !survey.missesSelf();
+    // On an overloaded machine, even the call to the instance's own address fails.
+    final boolean isSure =
+        now - watchingSince > timing.patience() && verdicts.of(url) != Verdict.UNKNOWN;
     final List<Report> heard =
         contacts.of(own.clusterId(), isSure ? timing.dead() : timing.fresh(), now);
     final List<MemberInfo> voters = MemberInfo.voters(link.members());

@@ -19,8 +19,20 @@ public interface Effects {
    */
   void create(InstanceState member, BootstrapConfig bootstrap);
 
-  /** Runs the member, and starts it again whenever it stops. */
+  /** Runs the member, and starts it again whenever it stops. This undoes a {@link #stop}. */
   void run();
+
+  /**
+   * Stops the member at once if there is one, and stores the reason for {@link Stored#stop}. The
+   * data stays. Does not wait for the disk.
+   */
+  void stop(InstanceState state, String reason);
+
+  /** Stores the lineage of a cluster for {@link Stored#lineage}. Does not wait for the disk. */
+  void saveLineage(long clusterId, Lineage lineage);
+
+  /** Returns the time of the wall clock. */
+  long wallMillis();
 
   /**
    * Stops the member if there is one, stores the state, and then deletes the member's data or sets

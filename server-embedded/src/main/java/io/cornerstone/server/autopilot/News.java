@@ -17,7 +17,11 @@ final class News {
   static final long NONE = 0;
 
   private record Content(
-      List<MemberInfo> members, @Nullable LeaderReply reply, boolean isAtRest, boolean isLeaving) {}
+      List<MemberInfo> members,
+      @Nullable LeaderReply reply,
+      boolean isAtRest,
+      boolean isLeaving,
+      boolean isRanked) {}
 
   private final Timing timing;
   private @Nullable Content content;
@@ -32,7 +36,8 @@ final class News {
    * @param own the instance's answer to itself
    */
   void update(Report own, boolean isAtRest, long now) {
-    final Content next = new Content(own.members(), own.reply(), isAtRest, own.isLeaving());
+    final Content next =
+        new Content(own.members(), own.reply(), isAtRest, own.isLeaving(), own.bid() != null);
     if (!next.equals(content) || remaining(now) <= 0) {
       content = next;
       number++;

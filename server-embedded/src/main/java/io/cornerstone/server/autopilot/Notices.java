@@ -1,8 +1,10 @@
 package io.cornerstone.server.autopilot;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Tells the operator what the instances cannot solve: each problem once, in one line. */
@@ -21,12 +23,15 @@ final class Notices {
   private final Timing timing;
   private final Effects effects;
   private final Set<Long> foreignClusters = new TreeSet<>();
+  private final Map<Long, Long> foreignSince = new TreeMap<>(); // By cluster id.
+  private final Set<String> meetings = new TreeSet<>(); // The lines about other leaders.
   private final Set<String> otherNames = new TreeSet<>();
   private final Set<String> duplicates = new TreeSet<>(); // Their URLs.
   private final Set<Long> unreachable = new TreeSet<>();
   private String problem = "";
   private boolean isWarned; // Of that problem.
   private long quietUntil; // The problem may still pass.
+  private long prevailedOver; // The run of a leader.
   private long rivalId;
   private long rivalSince;
   private long rivalAt;
@@ -55,8 +60,11 @@ final class Notices {
     quietUntil = now + timing.dead();
   }
 
-  void foreignCluster(long own, Report other) {
-    if (foreignClusters.add(other.clusterId())) {
+  /** Warns of a second cluster, unless the leaders may still settle which of the two goes on. */
+  void foreignCluster(long own, Report other, long now) {
+    final long since = foreignSince.computeIfAbsent(other.clusterId(), id -> now);
+    final boolean maySettle = other.rank() != null && now - since <= timing.leave();
+    if (!maySettle && foreignClusters.add(other.clusterId())) {
       effects.warn(
           ("two clusters have met and stay apart: this instance belongs to %x, but %s to %x; for"
                   + " two applications, %s; else %s")
@@ -79,9 +87,68 @@ final class Notices {
     }
   }
 
+  /** This instance leads, and has met a leader with which it cannot apply the rule. */
+  void twoClusters(long own, Report leader, String obstacle) {
+    if (meetings.add(leader.clusterId() + obstacle)) {
+      effects.warn(
+          ("two clusters have met and stay apart: this instance leads %x, and %s leads %x; neither"
+                  + " stops, since %s; for two applications, %s; else %s")
+              .formatted(own, leader.url(), leader.clusterId(), obstacle, NAMES, REMEDY));
+    }
+  }
+
+  /** This instance leads, and has accepted the offer of another leader to stop. */
+  void prevailed(Report loser, long loserRevision, long ownRevision) {
+    if (prevailedOver != loser.run()) {
+      prevailedOver = loser.run();
+      effects.warn(
+          ("two clusters have met: this one goes on, and cluster %x of %s stops and keeps its data;"
+                  + " a lock may have had a holder in each; %s")
+              .formatted(loser.clusterId(), loser.url(), tokens(loserRevision, ownRevision)));
+    }
+  }
+
+  static String yielded(long own, Report winner, long ownRevision, long winnerRevision) {
+    return "cluster %x has stopped, and cluster %x of %s goes on; %s"
+        .formatted(own, winner.clusterId(), winner.url(), tokens(ownRevision, winnerRevision));
+  }
+
+  static String leaderYielded(long own, Report witness) {
+    return "cluster %x has stopped, as %s reports, and the log of its last leader names the other one"
+        .formatted(own, witness.url());
+  }
+
+  static String servedBeside(long own, Report leader, long ownRevision, long leaderRevision) {
+    return "this member of cluster %x has served beside the cluster of %s, which goes on; %s"
+        .formatted(own, leader.url(), tokens(ownRevision, leaderRevision));
+  }
+
+  private static String tokens(long stopped, long goingOn) {
+    if (stopped == 0) {
+      return "the fencing tokens of the stopped cluster are not known, and may be the greater ones";
+    }
+    return stopped > goingOn
+        ? ("the fencing tokens of the stopped cluster were greater (%d against %d), so a resource"
+                + " that has seen them refuses the new holders until you reset its token")
+            .formatted(stopped, goingOn)
+        : "the fencing tokens of the stopped cluster were not greater";
+  }
+
+  /** This instance has stopped, or has started on data that was stopped. */
+  void stopped(String reason, boolean hasData) {
+    final String remedy =
+        hasData
+            ? "its data is kept; to join the other cluster, restart it with an empty data directory;"
+                + " to use this data instead, stop the other cluster, delete the file"
+                + " \"instance.stopped\" in the data directories of this one, and restart its instances"
+            : "it has no data; restart it to join the other cluster";
+    report(
+        "two clusters have met: %s; this instance is not ready, and %s".formatted(reason, remedy));
+  }
+
   void otherSecret(List<String> urls) {
     report(
-        ("%s answer with another secret or certificate, so this instance neither joins them nor forms a cluster:"
+        ("%s answer with another secret or certificate, so this instance neither joins them nor forms a cluster, and resumes its own only if that is larger:"
                 + " give it their secret, which a rotation must keep as the accepted secret; if they belong to another application, remove their addresses")
             .formatted(some(urls)));
   }
@@ -169,6 +236,8 @@ final class Notices {
       report(
           "the addresses lead to the live clusters %s, so this instance joins none: %s"
               .formatted(hex(liveClusters), NAMES));
+    } else if (neighbour.isStopped()) {
+      report(owner + ", which has stopped in favour of another cluster: see the log there");
     } else if (neighbour.hasLeader()) {
       report(
           "not joining yet: " + owner + ", but the addresses do not lead to its leader",

@@ -17,6 +17,8 @@ package io.cornerstone.server.autopilot;
  * member     → joining     it is a founder, and the others are gone before the first election
  * member     → recovering  it is the best survivor of a lost majority; back when that is done
  * standby    → empty       no data is left, and it is asked to recover or finds a live cluster
+ * any        → stopped     its cluster has met another one, which goes on in its place
+ * stopped    → member      a leader of its own cluster still lists it
  * </pre>
  */
 enum Phase {
@@ -28,7 +30,9 @@ enum Phase {
   /** It has started with the data of a member, which does not run yet. */
   RETURNING,
   MEMBER,
-  RECOVERING;
+  RECOVERING,
+  /** It keeps its data, but runs no member and follows no leader. */
+  STOPPED;
 
   /** Returns the phase of an instance that starts. */
   static Phase of(InstanceState state) {

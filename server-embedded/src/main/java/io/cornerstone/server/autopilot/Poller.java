@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Chooses the addresses that an instance calls. With a leader, it calls that one, and now and then
@@ -17,6 +18,7 @@ final class Poller {
 
   private record Call(String url, boolean awaitsNews) {}
 
+  private final long ownRun;
   private final Timing timing;
   private final Contacts contacts;
   private final Survey survey;
@@ -27,6 +29,7 @@ final class Poller {
   private String suspect = ""; // Gets the next look around.
 
   Poller(Surroundings around, long now) {
+    this.ownRun = around.self().run();
     this.timing = around.timing();
     this.contacts = around.contacts();
     this.survey = around.survey();
@@ -90,6 +93,36 @@ final class Poller {
       }
       addNext(1, suspect.isEmpty() ? others : Set.of(suspect), urls);
       suspect = "";
+    }
+    return urls;
+  }
+
+  /**
+   * Returns the seeds at which a leader may find another cluster: those that are not known to be
+   * its followers. A cluster that fills all its addresses has none, so this costs it nothing.
+   */
+  Set<String> strangers(Predicate<Report> isFollower, long now) {
+    final Set<Long> runs = new TreeSet<>(Set.of(ownRun));
+    final Set<String> others = new TreeSet<>(survey.seeds().urls());
+    for (Report other : contacts.within(timing.fresh(), now)) {
+      if (isFollower.test(other)) {
+        runs.add(other.run());
+        others.remove(other.url());
+      }
+    }
+    // A seed may be another name for the URL that a follower advertises.
+    others.removeIf(
+        url -> survey.lastAnswer(url).filter(one -> runs.contains(one.run())).isPresent());
+    final Set<String> urls = new TreeSet<>();
+    addNext(Math.min(others.size(), Survey.SAMPLE), others, urls);
+    return urls;
+  }
+
+  /** Returns the addresses for one tick of a stopped instance. Only a member could go on. */
+  Set<String> stopped(Report own, long now) {
+    final Set<String> urls = new TreeSet<>();
+    if (own.state().isMember() && looksAround(timing.rest(), now)) {
+      addNext(Survey.SAMPLE, known(own.clusterId(), now), urls);
     }
     return urls;
   }

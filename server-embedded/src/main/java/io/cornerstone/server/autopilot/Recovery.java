@@ -30,6 +30,7 @@ final class Recovery {
 
   private final Affiliation own;
   private final Surroundings around;
+  private final Verdicts verdicts;
   private final Binding binding;
   private final Effects effects;
   private Stage stage = Stage.IDLE;
@@ -40,8 +41,9 @@ final class Recovery {
   private long askedAt; // The latest request.
   private long quietUntil; // Nothing is decided while a leader replies.
 
-  Recovery(Affiliation own, Surroundings around, Binding binding, Effects effects) {
-    this.own = own;
+  Recovery(Verdicts verdicts, Surroundings around, Binding binding, Effects effects) {
+    this.own = verdicts.own();
+    this.verdicts = verdicts;
     this.around = around;
     this.binding = binding;
     this.effects = effects;
@@ -61,6 +63,9 @@ final class Recovery {
       since = now;
       waitFrom = now;
       quietUntil = now;
+    }
+    if (own.phase() == Phase.STOPPED) {
+      cancel(around.self().url() + " has stopped, since another cluster goes on: see its log");
     }
   }
 
@@ -126,16 +131,31 @@ final class Recovery {
       end(new RecoveryResult(false, current.url() + " belongs to no cluster", bound.get().url()));
     } else if (now - waitFrom > pause(ttl) && binding.isHeldBack(now)) {
       end(RecoveryResult.refusal(current.url() + " holds its member back: see its log"));
-    } else if (now - waitFrom > pause(ttl) && !around.survey().withOtherSecret().isEmpty()) {
+    } else if (now - waitFrom > pause(ttl) && verdicts.has(Verdict.OTHER_SECRET)) {
       end(
           RecoveryResult.refusal(
-              around.survey().withOtherSecret()
+              verdicts.with(Verdict.OTHER_SECRET)
                   + " answer with another secret, and may be the majority: give all instances the same secret, or stop those"));
     } else if (now - waitFrom > pause(ttl) && haveStarted) {
-      unusable(holders, current)
+      liveRival(current)
+          .or(() -> unusable(holders, current))
           .or(() -> unknownLockTtl(ttl))
           .ifPresentOrElse(this::end, () -> act(current, ttl, now));
     }
+  }
+
+  /** The recovered cluster would serve for a moment, meet the other one, and stop. */
+  private Optional<RecoveryResult> liveRival(Report current) {
+    return verdicts.with(Verdict.ANOTHER_CLUSTER).stream()
+        .flatMap(url -> around.survey().lastAnswer(url).stream())
+        .filter(other -> current.state().isMember() && other.hasLeader())
+        .filter(other -> verdicts.isSameApplication(around.self(), other))
+        .findFirst()
+        .map(
+            other ->
+                RecoveryResult.refusal(
+                    other.url()
+                        + " belongs to another cluster, which serves: stop that one first"));
   }
 
   /** Replicas that have all restarted find each other only when the name shows their addresses. */

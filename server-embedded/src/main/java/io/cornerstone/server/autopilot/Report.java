@@ -49,6 +49,7 @@ public record Report(
    * @param isToSeed whether this is a call to one of the caller's configured addresses
    * @param news the number of the leader's {@link News}: in its answer the current one, and in a
    *     call the one after which the caller wants the answer
+   * @param rank null from an instance before 0.5.0
    */
   public record Details(
       String leaderUrl,
@@ -56,9 +57,11 @@ public record Report(
       boolean isRecovering,
       boolean isToSeed,
       long news,
-      Fitness fitness) {
-    public Details with(Fitness other) {
-      return new Details(leaderUrl, log, isRecovering, isToSeed, news, other);
+      Fitness fitness,
+      @Nullable Rank rank) {
+    /** Returns these details with the fields that were added in 0.5.0. */
+    public Details with(Fitness otherFitness, @Nullable Rank otherRank) {
+      return new Details(leaderUrl, log, isRecovering, isToSeed, news, otherFitness, otherRank);
     }
   }
 
@@ -84,6 +87,36 @@ public record Report(
   /** Returns this report with another state. */
   Report with(InstanceState other) {
     return new Report(profile, other, condition, isLeaving, members, request, reply, details);
+  }
+
+  /** Returns this report with a leader's bid, if there is one. */
+  Report with(Rank.@Nullable Bid bid) {
+    final Rank rank = rank();
+    if (bid == null || details == null || rank == null) {
+      return this;
+    }
+    final Details next = details.with(details.fitness(), rank.with(bid));
+    return new Report(profile, state, condition, isLeaving, members, request, reply, next);
+  }
+
+  @Nullable Rank rank() {
+    return details == null ? null : details.rank();
+  }
+
+  Rank.@Nullable Bid bid() {
+    final Rank rank = rank();
+    return rank == null ? null : rank.bid();
+  }
+
+  boolean isStopped() {
+    final Rank rank = rank();
+    return rank != null && rank.isStopped();
+  }
+
+  /** Whether its cluster has had no break. Earlier releases only tell that it has served once. */
+  boolean hasServedLately() {
+    final Rank rank = rank();
+    return rank == null ? isServing() : rank.isUnbroken();
   }
 
   Claim claim() {

@@ -145,9 +145,16 @@ final class Roster {
     return voters().stream().filter(voter -> !isOutgoing(voter)).toList();
   }
 
-  /** Returns the instances without a member that were heard within this time. */
+  /**
+   * Returns the instances without a member that were heard within this time. One that follows
+   * another leader may belong to a second cluster with the same id, and must not get two logs.
+   */
   List<Report> standbys(long age, long now) {
-    return unlisted(age, now).stream().filter(report -> !report.state().isMember()).toList();
+    final String ownUrl = contacts.fresh(self, now).map(Report::url).orElse("");
+    return unlisted(age, now).stream()
+        .filter(report -> !report.state().isMember())
+        .filter(report -> report.leaderUrl().isEmpty() || report.leaderUrl().equals(ownUrl))
+        .toList();
   }
 
   /** Returns the standbys, and the new members that are not in the last view yet. */

@@ -3,6 +3,7 @@ package io.cornerstone.server.autopilot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -25,12 +26,11 @@ final class Survey {
 
   private final Profile self;
   private final Timing timing;
-  private final Map<String, Boolean> hasAnswered = new TreeMap<>(); // The last call, by seed.
+  private final Map<String, Optional<Report>> last = new TreeMap<>(); // Empty after a failure.
   private final Map<String, Sighting> answers = new TreeMap<>(); // By seed.
   private final Map<String, Sighting> callers = new TreeMap<>(); // By their URLs.
   private final Map<Long, Long> otherNames = new TreeMap<>(); // When last seen, by cluster id.
   private final Map<String, Long> refusals = new TreeMap<>(); // When last seen, by seed.
-  private final Set<String> timedOut = new TreeSet<>(); // Seeds, until they answer.
   private @Nullable Seeds seeds;
   private Set<String> urls = Set.of(); // Those of the seeds.
 
@@ -42,10 +42,9 @@ final class Survey {
   void resolved(Seeds found) {
     seeds = found;
     urls = Set.copyOf(found.urls());
-    hasAnswered.keySet().retainAll(urls);
+    last.keySet().retainAll(urls);
     answers.keySet().retainAll(urls);
     refusals.keySet().retainAll(urls);
-    timedOut.retainAll(urls);
   }
 
   boolean isSeed(String url) {
@@ -59,19 +58,34 @@ final class Survey {
   /**
    * Notes the end of a call.
    *
-   * @param answer null if it has failed, or the instance has another cluster name
+   * @param answer null if the call has failed
    */
-  void answered(String url, @Nullable Report answer, long sentAt, long now) {
+  void answered(String url, @Nullable Report answer, long now) {
     if (isSeed(url)) {
-      hasAnswered.put(url, answer != null);
-      if (answer != null) {
+      last.put(url, Optional.ofNullable(answer));
+      if (answer != null && self.mixesWith(answer.profile())) {
         answers.put(url, new Sighting(answer, now));
         refusals.remove(url);
-        timedOut.remove(url);
-      } else if (now - sentAt > timing.overdue()) {
-        timedOut.add(url);
       }
     }
+  }
+
+  /** Returns the answer to the last call to a seed, if it came from this application. */
+  Optional<Report> lastAnswer(String url) {
+    return last.getOrDefault(url, Optional.empty())
+        .filter(report -> self.mixesWith(report.profile()) && !isOfOtherName(report));
+  }
+
+  /** Returns the verdict on a seed that has no {@link #lastAnswer}. */
+  Verdict withoutAnswer(String url) {
+    final Optional<Report> answer = last.get(url);
+    if (refusals.containsKey(url)) {
+      return Verdict.OTHER_SECRET; // This outlasts a restart of that process.
+    }
+    if (answer == null) {
+      return Verdict.UNASKED;
+    }
+    return answer.isPresent() ? Verdict.OTHER_NAME : Verdict.UNKNOWN;
   }
 
   /** The process at this address has another secret, or a certificate that does not fit. */
@@ -79,11 +93,6 @@ final class Survey {
     if (isSeed(url)) {
       refusals.put(url, now);
     }
-  }
-
-  /** Returns the seeds with another secret. Each may hide a cluster, also while it restarts. */
-  List<String> withOtherSecret() {
-    return List.copyOf(refusals.keySet());
   }
 
   void called(Report caller, long now) {
@@ -106,19 +115,8 @@ final class Survey {
     callers.values().removeIf(sighting -> now - sighting.at() > timing.leaderless());
   }
 
-  /** Whether each seed has answered or failed. */
-  boolean isComplete() {
-    return seeds != null && hasAnswered.size() == urls.size();
-  }
-
-  /** Whether each seed has answered or refused. One that has timed out may only be slow. */
-  boolean isConclusive() {
-    return isComplete() && timedOut.isEmpty();
-  }
-
-  /** Whether there are seeds, and each has answered its last call. */
-  boolean allAnswer() {
-    return isComplete() && !hasAnswered.isEmpty() && !hasAnswered.containsValue(false);
+  boolean isResolved() {
+    return seeds != null;
   }
 
   /** Whether one of the seeds is this instance. */
@@ -126,24 +124,14 @@ final class Survey {
     return answers.values().stream().anyMatch(one -> isOwn(one.report()));
   }
 
-  /** Returns the instances of other clusters that the addresses lead to, if live or with data. */
-  List<Report> rivalsOf(long clusterId) {
-    return reached().stream()
-        .filter(other -> other.clusterId() != clusterId)
-        .filter(other -> other.hasLeader() || other.state().isMember())
-        .toList();
-  }
-
-  /** Returns the other seeds whose last call has failed. */
-  List<String> silent() {
-    return seeds().urls().stream()
-        .filter(url -> !hasAnswered.getOrDefault(url, true) && !url.equals(self.url()))
-        .toList();
-  }
-
-  /** Whether its call to its own address has failed, as on an overloaded machine. */
-  boolean missesSelf() {
-    return !hasAnswered.getOrDefault(self.url(), true);
+  /** Whether a seed is this instance, or has answered as one that has the same leader. */
+  boolean leadsToClusterOf(Report other) {
+    final long reign = Objects.requireNonNull(other.rank()).reign();
+    return isSeed(other.url())
+        || last.values().stream()
+            .flatMap(Optional::stream)
+            .map(Report::rank)
+            .anyMatch(rank -> rank != null && rank.reign() == reign);
   }
 
   /** Returns the other instances at the seeds, and those that have this one among theirs. */
@@ -177,13 +165,14 @@ final class Survey {
 
   /** Whether the addresses lead to this cluster, and to no other one that is live. */
   boolean leadsOnlyTo(long clusterId) {
-    return (isComplete() || hasAnswered.size() >= SAMPLE)
+    return isResolved()
+        && last.size() >= Math.min(urls.size(), SAMPLE)
         && reaches(clusterId)
         && Set.of(clusterId).containsAll(liveClusters());
   }
 
   /** A fixed address belongs to one application, so an instance that has one trusts callers. */
-  private List<Report> reached() {
+  List<Report> reached() {
     return others(seeds().isFixed() && showsSelf()).stream().filter(Report::isBound).toList();
   }
 

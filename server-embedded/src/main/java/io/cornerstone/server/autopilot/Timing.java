@@ -80,6 +80,11 @@ public record Timing(long election) {
     return 12 * dead();
   }
 
+  /** A cluster that has had no leader for this long has had a break, and loses its seniority. */
+  long outage() {
+    return 12 * dead();
+  }
+
   /** Longer than the 30 s for which DNS and the JVM usually keep the addresses of a name. */
   long nameCached() {
     return 4 * dead();

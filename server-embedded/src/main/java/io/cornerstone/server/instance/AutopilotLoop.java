@@ -7,6 +7,7 @@ import io.cornerstone.server.autopilot.Change;
 import io.cornerstone.server.autopilot.Effects;
 import io.cornerstone.server.autopilot.InstanceState;
 import io.cornerstone.server.autopilot.InstanceStatus;
+import io.cornerstone.server.autopilot.Lineage;
 import io.cornerstone.server.autopilot.Origin;
 import io.cornerstone.server.autopilot.Profile;
 import io.cornerstone.server.autopilot.RecoveryRequest;
@@ -55,6 +56,7 @@ public final class AutopilotLoop {
   private final Timing timing;
   private final InstanceFiles files;
   private final StateFile stateFile;
+  private final RankFiles ranks;
   private final AwaitedCalls calls;
   private final Host host;
   private final Clock clock;
@@ -88,6 +90,7 @@ public final class AutopilotLoop {
     this.timing = settings.timing();
     this.files = files;
     this.stateFile = new StateFile(files);
+    this.ranks = new RankFiles(files);
     this.host = host;
     this.clock = seams.clock();
     this.thread = seams.scheduler().serial("autopilot-" + self.name());
@@ -109,7 +112,8 @@ public final class AutopilotLoop {
     final boolean isNewlyForced = settings.isForced() && !files.isForceUsed();
     this.isForcing = isNewlyForced && state.isMember();
     files.setForceUsed(settings.isForced() && !isForcing);
-    this.autopilot = new Autopilot(self, state, timing, seams.random(), new Shell(), now());
+    this.autopilot =
+        new Autopilot(self, ranks.read(state), timing, seams.random(), new Shell(), now());
     if (!state.isMember()) {
       keeper.discard(() -> {}, false);
     }
@@ -277,7 +281,7 @@ public final class AutopilotLoop {
           if (leadership.status().role() == Role.LEADER
               && member.raftStatus().term() == leaderWorkTerm) {
             autopilot
-                .leads(MembershipAdapter.view(leadership), now())
+                .leads(MembershipAdapter.view(leadership), member.currentRevision(), now())
                 .ifPresent(next -> make(next, member));
             wake();
           }
@@ -428,7 +432,26 @@ public final class AutopilotLoop {
 
     @Override
     public void run() {
+      keeper.write(ranks::deleteStop);
       keeper.run();
+    }
+
+    @Override
+    public void stop(InstanceState state, String reason) {
+      keeper.halt();
+      if (state.isMember()) {
+        keeper.write(() -> ranks.saveStop(state.id(), reason));
+      }
+    }
+
+    @Override
+    public void saveLineage(long clusterId, Lineage lineage) {
+      keeper.write(() -> ranks.saveLineage(clusterId, lineage));
+    }
+
+    @Override
+    public long wallMillis() {
+      return clock.wallMillis();
     }
 
     @Override

@@ -23,6 +23,7 @@ import io.cornerstone.server.wal.Wal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +76,21 @@ public record InstanceFiles(
     if (temporary != null) {
       return temporary.state();
     }
-    final Path path = dataDir.resolve("instance");
+    final Optional<byte[]> bytes = readChecked("instance");
+    try {
+      return bytes.isPresent() ? Optional.of(ReportCodec.state(bytes.get())) : Optional.empty();
+    } catch (IOException e) {
+      throw new IOException(
+          "cannot read " + dataDir.resolve("instance") + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Returns the content of a file that {@link #writeChecked} has written, if it exists. */
+  Optional<byte[]> readChecked(String name) throws IOException {
+    if (temporary != null) {
+      return Optional.ofNullable(temporary.smallFiles().get(name));
+    }
+    final Path path = dataDir.resolve(name);
     if (!disk.exists(path)) {
       return Optional.empty();
     }
@@ -87,7 +102,7 @@ public record InstanceFiles(
       if (length < 0 || bytes.getInt(length) != checksum(bytes.array(), length)) {
         throw new IOException("it is damaged");
       }
-      return Optional.of(ReportCodec.state(bytes.array()));
+      return Optional.of(Arrays.copyOf(bytes.array(), length));
     } catch (IOException e) {
       throw new IOException("cannot read " + path + ": " + e.getMessage(), e);
     }
@@ -99,17 +114,35 @@ public record InstanceFiles(
       temporary.save(state);
       return;
     }
-    final byte[] content = ReportCodec.encode(state);
+    writeChecked("instance", ReportCodec.encode(state));
+  }
+
+  /** Replaces a small file by this content and its checksum; atomic, and durable on return. */
+  void writeChecked(String name, byte[] content) throws IOException {
+    if (temporary != null) {
+      temporary.smallFiles().put(name, content);
+      return;
+    }
     final ByteBuffer bytes = ByteBuffer.allocate(content.length + Integer.BYTES);
     bytes.put(content).putInt(checksum(content, content.length)).flip();
-    final Path unfinished = dataDir.resolve("instance.incoming");
+    final Path unfinished = dataDir.resolve(name + ".incoming");
     disk.delete(unfinished);
     try (DiskFile file = disk.create(unfinished)) {
       file.write(bytes, 0);
       file.sync();
     }
-    disk.rename(unfinished, dataDir.resolve("instance"));
+    disk.rename(unfinished, dataDir.resolve(name));
     disk.syncDirectory(dataDir);
+  }
+
+  /** Deletes a file that {@link #writeChecked} has written, if it exists. */
+  void deleteChecked(String name) throws IOException {
+    if (temporary != null) {
+      temporary.smallFiles().remove(name);
+    } else if (disk.exists(dataDir.resolve(name))) {
+      disk.delete(dataDir.resolve(name));
+      disk.syncDirectory(dataDir);
+    }
   }
 
   private static int checksum(byte[] bytes, int length) {

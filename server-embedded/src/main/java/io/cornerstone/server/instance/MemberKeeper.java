@@ -43,6 +43,9 @@ final class MemberKeeper {
   /** The steps of a discard that have not succeeded yet. One that has must not run again. */
   private final Queue<StateFile.Write> deletion = new ArrayDeque<>();
 
+  /** The writes of {@link RankFiles} that have not succeeded yet. */
+  private final Queue<StateFile.Write> writes = new ArrayDeque<>();
+
   private volatile Host.@Nullable Hosted hosted;
   private volatile @Nullable Readdressed network;
   private volatile @Nullable Consumer<Host.Hosted> lateEnd; // Set when the instance has ended.
@@ -137,6 +140,46 @@ final class MemberKeeper {
           isWanted = true;
           startIfWanted();
         });
+  }
+
+  /** Stops the member without a hand-over, so that no other member is asked to lead. */
+  void halt() {
+    thread.execute(
+        () -> {
+          isWanted = false;
+          final Host.Hosted ending = hosted;
+          hosted = null;
+          try {
+            if (ending != null) {
+              ending.kill();
+            }
+          } finally {
+            vacate();
+          }
+        });
+  }
+
+  /** Runs a write after all earlier ones, and repeats it until it succeeds. */
+  void write(StateFile.Write write) {
+    thread.execute(
+        () -> {
+          writes.add(write);
+          if (writes.size() == 1) {
+            keepWriting();
+          }
+        });
+  }
+
+  private void keepWriting() {
+    try {
+      while (!writes.isEmpty()) {
+        writes.element().run();
+        writes.remove();
+      }
+    } catch (IOException | RuntimeException e) {
+      report("cannot write to " + files.dataDir(), e);
+      thread.schedule(pause, this::keepWriting);
+    }
   }
 
   /**

@@ -6,12 +6,14 @@ import io.cornerstone.server.autopilot.BootstrapConfig;
 import io.cornerstone.server.autopilot.Fitness;
 import io.cornerstone.server.autopilot.InstanceState;
 import io.cornerstone.server.autopilot.LeaderReply;
+import io.cornerstone.server.autopilot.Lineage;
 import io.cornerstone.server.autopilot.Location;
 import io.cornerstone.server.autopilot.LogEnd;
 import io.cornerstone.server.autopilot.MemberInfo;
 import io.cornerstone.server.autopilot.Origin;
 import io.cornerstone.server.autopilot.PaxosRequest;
 import io.cornerstone.server.autopilot.Profile;
+import io.cornerstone.server.autopilot.Rank;
 import io.cornerstone.server.autopilot.Report;
 import io.cornerstone.server.autopilot.Targets;
 import io.cornerstone.server.autopilot.Tolerance;
@@ -84,9 +86,10 @@ public final class ReportCodec {
     final boolean servesClients = hasLocation && in.readBoolean();
     final LeaderReply added = hasLocation && plain != null ? readAdditions(in, plain) : plain;
     final boolean hasFitness = in.available() > 0;
-    final Report.Details details =
-        hasFitness && earlier != null ? earlier.with(readEnum(in, Fitness.values())) : earlier;
+    final Fitness fitness = hasFitness ? readEnum(in, Fitness.values()) : Fitness.FIT;
     final LeaderReply reply = hasFitness && added != null ? readZones(in, added) : added;
+    final Rank rank = in.available() > 0 ? readRank(in) : null;
+    final Report.Details details = earlier == null ? null : earlier.with(fitness, rank);
     return new Report(
         new Profile(run, name, url, voters, mayForm, clusterName, location, servesClients),
         state,
@@ -154,11 +157,41 @@ public final class ReportCodec {
       out.writeBoolean(details.isRecovering());
       out.writeBoolean(details.isToSeed());
       writeAdditions(out, details.news(), profile, reply);
-      writeEnum(out, details.fitness(), Fitness.values()); // This and the zones are from 0.5.0.
+      writeEnum(out, details.fitness(), Fitness.values()); // The rest is from 0.5.0.
       if (reply != null) {
         out.writeInt(Objects.requireNonNull(reply.tolerance()).zones().orElse(NO_ZONES));
       }
+      final Rank rank = details.rank();
+      if (rank != null) {
+        writeRank(out, rank);
+      }
     }
+  }
+
+  private static void writeRank(DataOutputStream out, Rank rank) throws IOException {
+    out.writeLong(rank.reign());
+    out.writeLong(rank.lineage().recoveredAt());
+    out.writeLong(rank.lineage().resumedAt());
+    out.writeLong(rank.served());
+    out.writeBoolean(rank.isStopped());
+    final Rank.Bid bid = rank.bid();
+    out.writeBoolean(bid != null);
+    if (bid != null) {
+      out.writeLong(bid.views());
+      out.writeLong(bid.revision());
+      writeEnum(out, bid.step(), Rank.Step.values());
+    }
+  }
+
+  private static Rank readRank(DataInputStream in) throws IOException {
+    return new Rank(
+        in.readLong(),
+        new Lineage(in.readLong(), in.readLong()),
+        in.readLong(),
+        in.readBoolean(),
+        in.readBoolean()
+            ? new Rank.Bid(in.readLong(), in.readLong(), readEnum(in, Rank.Step.values()))
+            : null);
   }
 
   /** The fields that were added in 0.4.0. */
@@ -206,7 +239,8 @@ public final class ReportCodec {
         in.readBoolean(),
         in.readBoolean(),
         in.available() > 0 ? in.readLong() : 0,
-        Fitness.FIT);
+        Fitness.FIT,
+        null);
   }
 
   private static LeaderReply readReply(DataInputStream in) throws IOException {

@@ -3,7 +3,9 @@ package io.cornerstone.server.instance;
 import io.cornerstone.server.autopilot.InstanceState;
 import io.cornerstone.server.env.TemporaryDisk;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TemporaryFiles {
   private final TemporaryDisk disk;
+  private final Map<String, byte[]> smallFiles = new ConcurrentHashMap<>();
   private volatile @Nullable InstanceState state;
   private volatile @Nullable Throwable loss;
 
@@ -25,6 +28,11 @@ public final class TemporaryFiles {
 
   void save(InstanceState next) {
     state = next;
+  }
+
+  /** Returns the contents that stand for the instance's other files, by name. */
+  Map<String, byte[]> smallFiles() {
+    return smallFiles;
   }
 
   /** Notes an I/O error or damage, after which the member must not start again. */

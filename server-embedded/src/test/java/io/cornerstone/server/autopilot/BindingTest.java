@@ -184,6 +184,7 @@ class BindingTest extends Instances {
 
   @Test
   void addressesThatLeadToTwoLiveClustersBindToNeither() {
+    seeds = new Seeds(URLS, false); // Without names, they may be two applications, so both go on.
     final Instance one = leader("a", 7);
     leader("b", 8);
     pass(3);
@@ -191,7 +192,7 @@ class BindingTest extends Instances {
     pass(10);
     assertThat(newcomer.clusterId()).isZero();
     assertThat(newcomer.warnings).singleElement().asString().contains("live clusters [7, 8]");
-    assertThat(one.warnings).singleElement().asString().contains("belongs to 7, but b to 8");
+    assertThat(one.warnings).singleElement().asString().contains("leads 7, and b leads 8");
   }
 
   @Test
@@ -249,10 +250,27 @@ class BindingTest extends Instances {
   }
 
   @Test
-  void aLoneMemberDoesNotWaitForAddressesThatRefuse() {
+  void aLoneMemberAlsoWaitsForAddressesThatRefuse() {
+    refusing.addAll(URLS);
     final Instance lone = member("a", 7, 1);
-    pass(1);
+    pass(9);
+    assertThat(lone.actions).isEmpty();
+    pass(2);
     assertThat(lone.actions).containsExactly("run");
+  }
+
+  @Test
+  void aMemberDoesNotWaitIfAllAddressesAnswer() {
+    clusterName = "shop";
+    final Instance first = member("a", 7, 1);
+    empty("b");
+    clusterName = "billing";
+    empty("c");
+    now += TIMING.tick();
+    first.autopilot.tick(now);
+    deliver();
+    first.autopilot.tick(now);
+    assertThat(first.actions).containsExactly("run");
   }
 
   @Test
@@ -309,12 +327,37 @@ class BindingTest extends Instances {
   }
 
   @Test
-  void theNewerClusterIsNotHeldBackByAnOldSoleVoter() {
+  void aLargerClusterIsNotHeldBackByAnOldDirectoryThatDoesNotServe() {
+    member("c", 7, 7);
+    final Instance a = member("a", 8, 1);
+    member("b", 8, 2);
+    pass(1);
+    assertThat(a.actions).contains("run");
+  }
+
+  @Test
+  void aLargerClusterWaitsForAsLongAsASmallerOneServes() {
     leader("c", 7);
     pass(2);
     final Instance a = member("a", 8, 1);
     member("b", 8, 2);
     pass(30);
+    assertThat(a.actions).isEmpty();
+    assertThat(a.warnings).singleElement().asString().contains("the member does not start");
+
+    reachable.remove("c");
+    pass(16);
+    assertThat(a.actions).contains("run");
+  }
+
+  @Test
+  void aLargerClusterIsNotHeldBackByWhatMayBeAnotherApplication() {
+    seeds = new Seeds(URLS, false);
+    leader("c", 7);
+    pass(2);
+    final Instance a = member("a", 8, 1);
+    member("b", 8, 2);
+    pass(1);
     assertThat(a.actions).contains("run");
   }
 

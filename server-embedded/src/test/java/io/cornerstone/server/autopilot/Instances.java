@@ -58,7 +58,8 @@ abstract class Instances {
               clusterName,
               locations.getOrDefault(url, new Location(url, "", false)),
               true);
-      this.autopilot = new Autopilot(profile, state, TIMING, random, this, now);
+      this.autopilot =
+          new Autopilot(profile, new Stored(state, Lineage.UNKNOWN, ""), TIMING, random, this, now);
       autopilot.resolved(seeds, now);
       reachable.put(url, this);
     }
@@ -88,7 +89,7 @@ abstract class Instances {
     }
 
     Optional<Change> change() {
-      return view == null ? Optional.empty() : autopilot.leads(view, now);
+      return view == null ? Optional.empty() : autopilot.leads(view, 1, now);
     }
 
     private Report sent(Report r) {
@@ -168,6 +169,19 @@ abstract class Instances {
     @Override
     public void run() {
       actions.add("run");
+    }
+
+    @Override
+    public void stop(InstanceState stopped, String reason) {
+      actions.add("stop");
+    }
+
+    @Override
+    public void saveLineage(long clusterId, Lineage lineage) {}
+
+    @Override
+    public long wallMillis() {
+      return now;
     }
 
     @Override

@@ -253,7 +253,8 @@ class RecoveryTest extends Instances {
     }
     pass(60);
     assertThat(both).map(instance -> instance.state.id()).containsExactly(1L, 2L);
-    assertThat(both.get(0).warnings).singleElement().asString().contains("b leads another one");
+    assertThat(both).filteredOn(instance -> instance.actions.contains("stop")).hasSize(1);
+    assertThat(both).noneMatch(instance -> instance.actions.contains("discard"));
   }
 
   @Test

@@ -46,7 +46,7 @@ class ReportCallsIT {
           List.of(),
           PaxosRequest.NONE,
           null,
-          new Report.Details("http://b:1", new LogEnd(2, 9), true, false, 0, Fitness.FIT));
+          new Report.Details("http://b:1", new LogEnd(2, 9), true, false, 0, Fitness.FIT, null));
 
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final EventLoops loops = EventLoops.start("caller");

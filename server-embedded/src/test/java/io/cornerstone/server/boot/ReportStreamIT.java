@@ -168,7 +168,7 @@ class ReportStreamIT {
         List.of(),
         PaxosRequest.NONE,
         null,
-        new Report.Details("http://b:1", LogEnd.UNKNOWN, false, false, news, Fitness.FIT));
+        new Report.Details("http://b:1", LogEnd.UNKNOWN, false, false, news, Fitness.FIT, null));
   }
 
   private final class Counter implements ServerInterceptor {

@@ -5,16 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cornerstone.server.autopilot.Fitness;
 import io.cornerstone.server.autopilot.InstanceState;
 import io.cornerstone.server.autopilot.LeaderReply;
+import io.cornerstone.server.autopilot.Lineage;
 import io.cornerstone.server.autopilot.Location;
 import io.cornerstone.server.autopilot.LogEnd;
 import io.cornerstone.server.autopilot.PaxosRequest;
 import io.cornerstone.server.autopilot.Profile;
+import io.cornerstone.server.autopilot.Rank;
 import io.cornerstone.server.autopilot.Report;
 import io.cornerstone.server.autopilot.Targets;
 import io.cornerstone.server.autopilot.Tolerance;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
@@ -43,7 +46,7 @@ class ReportCodecTest {
             true,
             Targets.NONE,
             new Tolerance(2, 1, zones)),
-        new Report.Details("u", new LogEnd(2, 9), false, false, 4, fitness));
+        new Report.Details("u", new LogEnd(2, 9), false, false, 4, fitness, null));
   }
 
   @Test
@@ -61,5 +64,29 @@ class ReportCodecTest {
         .isEqualTo(OF_0_4_0 + "0100000000");
     assertThat(ReportCodec.report(ReportCodec.encode(stalled))).isEqualTo(stalled);
     assertThat(ReportCodec.report(ReportCodec.encode(withoutZones))).isEqualTo(withoutZones);
+  }
+
+  @Test
+  void theRankFollowsThem() throws IOException {
+    final Report plain = answer(Fitness.FIT, OptionalInt.empty());
+    final Rank rank =
+        new Rank(1, new Lineage(2, 3), 4, false, new Rank.Bid(5, 6, Rank.Step.ACCEPT));
+    final Report ranked =
+        new Report(
+            plain.profile(),
+            plain.state(),
+            plain.condition(),
+            false,
+            List.of(),
+            PaxosRequest.NONE,
+            plain.reply(),
+            Objects.requireNonNull(plain.details()).with(Fitness.FIT, rank));
+
+    assertThat(HexFormat.of().formatHex(ReportCodec.encode(ranked)))
+        .isEqualTo(
+            OF_0_4_0
+                + "00ffffffff"
+                + "%016x%016x%016x%016x0001%016x%016x03".formatted(1, 2, 3, 4, 5, 6));
+    assertThat(ReportCodec.report(ReportCodec.encode(ranked))).isEqualTo(ranked);
   }
 }

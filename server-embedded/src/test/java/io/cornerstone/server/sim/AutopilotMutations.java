@@ -52,8 +52,8 @@ final class AutopilotMutations {
           ServerBug.ofOrchestrated(
               "an old directory starts its member",
               "autopilot/Binding.java",
-              "siblings + 1 > rivalVoters",
-              "true"),
+              "resumption.mayResume(now)",
+              "link.silence(now) > timing.leaderless()"),
           ServerBug.ofOrchestrated(
               "a forced start acts beside a leader",
               "autopilot/Recovery.java",

@@ -13,9 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -27,7 +25,6 @@ final class Fleet {
   private final SimInstance.Settings settings;
   private final List<SimInstance> machines = new ArrayList<>();
   private final Map<Long, String> acknowledged = new TreeMap<>(); // Keys by revision.
-  private final Set<Long> deadClusters = new TreeSet<>();
   private SimInstance.Secrets secrets = new SimInstance.Secrets(0, 0);
   private boolean hasOpenClientPorts = true;
   private long clusterId;
@@ -113,15 +110,12 @@ final class Fleet {
 
   void started(RunningMember member) {
     site.check(running(member.memberId()).isEmpty(), "two processes run one member");
-    if (!deadClusters.contains(member.clusterId())) {
-      site.check(clusterId == 0 || clusterId == member.clusterId(), "there are two clusters");
-      clusterId = member.clusterId();
-    }
+    site.check(clusterId == 0 || clusterId == member.clusterId(), "there are two clusters");
+    clusterId = member.clusterId();
   }
 
   /** Allows one new cluster. */
   void mayBeginAnew() {
-    deadClusters.add(clusterId);
     clusterId = 0;
   }
 

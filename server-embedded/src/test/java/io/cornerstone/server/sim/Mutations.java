@@ -213,6 +213,7 @@ final class Mutations {
               OF_MEMBERSHIP,
               OF_ACCESS,
               AutopilotMutations.ALL,
+              TwoClusterMutations.ALL,
               RaftMutations.ALL)
           .flatMap(List::stream)
           .toList();

@@ -79,7 +79,7 @@ final class Orchestrator {
       case DRAIN_TWO -> drainTwo();
       case SCALE -> scale(1 + random.nextInt(REPLICAS_MAX));
       case RECREATE -> recreate();
-      case OLD_DIRECTORY -> returnOldDirectory();
+      case OLD_DIRECTORY -> returnOldDirectories();
       case FORCED_START -> forceBesideMajority();
       case SLOW_START -> startSlowly();
       case LOST_MAJORITY -> loseMajority();
@@ -235,18 +235,19 @@ final class Orchestrator {
     }
   }
 
-  /** The volume of a dead cluster, perhaps of its last voter, is mounted beside newcomers. */
-  private void returnOldDirectory() {
+  /** Volumes of a dead cluster are mounted beside newcomers, and their network comes up late. */
+  private void returnOldDirectories() {
     if (random.nextBoolean()) {
       scale(1);
     }
-    final SimInstance old = site.shuffled(pods.staying()).get(0);
+    final List<SimInstance> old =
+        random.nextBoolean() ? voters() : site.shuffled(pods.staying()).subList(0, 1);
     recreateEmpty();
-    pods.start(old);
+    pods.startCutOff(old.subList(0, old.size() / 2 + 1), random.nextLong(6 * SECOND));
     pause(8 * SECOND);
     final List<SimInstance> fresh = List.of(pods.startEmpty(), pods.startEmpty());
     awaitReady(fresh);
-    pods.crash(old);
+    old.stream().filter(SimInstance::isUp).forEach(pods::crash);
     stop(fresh);
   }
 

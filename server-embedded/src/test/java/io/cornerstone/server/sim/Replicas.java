@@ -120,6 +120,14 @@ final class Replicas {
     pod.start();
   }
 
+  /** Starts pods with their disks. For this long, their calls to the others get no answer. */
+  void startCutOff(List<SimInstance> some, long nanos) {
+    site.partition(some);
+    some.forEach(this::start);
+    site.run(nanos);
+    site.partition(List.of());
+  }
+
   /** Begins an orderly stop. */
   void stop(SimInstance pod) {
     pod.leave(() -> gone(pod));

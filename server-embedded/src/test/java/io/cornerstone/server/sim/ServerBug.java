@@ -47,6 +47,12 @@ final class ServerBug {
   /** Scripted meetings of instances with and without a cluster. */
   static final String BINDING = SERVER + "autopilot.BindingTest";
 
+  /** All starts of four instances, with a model of Raft. */
+  static final String EXPLORATION = SERVER + "autopilot.ExplorationTest";
+
+  /** Scripted meetings of two clusters. */
+  static final String MEETINGS = SERVER + "autopilot.TwoClustersTest";
+
   /** Scripted starts of copied data directories. */
   static final String COPIES = SERVER + "autopilot.CopiedDirectoryTest";
 

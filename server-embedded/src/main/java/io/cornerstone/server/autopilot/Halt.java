@@ -1,0 +1,89 @@
+package io.cornerstone.server.autopilot;
+
+import java.util.Objects;
+
+/**
+ * Stops an instance whose cluster has met one that goes on in its place. The instance keeps its
+ * data, and answers calls, but it runs no member and is not ready.
+ */
+final class Halt {
+  private final Affiliation own;
+  private final Surroundings around;
+  private final Seniority seniority;
+  private final Recovery recovery;
+  private final Notices notices;
+  private long since;
+
+  Halt(
+      Affiliation own,
+      Surroundings around,
+      Seniority seniority,
+      Recovery recovery,
+      Notices notices,
+      long now) {
+    this.own = own;
+    this.around = around;
+    this.seniority = seniority;
+    this.recovery = recovery;
+    this.notices = notices;
+    this.since = now;
+  }
+
+  /** This instance leads, and the leader of another cluster has accepted its offer to stop. */
+  void yieldTo(Report winner, long ownRevision, long now) {
+    final long revision = Objects.requireNonNull(winner.bid()).revision();
+    stop(Notices.yielded(own.clusterId(), winner, ownRevision, revision), now);
+  }
+
+  /** A leader has removed this instance's member, which has confirmed writes beside it. */
+  void keepDataFrom(Report leader, long ownRevision, long now) {
+    final long revision = Objects.requireNonNull(leader.bid()).revision();
+    seniority.leaveReign(); // This says nothing about the leader that it has followed.
+    stop(Notices.servedBeside(own.clusterId(), leader, ownRevision, revision), now);
+  }
+
+  /**
+   * Stops this instance if the leader that it follows has stopped. The news binds only the
+   * followers of that term. So a stopped directory that returns later stops no working cluster.
+   */
+  void heard(Report other, long now) {
+    final Rank rank = other.rank();
+    if (rank != null
+        && rank.isStopped()
+        && rank.reign() != 0
+        && rank.reign() == seniority.reign()
+        && own.phase() != Phase.STOPPED
+        && !recovery.isDecided()) {
+      stop(Notices.leaderYielded(own.clusterId(), other), now);
+    }
+  }
+
+  /**
+   * Handles an answer to a stopped instance. Its cluster may have gone on after all: the other
+   * voters have missed the stop, or an earlier release has ignored it. If their leader still lists
+   * this member at this address, the member runs again.
+   */
+  void answered(Report answer, long sentAt) {
+    final Rank rank = answer.rank();
+    final boolean isListed =
+        answer.members().stream()
+            .anyMatch(one -> one.id() == own.id() && one.peerUrls().contains(around.self().url()));
+    if (answer.reply() != null
+        && answer.clusterId() == own.clusterId()
+        && isListed
+        && sentAt - since >= 0
+        && seniority.compareRecovery(answer) == 0
+        && (rank == null || rank.reign() != seniority.reign())) {
+      seniority.leaveReign();
+      own.goOn();
+    }
+  }
+
+  private void stop(String reason, long now) {
+    since = now;
+    around.link().reset(around.link().members(), now);
+    recovery.cancel("the instance has stopped, since another cluster goes on");
+    own.stop(reason);
+    notices.stopped(reason, own.state().isMember());
+  }
+}

@@ -1,0 +1,164 @@
+package io.cornerstone.server.autopilot;
+
+import io.cornerstone.server.autopilot.LeaderReply.Standing;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps an instance apart from a second cluster, and connects the parts of the rule that only one
+ * of the two goes on. {@link Seniority} knows the rank, {@link Meetings} negotiates while this
+ * instance leads, and {@link Halt} stops the instance.
+ */
+final class Rivalry {
+  private final Affiliation own;
+  private final Surroundings around;
+  private final Verdicts verdicts;
+  private final Seniority seniority;
+  private final Recovery recovery;
+  private final Notices notices;
+  private final Halt halt;
+
+  private @Nullable Meetings meetings; // This is null unless the instance leads.
+  private long term;
+  private long revision; // That of the last view in which it has led; 0 if there was none.
+
+  Rivalry(Verdicts verdicts, Surroundings around, Recovery recovery, Notices notices, long now) {
+    this.own = verdicts.own();
+    this.around = around;
+    this.verdicts = verdicts;
+    this.seniority = verdicts.seniority();
+    this.recovery = recovery;
+    this.notices = notices;
+    this.halt = new Halt(own, around, seniority, recovery, notices, now);
+  }
+
+  /** A quorum has confirmed this instance as its leader. */
+  void leads(LeaderView view, long storeRevision, long now) {
+    revision = storeRevision;
+    seniority.leads(view, now);
+    if (meetings == null || term != view.term()) {
+      term = view.term();
+      meetings = new Meetings(around, verdicts, notices, view, now);
+    }
+    meetings.confirmed(view, revision);
+  }
+
+  /** This instance's member does not lead. */
+  void resign() {
+    meetings = null;
+  }
+
+  boolean isUrgent(long now) {
+    return meetings != null && meetings.isUrgent(now);
+  }
+
+  /** Returns the addresses that a leader calls in this tick to find and meet other clusters. */
+  Set<String> urlsToCall(Poller poller, long now) {
+    if (meetings == null) {
+      return Set.of();
+    }
+    final Set<String> urls = meetings.urlsToCall(now);
+    if (meetings.looksAround(now)) {
+      urls.addAll(poller.strangers(seniority::followsThisLeader, now));
+    }
+    return urls;
+  }
+
+  /** Returns the leader's bid for instances that lead no other cluster. */
+  Rank.@Nullable Bid bid() {
+    return meetings == null ? null : meetings.bid(Rank.Step.APART);
+  }
+
+  Rank.@Nullable Bid bidFor(String url) {
+    return meetings == null ? null : meetings.bidFor(url);
+  }
+
+  Rank.@Nullable Bid answerTo(Report caller, long now) {
+    return meetings == null ? null : meetings.answerTo(caller, now);
+  }
+
+  /** Handles a call or an answer of another instance. */
+  void heard(Report other, long now) {
+    halt.heard(other, now);
+    if (meetings != null) {
+      meetings.heard(other, now);
+    }
+  }
+
+  /** Handles the end of a call. The answer is null if the call has failed. */
+  void answered(String url, Report question, @Nullable Report answer, long sentAt, long now) {
+    final Meetings current = meetings;
+    if (own.phase() == Phase.STOPPED) {
+      if (answer != null) {
+        halt.answered(answer, sentAt);
+      }
+    } else if (current != null
+        && current.answered(url, question, answer, sentAt, now)
+        && answer != null) {
+      meetings = null;
+      halt.yieldTo(answer, revision, now);
+    }
+  }
+
+  /**
+   * Whether this instance must not follow a leader that has its cluster id. Such a leader may
+   * belong to another history of the cluster, and would have the instance delete its data.
+   */
+  boolean isRival(Report leader, MemberStatus member, boolean isLeading, long now) {
+    if (leader.run() == around.self().run()) {
+      return false;
+    }
+    seniority.sawLeader(leader, now);
+    if (recovery.isDecided() || isLeading) {
+      return true;
+    }
+    if (around.link().isContradictedBy(leader, around.contacts(), now)) {
+      return true;
+    }
+    return isFromBeforeRecovery(leader, member) || competesWithOwnLeader(leader, now);
+  }
+
+  /**
+   * A leader that replies right now is not given up for another one, which may lead a copy of the
+   * cluster. An election keeps the lineage, so a leader with another lineage must wait for longer.
+   */
+  private boolean competesWithOwnLeader(Report leader, long now) {
+    final Rank rank = leader.rank();
+    final LeaderLink link = around.link();
+    if (rank == null || rank.bid() == null || leader.url().equals(link.url(now))) {
+      return false;
+    }
+    return rank.lineage().equals(seniority.lineage()) ? link.isSteady(now) : link.hasLeader(now);
+  }
+
+  /** A leader that this instance's member lists has only missed the time of the recovery. */
+  private boolean isFromBeforeRecovery(Report leader, MemberStatus member) {
+    return own.state().isMember()
+        && seniority.compareRecovery(leader) < 0
+        && !MemberInfo.contains(member.members(), leader.id());
+  }
+
+  /**
+   * Handles what the leader says about this instance.
+   *
+   * @return false if the instance must not act on it
+   */
+  boolean follow(Report leader, Standing standing, long now) {
+    if (leader.run() == around.self().run()) {
+      return true;
+    }
+    final boolean isListed = MemberInfo.contains(leader.members(), own.id());
+    if (!own.state().isMember() || (isListed && standing != Standing.REMOVED)) {
+      seniority.follows(leader, now);
+    } else if (standing == Standing.REMOVED && !isListed) {
+      if (leader.rank() != null && leader.bid() == null) {
+        return false; // A new leader does not know its lineage for a moment.
+      }
+      if (seniority.hasServedBeside(leader)) {
+        halt.keepDataFrom(leader, revision, now);
+        return false;
+      }
+    }
+    return true;
+  }
+}

@@ -1,0 +1,62 @@
+package io.cornerstone.server.autopilot;
+
+import java.util.Arrays;
+import java.util.List;
+
+/** Judges the results of the {@link Survey} from the position of this instance's cluster. */
+record Verdicts(Affiliation own, Survey survey, Seniority seniority) {
+  Verdict of(String url) {
+    return survey.lastAnswer(url).map(this::of).orElseGet(() -> survey.withoutAnswer(url));
+  }
+
+  Verdict of(Report other) {
+    if (!other.isBound()) {
+      return Verdict.EMPTY;
+    }
+    if (other.isStopped()) {
+      return Verdict.STOPPED;
+    }
+    if (other.clusterId() != own.clusterId()) {
+      return Verdict.ANOTHER_CLUSTER;
+    }
+    // A voter can miss the time of a recovery, for example if it has joined under an old leader.
+    // The members of the recovered cluster list it then.
+    return seniority.compareRecovery(other) > 0 && !MemberInfo.contains(other.members(), own.id())
+        ? Verdict.ANOTHER_CLUSTER
+        : Verdict.OURS;
+  }
+
+  /** Returns the addresses that have one of these verdicts. */
+  List<String> with(Verdict... wanted) {
+    final List<Verdict> verdicts = Arrays.asList(wanted);
+    return survey.seeds().urls().stream().filter(url -> verdicts.contains(of(url))).toList();
+  }
+
+  /** Whether an address has this verdict. A name that shows no address counts as one unknown. */
+  boolean has(Verdict verdict) {
+    if (survey.seeds().urls().isEmpty()) {
+      return verdict == (survey.isResolved() ? Verdict.UNKNOWN : Verdict.UNASKED);
+    }
+    return survey.seeds().urls().stream().anyMatch(url -> of(url) == verdict);
+  }
+
+  /** Whether an instance of this application has answered at each address. */
+  boolean allAnswer() {
+    return !has(Verdict.UNASKED)
+        && !has(Verdict.UNKNOWN)
+        && !has(Verdict.OTHER_SECRET)
+        && !has(Verdict.OTHER_NAME);
+  }
+
+  /**
+   * Whether an instance of another cluster certainly belongs to the same application. Two
+   * applications without a cluster name may find each other through stale records of DNS, so only a
+   * list of addresses or a shared cluster id is proof for them.
+   */
+  boolean isSameApplication(Profile self, Report other) {
+    return self.clusterName().equals(other.profile().clusterName())
+        && (!self.clusterName().isEmpty()
+            || survey.seeds().isFixed()
+            || other.clusterId() == own.clusterId());
+  }
+}

@@ -1,0 +1,399 @@
+package io.cornerstone.server.autopilot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.server.autopilot.ModelSite.Link;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Meetings of clusters that are larger, or stranger, than those of the {@link ExplorationTest}. */
+class TwoClustersTest {
+  private static final String APART = "two clusters have met and stay apart";
+
+  private final ModelSite site = new ModelSite();
+
+  /** Starts three instances, whose name shows only them. Their URLs begin with the letter. */
+  private List<ModelHost> start(String letter, String clusterName) {
+    final List<String> urls = List.of(letter + 1, letter + 2, letter + 3);
+    final List<ModelHost> hosts =
+        urls.stream().map(url -> site.add(url, new Seeds(urls, false))).toList();
+    hosts.forEach(host -> host.clusterName = clusterName);
+    hosts.forEach(ModelHost::start);
+    return hosts;
+  }
+
+  /** Forms a cluster, and lets it serve for a while. */
+  private List<ModelHost> form(String letter) {
+    final List<ModelHost> hosts = start(letter, "shop");
+    site.pass(15);
+    assertThat(hosts).as(site.trace()).allMatch(ModelHost::isReady);
+    return hosts;
+  }
+
+  /** From now on, the name shows these instances to the first ones. */
+  private static void show(List<ModelHost> askers, List<ModelHost> shown) {
+    final List<String> urls =
+        Stream.concat(askers.stream(), shown.stream()).map(host -> host.url).distinct().toList();
+    askers.forEach(host -> host.seeds = new Seeds(urls, false));
+  }
+
+  private void showAll() {
+    show(site.hosts(), List.of());
+  }
+
+  private void cut(BiPredicate<String, String> isCut) {
+    site.links = (from, to) -> isCut.test(from, to) ? Link.TIMES_OUT : Link.WORKS;
+  }
+
+  private static ModelHost leader(List<ModelHost> hosts) {
+    return hosts.stream().filter(ModelHost::serves).findFirst().orElseThrow();
+  }
+
+  private static List<ModelHost> followers(List<ModelHost> hosts) {
+    return hosts.stream().filter(host -> !host.serves()).toList();
+  }
+
+  private void assertGoesOn(List<ModelHost> winner, List<ModelHost> loser) {
+    assertThat(site.serving()).as(site.trace()).singleElement().isIn(winner);
+    assertThat(winner).as(site.trace()).allMatch(ModelHost::isReady);
+    assertThat(loser)
+        .as(site.trace())
+        .noneMatch(ModelHost::isReady)
+        .allMatch(host -> !host.stop.isEmpty() && host.data != null && !host.runsMember);
+  }
+
+  private void assertBothWarn(List<ModelHost> one, List<ModelHost> other) {
+    assertThat(site.serving()).as(site.trace()).hasSize(2);
+    assertThat(List.of(one, other))
+        .as(site.trace())
+        .allMatch(
+            side ->
+                side.stream()
+                    .flatMap(host -> host.warnings.stream())
+                    .anyMatch(line -> line.contains(APART)));
+  }
+
+  @Test
+  void theYoungerClusterStopsWithinTwoSecondsOfTheMeetingAndSaysWhatToDo() {
+    final List<ModelHost> old = form("a");
+    final List<ModelHost> young = form("b");
+    final ModelHost winner = leader(old);
+    final ModelHost loser = leader(young);
+    loser.revision = 99;
+    cut((from, to) -> from.charAt(0) != to.charAt(0));
+    showAll();
+    site.pass(12);
+    site.links = (from, to) -> Link.WORKS;
+
+    assertThat(site.passUntil(12, () -> !winner.autopilot().isResting(site.now))).isTrue();
+    site.pass(2);
+
+    assertGoesOn(old, young);
+    assertThat(loser.warnings)
+        .singleElement()
+        .asString()
+        .contains(winner.url + " goes on", "were greater (99 against 1)", "instance.stopped");
+    assertThat(winner.warnings).singleElement().asString().contains("this one goes on", "99");
+  }
+
+  @Test
+  void aWrongWallClockAndElectionsChangeNoRank() {
+    final List<ModelHost> old = form("a");
+    final List<ModelHost> young = start("b", "shop");
+    young.forEach(host -> host.clockAhead = -ModelSite.EPOCH);
+    for (int round = 0; round < 6; round++) {
+      final ModelHost crashed = leader(old);
+      crashed.kill();
+      site.pass(4);
+      crashed.start();
+      site.pass(4);
+    }
+    showAll();
+    site.pass(25);
+    assertGoesOn(old, young);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"60, true", "130, false"})
+  void onlyALongOutageIsABreak(int seconds, boolean isOldTheWinner) {
+    final List<ModelHost> old = form("a");
+    cut((from, to) -> from.startsWith("a"));
+    site.pass(seconds - 15);
+    final List<ModelHost> young = form("b");
+    site.links = (from, to) -> Link.WORKS;
+    site.pass(5);
+    showAll();
+    site.pass(25);
+    assertGoesOn(isOldTheWinner ? old : young, isOldTheWinner ? young : old);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRecordThatIsStaleOneWayStopsNobody(boolean isSeenByTheOld) {
+    final List<ModelHost> old = form("a");
+    final List<ModelHost> young = form("b");
+    show(isSeenByTheOld ? old : young, isSeenByTheOld ? young : old);
+    site.pass(60);
+    assertBothWarn(old, young);
+    assertThat(site.hosts()).allMatch(host -> host.autopilot().isResting(site.now));
+
+    showAll();
+    site.pass(25);
+    assertGoesOn(old, young);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"shop, staging", "shop, ''", "'', ''"})
+  void twoApplicationsThatSeeEachOtherBothGoOn(String first, String second) {
+    start("a", first);
+    site.pass(15);
+    start("b", second);
+    site.pass(15);
+    showAll();
+    site.pass(60);
+    assertThat(site.serving()).hasSize(2);
+    assertThat(site.hosts()).allMatch(ModelHost::isReady);
+
+    show(site.hosts().subList(0, 3), List.of());
+    show(site.hosts().subList(3, 6), List.of());
+    site.pass(30);
+    site.onCall = (from, to) -> assertThat(to).startsWith(from.substring(0, 1));
+    site.pass(30);
+  }
+
+  @Test
+  void itIsEnoughThatEachSideShowsOneFollowerOfTheOther() {
+    final List<ModelHost> old = form("a");
+    final List<ModelHost> young = form("b");
+    show(old, followers(young).subList(0, 1));
+    show(young, followers(old).subList(0, 1));
+    site.pass(25);
+    assertGoesOn(old, young);
+  }
+
+  @Test
+  void itIsEnoughThatTheLoserCanOpenConnections() {
+    final List<ModelHost> old = form("a");
+    final List<ModelHost> young = form("b");
+    cut((from, to) -> from.startsWith("a") && to.startsWith("b"));
+    showAll();
+    site.pass(25);
+    assertGoesOn(old, young);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void bothWarnIfTheLoserCannotCallTheWinner(boolean isCutBothWays) {
+    final List<ModelHost> old = form("a");
+    final List<ModelHost> young = form("b");
+    final List<String> pair = List.of(leader(young).url, leader(old).url);
+    cut(
+        (from, to) ->
+            pair.equals(List.of(from, to)) || (isCutBothWays && pair.equals(List.of(to, from))));
+    showAll();
+    site.pass(90);
+    assertBothWarn(old, young);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aVoterOfAnEarlierReleaseSuspendsTheRuleUntilItsUpgrade(boolean isInTheOld) {
+    final List<ModelHost> old = form("a");
+    final List<ModelHost> young = form("b");
+    final ModelHost earlier = followers(isInTheOld ? old : young).get(0);
+    earlier.sendsRank = false;
+    site.pass(2);
+    showAll();
+    site.pass(60);
+    assertBothWarn(old, young);
+
+    earlier.sendsRank = true;
+    site.pass(10);
+    assertGoesOn(old, young);
+  }
+
+  /** The leaders crash at random moments of the meeting, and each cluster may look the older. */
+  @Test
+  void ofClustersOfTheSameAgeExactlyOneGoesOn() {
+    for (int seed = 0; seed < 12; seed++) {
+      new TwoClustersTest().meetAtTheSameAge(new Random(seed), seed);
+    }
+  }
+
+  private void meetAtTheSameAge(Random random, int seed) {
+    Stream.of("a", "b", "c").limit(2 + seed % 2).forEach(letter -> start(letter, "shop"));
+    site.pass(10);
+    site.latency = 100L * (seed % 3);
+    showAll();
+    site.check =
+        () -> {
+          for (ModelHost leader : site.serving()) {
+            if (seed >= 4 && site.now < 25_000 && random.nextInt(30) == 0) {
+              leader.kill();
+              site.after(1000, leader::start);
+            }
+          }
+        };
+    site.pass(70);
+    assertThat(site.serving()).as("seed %d%n%s", seed, site.trace()).hasSize(1);
+  }
+
+  /** A leader that is cut off from its voters still answers for a while, also to its successor. */
+  @Test
+  void twoLeadersOfOneClusterNeverStopIt() {
+    final List<ModelHost> hosts = form("a");
+    for (int round = 0; round < 10; round++) {
+      final ModelHost former = leader(hosts);
+      site.latency = 100L * (round % 3);
+      former.isMemberFrozen = true;
+      site.pass(5);
+      former.isMemberFrozen = false;
+      site.pass(5);
+    }
+    assertThat(hosts).as(site.trace()).allMatch(host -> host.isReady() && host.stop.isEmpty());
+  }
+
+  @Test
+  void aStoppedClusterStaysStoppedUntilTheOperatorFollowsItsLog() {
+    final List<ModelHost> old = form("a");
+    final List<ModelHost> young = form("b");
+    showAll();
+    site.pass(25);
+    final ModelHost newcomer = site.add("n", old.get(0).seeds).start();
+    young.forEach(ModelHost::start);
+    site.pass(150);
+    assertGoesOn(old, young);
+    assertThat(newcomer.state.cluster().clusterId())
+        .isEqualTo(old.get(0).state.cluster().clusterId());
+
+    old.forEach(ModelHost::start);
+    site.pass(5);
+    assertGoesOn(old, young);
+
+    old.forEach(ModelHost::kill);
+    newcomer.kill();
+    young.get(0).autopilot().recover(RecoveryRequest.ofCommand(0), site.now);
+    site.pass(30);
+    assertThat(site.serving()).isEmpty();
+    assertThat(young.get(0).recoveries).singleElement().matches(result -> !result.isSuccess());
+
+    for (ModelHost host : young) {
+      host.stop = "";
+      host.start();
+      site.pass(3);
+    }
+    site.pass(15);
+    assertThat(young).as(site.trace()).allMatch(ModelHost::isReady);
+  }
+
+  @Test
+  void aStoppedDirectoryStopsNoClusterThatHasGoneOnWithoutIt() {
+    final List<ModelHost> old = form("a");
+    final List<ModelHost> young = form("b");
+    final ModelHost loser = leader(young);
+    site.check =
+        () -> {
+          if (!loser.stop.isEmpty()) { // It crashes before its voters know, and the winner goes.
+            loser.kill();
+            old.forEach(ModelHost::kill);
+            site.check = () -> {};
+          }
+        };
+    showAll();
+    site.pass(40);
+    assertThat(site.serving()).as(site.trace()).singleElement().isIn(young);
+
+    loser.start();
+    site.pass(10);
+    assertThat(young).as(site.trace()).allMatch(host -> host.isReady() && host.stop.isEmpty());
+  }
+
+  @Test
+  void theRecoveredClusterOutranksTheMajorityThatHasRunBesideIt() {
+    final List<ModelHost> hosts = form("a");
+    final ModelHost survivor = followers(hosts).get(0);
+    final List<ModelHost> majority = hosts.stream().filter(host -> host != survivor).toList();
+    cut((from, to) -> from.equals(survivor.url) || to.equals(survivor.url));
+    recover(survivor);
+    survivor.start(); // Not even a break takes the rank from it.
+    site.pass(15);
+    assertThat(site.serving()).hasSize(2);
+
+    site.links = (from, to) -> Link.WORKS;
+    site.pass(15);
+    assertGoesOn(List.of(survivor), majority);
+  }
+
+  @Test
+  void theLatestOfSeveralRecoveriesGoesOn() {
+    final List<ModelHost> hosts = form("a");
+    cut((from, to) -> true);
+    hosts.forEach(this::recover);
+    site.links = (from, to) -> Link.WORKS;
+    site.pass(25);
+    assertGoesOn(hosts.subList(2, 3), hosts.subList(0, 2));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void oldVotersKeepTheirDataOnlyIfTheyHaveServedAgain(boolean serveAgain) {
+    final List<ModelHost> hosts = form("a");
+    final List<ModelHost> lost = hosts.subList(0, 2);
+    lost.forEach(ModelHost::kill);
+    recover(hosts.get(2));
+    if (serveAgain) {
+      cut((from, to) -> from.equals("a3") || to.equals("a3"));
+      lost.forEach(ModelHost::start);
+      site.pass(20);
+      assertThat(site.serving()).hasSize(2);
+      site.links = (from, to) -> Link.WORKS;
+    }
+    lost.forEach(ModelHost::start);
+    site.pass(20);
+    if (serveAgain) {
+      assertGoesOn(hosts.subList(2, 3), lost);
+    } else {
+      assertThat(lost).as(site.trace()).allMatch(host -> host.isReady() && !host.deleted.isEmpty());
+    }
+  }
+
+  @Test
+  void aVoterWhoseClusterHasJustLostItsQuorumDoesNotWaitForADeadAddress() {
+    final List<ModelHost> hosts = form("a");
+    hosts.get(0).kill();
+    site.pass(20);
+    hosts.get(1).kill();
+    site.pass(10);
+    hosts.get(1).start();
+    site.pass(3);
+    assertThat(site.serving()).hasSize(1);
+  }
+
+  @Test
+  void clustersThatMeetWhileLookupsFailSettleItAfterwards() {
+    final List<ModelHost> old = form("a");
+    final List<ModelHost> young = form("b");
+    site.hosts().forEach(host -> host.seeds = Seeds.NONE);
+    site.pass(40);
+    assertThat(site.hosts()).allMatch(ModelHost::isReady);
+    showAll();
+    site.pass(25);
+    assertGoesOn(old, young);
+  }
+
+  private void recover(ModelHost survivor) {
+    site.pass(6);
+    survivor.autopilot().recover(RecoveryRequest.ofCommand(0), site.now);
+    site.pass(15);
+    assertThat(Objects.requireNonNull(survivor.data).history)
+        .as(site.trace())
+        .contains("recovered");
+  }
+}

@@ -1,0 +1,96 @@
+package io.cornerstone.server.sim;
+
+import io.cornerstone.mutation.Mutation;
+import java.util.List;
+
+/** Bugs that let two clusters serve, or that stop the wrong one. */
+final class TwoClusterMutations {
+  static final List<Mutation> ALL =
+      List.of(
+          ServerBug.ofScripted(
+              "old data does not wait for a failed call",
+              ServerBug.EXPLORATION,
+              "autopilot/Resumption.java",
+              "if (mayHideACluster()) {",
+              "if (false) {"),
+          ServerBug.ofScripted(
+              "old data resumes beside a cluster that answers",
+              ServerBug.EXPLORATION,
+              "autopilot/Binding.java",
+              "resumption.mayResume(now)",
+              "link.silence(now) > timing.leaderless()"),
+          ServerBug.ofScripted(
+              "old data resumes beside another secret",
+              ServerBug.EXPLORATION,
+              "autopilot/Resumption.java",
+              "verdicts.with(Verdict.OTHER_SECRET).size() >= siblings.size() + 1",
+              "false"),
+          ServerBug.ofScripted(
+              "a cluster forms beside another secret",
+              ServerBug.EXPLORATION,
+              "autopilot/Binding.java",
+              "&& !verdicts.has(Verdict.OTHER_SECRET)",
+              ""),
+          ServerBug.ofScripted(
+              "a copy runs beside its original",
+              ServerBug.EXPLORATION,
+              "autopilot/Binding.java",
+              "duplicate(now).ifPresent(urls::add);",
+              ""),
+          ServerBug.ofScripted(
+              "clusters that meet both go on",
+              ServerBug.EXPLORATION,
+              "autopilot/Meetings.java",
+              "return bid(Step.ACCEPT);",
+              "return bid(Step.WILLING);"),
+          ServerBug.ofScripted(
+              "the younger cluster goes on",
+              ServerBug.EXPLORATION,
+              "autopilot/Rank.java",
+              "served >= other.served",
+              "served <= other.served"),
+          ServerBug.ofScripted(
+              "a recovery gives no rank",
+              ServerBug.MEETINGS,
+              "autopilot/Rank.java",
+              "if (haveSameId && ",
+              "if (false && "),
+          ServerBug.ofScripted(
+              "an election is a break",
+              ServerBug.MEETINGS,
+              "autopilot/Seniority.java",
+              "if (served != Rank.BROKEN) {",
+              "if (false) {"),
+          ServerBug.ofScripted(
+              "a stale record stops a cluster",
+              ServerBug.MEETINGS,
+              "autopilot/Meetings.java",
+              "!around.survey().leadsToClusterOf(other)",
+              "false"),
+          ServerBug.ofScripted(
+              "two terms of one cluster count as two clusters",
+              ServerBug.MEETINGS,
+              "autopilot/Meetings.java",
+              "VIEWS_FOR_PROOF = 2",
+              "VIEWS_FOR_PROOF = 0"),
+          ServerBug.ofScripted(
+              "voters that have served again delete their data",
+              ServerBug.MEETINGS,
+              "autopilot/Rivalry.java",
+              "seniority.hasServedBeside(leader)",
+              "false"),
+          ServerBug.ofScripted(
+              "any stopped instance stops its neighbours",
+              ServerBug.MEETINGS,
+              "autopilot/Halt.java",
+              "&& rank.reign() == seniority.reign()",
+              ""),
+          ServerBug.ofScripted(
+              "a dead learner is promoted",
+              ServerBug.PLANNER,
+              "autopilot/MembershipPlanner.java",
+              "&& contacts.ranAfter(learner.id(), trial.passedAt().getAsLong() + 1)",
+              ""));
+
+  private TwoClusterMutations() {}
+}
