@@ -48,6 +48,11 @@ final class Application implements AutoCloseable {
     return traffic.token();
   }
 
+  /** Returns how often the lock has been granted. */
+  int holds() {
+    return traffic.holds();
+  }
+
   /** Starts processes of this version with empty disks. */
   List<Pod> startEmpty(List<Integer> hosts, String... flags) throws IOException {
     List<Pod> started = new ArrayList<>();

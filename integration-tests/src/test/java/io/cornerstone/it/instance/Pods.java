@@ -71,6 +71,7 @@ final class Pods implements AutoCloseable {
   private final Path directory;
   private final String network;
   private final List<Pod> listed = new ArrayList<>();
+  private final StringBuilder records = new StringBuilder();
   private final List<Pod> all = new ArrayList<>();
 
   Pods(Path directory) {
@@ -96,6 +97,12 @@ final class Pods implements AutoCloseable {
     Pod pod = launch(host, name, command, variables);
     listed.add(pod);
     return pod;
+  }
+
+  /** Lets DNS show a host under this name from now on, whether a process runs there or not. */
+  void list(int host, String name) throws IOException {
+    records.append(address(host)).append(' ').append(name).append('\n');
+    writeHosts("");
   }
 
   /** Runs a command to its end. */
@@ -150,7 +157,7 @@ final class Pods implements AutoCloseable {
         next,
         listed.stream()
             .map(pod -> pod.address() + " " + pod.name() + "\n")
-            .collect(Collectors.joining("", "127.0.0.1 localhost\n", more)));
+            .collect(Collectors.joining("", "127.0.0.1 localhost\n" + records, more)));
     Files.move(next, directory.resolve("hosts"), StandardCopyOption.ATOMIC_MOVE);
   }
 
