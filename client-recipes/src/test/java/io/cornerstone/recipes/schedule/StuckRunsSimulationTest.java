@@ -5,6 +5,7 @@ import static io.cornerstone.recipes.schedule.Stage.NIGHTLY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.cornerstone.client.Bytes;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.CoordinatedLock;
@@ -337,6 +338,58 @@ class StuckRunsSimulationTest {
           stage.world.await(ended);
 
           assertThat(stage.history()).containsExactly("02 02:00 CUT_OFF a");
+        });
+  }
+
+  @Test
+  void aRunWithoutATimeoutThatOutlastsItsSessionDoesNotBlockTheJob() {
+    Stage.run(
+        stage -> {
+          Instance only = stage.start("a", "01 12:00");
+          only.coordinator()
+              .schedule(
+                  JOB,
+                  NIGHTLY,
+                  run -> {
+                    stage.note(run);
+                    if (run.attempt() == 1) {
+                      only.sleepUninterruptibly(Duration.ofDays(1));
+                    }
+                  });
+          stage.jumpTo("02 02:00");
+
+          stage.world.cut(only.process(), stage.cluster.members().get(0));
+          stage.pass(15);
+          stage.world.heal();
+          stage.pass(30);
+
+          assertThat(stage.history()).containsExactly("02 02:00 CUT_OFF a", "02 02:00 SUCCEEDED a");
+        });
+  }
+
+  @Test
+  void aRunThatEndsSoonAfterTheLossOfItsHoldIsNotOverlappedByItsOwnInstance() {
+    Stage.run(
+        stage -> {
+          Instance only = stage.start("a", "01 12:00");
+          CompletableFuture<Bytes> key = new CompletableFuture<>();
+          only.coordinator()
+              .schedule(
+                  JOB,
+                  NIGHTLY,
+                  run -> {
+                    stage.note(run);
+                    if (key.complete(run.hold().key())) {
+                      only.sleepUninterruptibly(Duration.ofSeconds(8));
+                      stage.runs.add("ended");
+                    }
+                  });
+          stage.jumpTo("02 02:00");
+
+          stage.world.await(stage.client.kv().delete(key.join()));
+          stage.pass(15);
+
+          assertThat(stage.runs).containsExactly("02 02:00 #1", "ended", "02 02:00 #2");
         });
   }
 }

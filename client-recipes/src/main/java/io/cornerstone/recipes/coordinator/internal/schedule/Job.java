@@ -160,7 +160,7 @@ final class Job {
   private void passOnStop() {
     RunningJob current = run;
     if (current != null && current.isStoppedIn(live)) {
-      steps.deliver(current::stop);
+      current.stop();
     }
   }
 
@@ -172,13 +172,14 @@ final class Job {
    *     job
    */
   void stop(Optional<CompletableFuture<Void>> removal, Optional<Duration> grace) {
-    if (undeclared == null) {
+    boolean isFirst = undeclared == null;
+    if (isFirst) {
       undeclared = removal.orElseGet(() -> CompletableFuture.completedFuture(null));
       steps.deliver(() -> stored.complete(null));
     }
     RunningJob current = run;
     if (current != null) {
-      current.onJobClosing(grace);
+      current.onJobClosing(isFirst ? grace : Optional.empty());
     }
     advance();
   }

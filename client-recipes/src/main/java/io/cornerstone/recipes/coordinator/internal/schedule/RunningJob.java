@@ -15,9 +15,11 @@ import io.cornerstone.recipes.JobOptions;
 import io.cornerstone.recipes.JobRecord.Outcome;
 import io.cornerstone.recipes.JobRun;
 import io.cornerstone.recipes.coordinator.internal.Context;
+import io.cornerstone.recipes.internal.context.LogContext;
 import io.cornerstone.recipes.internal.layout.JobKeys;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Retry;
+import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.work.Task;
 import io.cornerstone.recipes.internal.work.Tasks;
@@ -28,22 +30,34 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One attempt of a job that this instance has claimed: it runs the work under the hold, records the
- * outcome, and releases the hold when the work has returned. The work, its timeout and a stop race
- * to decide the outcome, and the first counts. After the last two, the run is stuck until its work
- * returns or its hold is gone.
+ * One attempt of a job that this instance has claimed. It runs the work under the hold, records the
+ * outcome, and releases the hold. Its own steps own the phase.
+ *
+ * <pre>
+ * WORKING    the work ends, or never will                     RECORDING
+ *            the timeout passes                               RECORDING
+ *            the work runs a close timeout beyond its hold    RECORDING
+ *            one of these, after the work called complete     (recorded)
+ *            an operator stops the run, which records that    (recorded)
+ * RECORDING  the write has ended                              (recorded)
+ * STUCK      the work returns, or never will                  RELEASING
+ *            the hold is given up or lost                     RELEASING
+ * RELEASING  the release has ended                            RELEASED
+ * </pre>
+ *
+ * <p>(recorded) is STUCK if the work still runs and has its hold, and otherwise RELEASING.
  *
  * <p>The outcome is written if the job's state is still that of the claim. It does not need the
  * hold, so work that has ended during an outage is not repeated unless another instance is faster.
  */
 final class RunningJob implements JobRun {
   private static final Logger LOG = LoggerFactory.getLogger(RunningJob.class);
+  private static final String LOST = "the instance has lost its session or its hold on the job";
 
   private final Context context;
   private final Client client;
@@ -53,24 +67,37 @@ final class RunningJob implements JobRun {
   private final Change claim;
   private final Tasks tasks;
   private final Task task;
-  private final Slot stopTimer = new Slot();
-  private final Slot overrun = new Slot();
-  private final Slot giveUpTimer = new Slot();
-  private final AtomicBoolean hasEnded = new AtomicBoolean();
-  private final AtomicBoolean isInterrupted = new AtomicBoolean();
-  private final CompletableFuture<Void> released = new CompletableFuture<>();
+  private final SerialExecutor steps;
   private final CompletableFuture<Void> returned = new CompletableFuture<>();
+  private final CompletableFuture<Void> released = new CompletableFuture<>();
 
-  /** Completes when the work has returned or never will, or the hold is gone. */
-  private final CompletableFuture<Void> releasable = new CompletableFuture<>();
+  /** Each phase has at most one timer, which ends with the phase. */
+  private final Slot timer = new Slot();
 
+  /** The work sets this when its own transaction has recorded the success. */
   private volatile boolean isComplete;
-  private volatile boolean isRecording; // The release follows by itself.
-  private volatile @Nullable Change ending;
 
-  // Only steps use these.
-  private boolean isJobClosing;
-  private boolean isOverdue;
+  private Phase phase = Phase.WORKING;
+  private @Nullable Change ending;
+  private boolean hadReturnedAtLastCheck;
+
+  private enum Phase {
+    WORKING,
+    RECORDING,
+    STUCK,
+    RELEASING,
+    RELEASED
+  }
+
+  /**
+   * @param logContext is the MDC for the log line about this outcome
+   */
+  private record Result(
+      Outcome outcome, String detail, @Nullable Throwable failure, LogContext logContext) {
+    Result(Outcome outcome, String detail) {
+      this(outcome, detail, null, LogContext.ofThisThread());
+    }
+  }
 
   RunningJob(
       Scheduler.Shared shared, JobKeys keys, JobOptions options, RunHold hold, JobState claimed) {
@@ -81,34 +108,27 @@ final class RunningJob implements JobRun {
     this.hold = hold;
     this.claim = Change.from(claimed);
     this.tasks = shared.tasks();
+    this.steps = SerialExecutor.withoutHandOff(Environment.of(client));
     WorkId id = new WorkId(WorkId.Kind.JOB, keys.name(), claim.attempt().number());
     this.task = tasks.create(id, options.timeout());
   }
 
   void start(Work work) {
-    var unusedTimeout = task.timedOut().thenAccept(this::timeOut);
-    startOverrunTimer();
-    var unused =
-        tasks
-            .start(task, hold, () -> work.run(this))
-            .thenAccept(
-                end -> {
-                  onReturned();
-                  ended(end);
-                });
+    steps.execute(this::watchForOverrun);
+    steps.whenDone(hold.lost(), this::onHoldLost);
+    var unusedTimeout = task.timedOut().thenAccept(this::onTimeout);
+    var unusedEnd = tasks.start(task, hold, () -> work.run(this)).thenAccept(this::onEnded);
   }
 
-  /** Leaves the attempt to another instance, or to a later session. */
+  /** Leaves the attempt to another instance, or to a later session. It does not count. */
   void withdraw() {
-    onReturned();
-    if (hasEnded.compareAndSet(false, true)) {
-      recordAndRelease(claim.withdraw(JobClock.now(client)));
-    }
-  }
-
-  private void onReturned() {
     returned.complete(null);
-    releasable.complete(null);
+    steps.execute(
+        () -> {
+          if (phase == Phase.WORKING) {
+            record(claim.withdraw(JobClock.now(client)));
+          }
+        });
   }
 
   CompletableFuture<Void> released() {
@@ -124,19 +144,31 @@ final class RunningJob implements JobRun {
     return task.isOfCaller();
   }
 
-  /** The job is being closed. Work that has called {@code System.exit} never returns. */
+  /**
+   * Reports that the job is being closed.
+   *
+   * @param grace after which the work is interrupted; it is empty if this call starts no grace
+   */
   void onJobClosing(Optional<Duration> grace) {
     task.onRecipeClosing();
-    if (task.isThreadGone()) {
-      releasable.complete(null);
-      end(Outcome.CUT_OFF, "the job has ended its process", null);
-    } else if (!isJobClosing) {
-      grace.ifPresent(time -> stopTimer.put(Environment.of(client).after(time, task::stop)));
+    grace.ifPresent(
+        time -> steps.whenDone(returned, Environment.of(client).after(time, task::stop)::close));
+    if (task.isThreadGone()) { // It has called System.exit, and will never return.
+      steps.execute(
+          () -> {
+            if (phase == Phase.STUCK) {
+              release(CompletableFuture.completedFuture(null));
+            } else {
+              end(new Result(Outcome.CUT_OFF, "the job has ended its process"));
+            }
+          });
     }
-    isJobClosing = true;
   }
 
-  /** If the run was also given up before the keys have arrived, only the state shows the stop. */
+  /**
+   * Whether the keys show that an operator has stopped this run. If the operator has also given the
+   * run up by now, its hold is gone, and only the state of the job shows the stop.
+   */
   boolean isStoppedIn(LiveKeys live) {
     if (live.runToken() == fencingToken()) {
       return live.isStopRequested();
@@ -145,23 +177,199 @@ final class RunningJob implements JobRun {
         && live.state().equals(Optional.of(claim.stop(JobClock.now(client)).state()));
   }
 
-  /** {@link JobStore#stop} has recorded the outcome already. Idempotent. */
+  /** Interrupts the work after {@link JobStore#stop}, which has recorded the outcome already. */
   void stop() {
-    if (hasEnded.compareAndSet(false, true)) {
-      LOG.warn("the job {} was stopped on request for {}", keys.name(), scheduledAt());
-      release();
-    }
-    interrupt();
+    steps.execute(
+        () -> {
+          if (phase == Phase.WORKING) {
+            LOG.warn("the job {} was stopped on request for {}", keys.name(), scheduledAt());
+            hold.beginEnding();
+            // A step can run on the thread of the work, where a stop would have no effect.
+            Environment.of(client).execute(task::stop);
+            onRecorded();
+          }
+        });
   }
 
-  private void interrupt() {
-    if (isInterrupted.compareAndSet(false, true)) {
-      hold.beginEnding();
-      task.stop();
-      options
-          .giveUpAfter()
-          .ifPresent(time -> giveUpTimer.put(Environment.of(client).after(time, this::giveUp)));
-      var unused = hold.lost().thenRun(this::onHoldGone);
+  /**
+   * The scheduler calls this every few seconds. An error such as {@link OutOfMemoryError} can break
+   * off the ending of a run at any point, and its hold would then block the job. So this method
+   * repeats an ending that takes too long. That has no effect if the first one has got through.
+   */
+  void supervise() {
+    steps.execute(
+        () -> {
+          boolean awaitsCluster = phase == Phase.RECORDING && !hold.excludesOthers();
+          if (hadReturnedAtLastCheck && phase != Phase.RELEASED && !awaitsCluster) {
+            String detail = "an error such as OutOfMemoryError has hidden the outcome of the run";
+            record(
+                ending != null
+                    ? ending
+                    : claim.end(Outcome.FAILED, detail, options, JobClock.now(client)));
+          }
+          hadReturnedAtLastCheck = returned.isDone();
+        });
+  }
+
+  private void enter(Phase next) {
+    phase = next;
+    timer.put(() -> {});
+  }
+
+  private void watchForOverrun() {
+    Instant now = JobClock.now(client);
+    Optional<Instant> next = claim.state().position().next().filter(now::isBefore);
+    if (phase == Phase.WORKING && next.isPresent()) {
+      timer.put(steps.schedule(Duration.between(now, next.get()), () -> logOverrun(next.get())));
+    }
+  }
+
+  private void logOverrun(Instant next) {
+    LOG.warn(
+        "the job {} still runs for {}, and its next time {} has come; that has to wait",
+        keys.name(),
+        scheduledAt(),
+        next);
+  }
+
+  private void onTimeout(TimeoutException late) {
+    hold.beginEnding();
+    Result result = new Result(Outcome.TIMED_OUT, String.valueOf(late.getMessage()));
+    steps.execute(() -> end(result));
+  }
+
+  /**
+   * The watchdog of the hold has interrupted the work. If the work ignores that, the job goes on
+   * without it, as it does on any other instance.
+   */
+  private void onHoldLost() {
+    if (phase == Phase.WORKING) {
+      Result result = new Result(Outcome.CUT_OFF, LOST);
+      timer.put(steps.schedule(context.lifecycle().closeTimeout(), () -> end(result)));
+    } else if (phase == Phase.STUCK) {
+      onRecorded();
+    }
+  }
+
+  /** Runs on the thread of the work, because the text of an exception is code of the user. */
+  private void onEnded(WorkEnd end) {
+    returned.complete(null);
+    if (end instanceof WorkEnd.CutOff cutOff && !cutOff.hasBegun()) {
+      withdraw();
+    } else {
+      Result result = resultOf(end);
+      steps.execute(() -> end(result));
+    }
+  }
+
+  private static Result resultOf(WorkEnd end) {
+    if (end instanceof WorkEnd.Failed failed) {
+      Outcome outcome = failed.isTimeout() ? Outcome.TIMED_OUT : Outcome.FAILED;
+      return new Result(
+          outcome, Failures.describe(failed.failure()), failed.failure(), failed.context());
+    } else if (end instanceof WorkEnd.CutOff cutOff) {
+      return new Result(Outcome.CUT_OFF, detailOf(cutOff));
+    }
+    return new Result(Outcome.SUCCEEDED, "");
+  }
+
+  private static String detailOf(WorkEnd.CutOff end) {
+    return switch (end.cause()) {
+      case NOT_BEGUN, HOLD_LOST -> LOST;
+      case INTERRUPTED -> "the instance was shut down, or has closed the job";
+      case THREW_AT_SHUTDOWN ->
+          "failed during a shutdown: " + Failures.describe(end.thrown().orElseThrow());
+    };
+  }
+
+  /** Only the first result of a run counts. */
+  private void end(Result result) {
+    if (phase != Phase.WORKING) {
+      return;
+    }
+    Optional<Change> change =
+        isComplete
+            ? Optional.empty()
+            : Optional.of(
+                claim.end(result.outcome(), result.detail(), options, JobClock.now(client)));
+    if (result.outcome() != Outcome.SUCCEEDED) {
+      steps.deliver(() -> result.logContext().run(() -> log(result, change)));
+    }
+    change.ifPresentOrElse(this::record, this::onRecorded);
+  }
+
+  private void log(Result result, Optional<Change> change) {
+    String name = keys.name();
+    String detail = result.detail();
+    boolean runsAgain = change.flatMap(written -> written.state().attempt()).isPresent();
+    if (change.isEmpty()) {
+      LOG.warn("the job {} is complete, but then ended with: {}", name, detail, result.failure());
+    } else if (result.outcome() == Outcome.CUT_OFF) {
+      String sequel =
+          runsAgain ? "is repeated" : "has no repeats left (see JobOptions.withRepeats)";
+      LOG.warn("the job {} was cut off for {}, and {}: {}", name, scheduledAt(), sequel, detail);
+    } else {
+      String sequel = runsAgain ? "is retried" : "has no retries left (see JobOptions.withRetries)";
+      LOG.error(
+          "the job {} failed for {}, and {}: {}",
+          name,
+          scheduledAt(),
+          sequel,
+          detail,
+          result.failure());
+    }
+  }
+
+  private void record(Change change) {
+    ending = change;
+    Txn txn = recording(change);
+    CompletableFuture<TxnResult> write =
+        Retry.untilAnswered(
+            client,
+            txn::commit,
+            failure -> context.lifecycle().isGraceOver() && !hold.excludesOthers());
+    steps.whenDone(write, result -> onWritten(), this::onNotWritten);
+    enter(Phase.RECORDING); // This comes last, so that supervise sees an error above.
+  }
+
+  private void onNotWritten(Throwable failure) {
+    LOG.warn(
+        "the outcome of the job {} for {} was not recorded, so it counts as cut off: {}",
+        keys.name(),
+        scheduledAt(),
+        failure.getMessage());
+    onWritten();
+  }
+
+  private void onWritten() {
+    if (phase == Phase.RECORDING) {
+      onRecorded();
+    }
+  }
+
+  private Txn recording(Change change) {
+    return client
+        .txn()
+        .when(
+            Compare.modRevision(keys.state(), Relation.EQUAL, fencingToken()),
+            Compare.value(keys.state(), Relation.EQUAL, claim.state().encode()))
+        .then(change.writes(keys));
+  }
+
+  private void onRecorded() {
+    if (returned.isDone() || task.isThreadGone()) {
+      release(CompletableFuture.completedFuture(null));
+    } else if (hold.loss().isPresent()) {
+      LOG.warn(
+          "the stuck run of the job {} for {} was given up, or has lost its session; the next run"
+              + " can start beside it",
+          keys.name(),
+          scheduledAt());
+      release(CompletableFuture.completedFuture(null));
+    } else {
+      enter(Phase.STUCK);
+      options.giveUpAfter().ifPresent(time -> timer.put(steps.schedule(time, this::giveUp)));
+      steps.whenDone(returned, this::onLateReturn);
     }
   }
 
@@ -175,177 +383,39 @@ final class RunningJob implements JobRun {
             failure -> !hold.excludesOthers());
   }
 
-  private void onHoldGone() {
-    if (releasable.complete(null)) {
-      LOG.warn(
-          "the stuck run of the job {} for {} was given up, or has lost its session; the next run"
-              + " can start beside it",
-          keys.name(),
-          scheduledAt());
+  /** The line in the history was written while the work still ran, so its end time is corrected. */
+  private void onLateReturn() {
+    if (phase == Phase.STUCK) {
+      release(
+          isComplete
+              ? CompletableFuture.completedFuture(null)
+              : new JobStore(client, keys).moveEnd(claim.state().lines(), hold));
     }
   }
 
-  /**
-   * Called every few seconds. An error such as {@link OutOfMemoryError} can break off the ending of
-   * a run at any point, and its hold would then block the job. So the ending is done again; that
-   * has no effect where the first one has got through.
-   */
-  void supervise() {
-    if (isOverdue && (hold.excludesOthers() || !isRecording)) {
-      Change known = ending;
-      String detail = "an error such as OutOfMemoryError has hidden the outcome of the run";
-      recordAndRelease(
-          known != null ? known : claim.end(Outcome.FAILED, detail, options, JobClock.now(client)));
-    }
-    isOverdue = returned.isDone();
-  }
-
-  private void startOverrunTimer() {
-    Environment environment = Environment.of(client);
-    Instant now = JobClock.now(client);
-    claim
-        .state()
-        .position()
-        .next()
-        .filter(now::isBefore)
-        .ifPresent(
-            next ->
-                overrun.put(
-                    environment.after(Duration.between(now, next), () -> logOverrun(next))));
-  }
-
-  private void timeOut(TimeoutException late) {
-    end(Outcome.TIMED_OUT, String.valueOf(late.getMessage()), null);
-    interrupt();
-  }
-
-  private void logOverrun(Instant next) {
-    LOG.warn(
-        "the job {} still runs for {}, and its next time {} has come; that has to wait",
-        keys.name(),
-        scheduledAt(),
-        next);
-  }
-
-  private void ended(WorkEnd end) {
-    if (end instanceof WorkEnd.Failed failed) {
-      Throwable failure = failed.failure();
-      failed.context().run(() -> end(Outcome.FAILED, Failures.describe(failure), failure));
-    } else if (!(end instanceof WorkEnd.CutOff cutOff)) {
-      end(Outcome.SUCCEEDED, "", null);
-    } else if (cutOff.cause() == WorkEnd.Cause.NOT_BEGUN) {
-      withdraw();
-    } else {
-      end(Outcome.CUT_OFF, detailOf(cutOff), null);
-    }
-  }
-
-  private static String detailOf(WorkEnd.CutOff end) {
-    return switch (end.cause()) {
-      case NOT_BEGUN, HOLD_LOST -> "the instance has lost its session or its hold on the job";
-      case INTERRUPTED -> "the instance was shut down, or has closed the job";
-      case THREW_AT_SHUTDOWN ->
-          "failed during a shutdown: " + Failures.describe(end.thrown().orElseThrow());
-    };
-  }
-
-  private void end(Outcome outcome, String detail, @Nullable Throwable failure) {
-    if (!hasEnded.compareAndSet(false, true)) {
-      return;
-    }
-    if (isComplete) {
-      if (outcome != Outcome.SUCCEEDED) {
-        LOG.warn("the job {} is complete, but then ended with: {}", keys.name(), detail, failure);
-      }
-      release();
-      return;
-    }
-    Change change = claim.end(outcome, detail, options, JobClock.now(client));
-    recordAndRelease(change);
-    boolean runsAgain = change.state().attempt().isPresent();
-    if (outcome == Outcome.CUT_OFF) {
-      String sequel =
-          runsAgain ? "is repeated" : "has no repeats left (see JobOptions.withRepeats)";
-      LOG.warn(
-          "the job {} was cut off for {}, and {}: {}", keys.name(), scheduledAt(), sequel, detail);
-    } else if (outcome != Outcome.SUCCEEDED) {
-      String sequel = runsAgain ? "is retried" : "has no retries left (see JobOptions.withRetries)";
-      LOG.error(
-          "the job {} failed for {}, and {}: {}",
-          keys.name(),
-          scheduledAt(),
-          sequel,
-          detail,
-          failure);
-    }
-  }
-
-  private void recordAndRelease(Change change) {
-    ending = change;
-    overrun.close();
-    Txn txn = recording(change);
+  private void release(CompletableFuture<?> lastWrite) {
+    enter(Phase.RELEASING);
+    // On the thread of the work, the release would let that work run on without its hold.
     var unused =
-        Retry.untilAnswered(
-                client,
-                txn::commit,
-                failure -> context.lifecycle().isGraceOver() && !hold.excludesOthers())
-            .whenCompleteAsync(
-                (result, failure) -> {
-                  if (failure != null) {
-                    LOG.warn(
-                        "the outcome of the job {} for {} was not recorded, so it counts as cut"
-                            + " off: {}",
-                        keys.name(),
-                        scheduledAt(),
-                        Failures.unwrap(failure).getMessage());
-                  }
-                  release();
-                },
-                client.callbackExecutor());
-    isRecording = true;
+        lastWrite.whenCompleteAsync((done, failure) -> releaseHold(), client.callbackExecutor());
   }
 
-  private Txn recording(Change change) {
-    return client
-        .txn()
-        .when(
-            Compare.modRevision(keys.state(), Relation.EQUAL, fencingToken()),
-            Compare.value(keys.state(), Relation.EQUAL, claim.state().encode()))
-        .then(change.writes(keys));
-  }
-
-  /** Waits for work that still runs, however long it takes. */
-  private void release() {
-    overrun.close();
-    boolean isStuck = !releasable.isDone();
-    var unused =
-        releasable
-            .thenCompose(
-                now -> isStuck && returned.isDone() && !isComplete ? recordLateEnd() : releasable)
-            .whenCompleteAsync((done, failure) -> releaseNow(), client.callbackExecutor());
-  }
-
-  /** The line of a timeout or a stop was written while the work still ran. */
-  private CompletableFuture<Void> recordLateEnd() {
-    return new JobStore(client, keys).moveEnd(claim.state().lines(), hold);
-  }
-
-  private void releaseNow() {
-    stopTimer.close();
-    giveUpTimer.close();
+  private void releaseHold() {
     if (!returned.isDone() && !hold.excludesOthers()) {
-      released.complete(null); // The release would only wait for the work.
+      steps.execute(this::onReleased); // The release would only wait for the work.
     }
-    var unused =
-        hold.releaseAfterRun()
-            .whenComplete(
-                (outcome, refusal) -> {
-                  if (refusal != null) {
-                    LOG.warn(
-                        "the job {} stays blocked until the session ends", keys.name(), refusal);
-                  }
-                  released.complete(null);
-                });
+    steps.whenDone(
+        hold.releaseAfterRun(),
+        outcome -> onReleased(),
+        refusal -> {
+          LOG.warn("the job {} stays blocked until the session ends", keys.name(), refusal);
+          onReleased();
+        });
+  }
+
+  private void onReleased() {
+    enter(Phase.RELEASED);
+    steps.deliver(() -> released.complete(null));
   }
 
   @Override
