@@ -392,4 +392,21 @@ class StuckRunsSimulationTest {
           assertThat(stage.runs).containsExactly("02 02:00 #1", "ended", "02 02:00 #2");
         });
   }
+
+  @Test
+  void theScheduleOfAClosingInstanceNoLongerApplies() {
+    Stage.run(
+        stage -> {
+          stage.start("a", "01 12:00").coordinator().schedule(JOB, NIGHTLY, stage::note);
+          stage.pass(1);
+          Instance latest = stage.start("b", "01 12:00");
+          latest.coordinator().schedule(JOB, Stage.cron("0 3 * * *"), stage::note);
+          stage.pass(1);
+
+          latest.coordinator().prepareToClose();
+          stage.jumpTo("02 02:00");
+
+          assertThat(stage.history()).containsExactly("02 02:00 SUCCEEDED a");
+        });
+  }
 }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * CAMPAIGNING  elected                               LEADING
- *              stopped                               RESIGNING
+ *              stopped, or the closing has begun     RESIGNING
  * LEADING      the work has ended, or never will     RESIGNING
  * RESIGNING    the candidate is closed               PAUSING; if stopped: ENDED
  * PAUSING      the pause is over                     CAMPAIGNING
@@ -49,6 +49,7 @@ public final class LeaderLoop implements Registration {
   private final SerialExecutor steps;
 
   private final Slot claim = new Slot();
+  private final Slot closing = new Slot();
   private final Slot timer = new Slot();
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -88,6 +89,7 @@ public final class LeaderLoop implements Registration {
     loop.claim.put(context.names().claim(name, use));
     loop.part = context.lifecycle().addWork(loop::stop, loop.tasks::includesCaller);
     loop.steps.execute(loop::campaign);
+    loop.closing.put(context.lifecycle().whenClosing(() -> loop.steps.execute(loop::withdraw)));
     return loop;
   }
 
@@ -180,6 +182,13 @@ public final class LeaderLoop implements Registration {
     timer.put(steps.schedule(PAUSE, () -> context.names().checkOthers(name, use)));
   }
 
+  /** An instance that would not start the work must not win the election. A leader goes on. */
+  private void withdraw() {
+    if (state == State.CAMPAIGNING) {
+      requireNonNull(term).closeCandidate();
+    }
+  }
+
   private void pause() {
     if (stopped.isDone()) {
       end();
@@ -192,6 +201,7 @@ public final class LeaderLoop implements Registration {
   private void end() {
     state = State.ENDED;
     timer.close();
+    closing.close();
     wakeWaiters();
     steps.deliver(() -> ended.complete(null));
   }

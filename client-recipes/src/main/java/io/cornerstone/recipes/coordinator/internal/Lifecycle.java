@@ -49,9 +49,12 @@ public final class Lifecycle {
   private volatile boolean isCloseAnnounced;
 
   @GuardedBy("this")
+  private final Set<Runnable> closingListeners = new LinkedHashSet<>();
+
+  @GuardedBy("this")
   private final Set<Part> parts = new LinkedHashSet<>();
 
-  /** With whether the waiting thread is working. */
+  /** The calls that wait for the cluster. The value is true if the caller runs work. */
   @GuardedBy("this")
   private final Map<CompletableFuture<?>, Boolean> waits = new LinkedHashMap<>();
 
@@ -124,7 +127,32 @@ public final class Lifecycle {
   }
 
   public void announceClose() {
-    isCloseAnnounced = true;
+    List<Runnable> listeners;
+    synchronized (this) {
+      isCloseAnnounced = true;
+      listeners = List.copyOf(closingListeners);
+      closingListeners.clear();
+    }
+    listeners.forEach(Runnable::run);
+  }
+
+  /**
+   * Runs a short action once, as soon as the closing has begun or was announced. A recipe uses it
+   * to tell the other instances that this one takes no new work.
+   */
+  public Registration whenClosing(Runnable action) {
+    synchronized (this) {
+      if (!isCloseAnnounced) {
+        closingListeners.add(action);
+        return () -> forget(action);
+      }
+    }
+    action.run();
+    return () -> {};
+  }
+
+  private synchronized void forget(Runnable closingListener) {
+    closingListeners.remove(closingListener);
   }
 
   /** Also true while the instance still serves all calls. */
@@ -240,6 +268,7 @@ public final class Lifecycle {
     Deadline grace = share(2);
     Deadline interrupted = share(3);
     Deadline end = share(4);
+    announceClose();
     if (state == State.UNREGISTERING) {
       unregister();
     }

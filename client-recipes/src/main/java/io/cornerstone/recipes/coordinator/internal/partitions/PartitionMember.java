@@ -37,10 +37,14 @@ import org.slf4j.LoggerFactory;
  * all members and owners, and has an {@link Ownership} for each session.
  *
  * <pre>
- * MEMBER     close: all work is interrupted                          LEAVING
+ * MEMBER     the coordinator has begun to close                      DRAINING
+ * MEMBER, DRAINING   close: all work is interrupted                  LEAVING
  * LEAVING    the member key is gone, and the owners are read again   RELEASING
  * RELEASING  the keys of the session and its work are gone           LEFT
  * </pre>
+ *
+ * <p>While DRAINING, the instance keeps the partitions whose work still runs, but has no member
+ * key. The others then share all partitions among themselves, and claim each one that becomes free.
  *
  * <p>A claim needs the member key. So that read shows every key that the session will ever have.
  */
@@ -55,6 +59,7 @@ public final class PartitionMember {
   private final Events events = new Events();
   private final List<Registration> subscriptions = new ArrayList<>();
   private final Slot registration = new Slot();
+  private final Slot closing = new Slot();
   private final Slot sessionEnd = new Slot();
   private final CompletableFuture<Void> left = new CompletableFuture<>();
 
@@ -73,6 +78,7 @@ public final class PartitionMember {
 
   private enum State {
     MEMBER,
+    DRAINING,
     LEAVING,
     RELEASING,
     LEFT
@@ -116,6 +122,7 @@ public final class PartitionMember {
         });
     registration.put(() -> members.remove(store.name(), this));
     Registration part = context.lifecycle().addWork(this::leave, work::includesCaller);
+    closing.put(context.lifecycle().whenClosing(() -> steps.execute(this::drain)));
     steps.whenDone(predecessorLeft, this::join);
     return part;
   }
@@ -143,7 +150,7 @@ public final class PartitionMember {
   }
 
   private void opened(Session session) {
-    if (state != State.MEMBER || session.state().isFinal()) {
+    if (hasBegunLeaving() || session.state().isFinal()) {
       return;
     }
     endOwnership();
@@ -170,7 +177,8 @@ public final class PartitionMember {
 
   private void learn(Assignment next) {
     assignment = next;
-    if (memberKey == null) { // Only now, since an instance that cannot read could claim nothing.
+    // The instance joins only now, because one that cannot read the keys could claim nothing.
+    if (memberKey == null && state == State.MEMBER) {
       memberKey =
           KeptKey.start(
               context.sessions(),
@@ -201,6 +209,13 @@ public final class PartitionMember {
         }
       }
       evictions.observe(others);
+    } else if (state == State.DRAINING) {
+      if (own != null) {
+        own.releaseStopped();
+        if (activeCount != store.count()) { // Its keys would block all claims with that count.
+          own.keepAtMost(0);
+        }
+      }
     } else if (state == State.RELEASING) {
       if (own != null) {
         own.releaseStopped();
@@ -233,11 +248,24 @@ public final class PartitionMember {
     disagreement = now;
   }
 
+  private boolean hasBegunLeaving() {
+    return state != State.MEMBER && state != State.DRAINING;
+  }
+
+  private void drain() {
+    if (state == State.MEMBER) {
+      state = State.DRAINING;
+      evictions.observe(List.of());
+      Optional.ofNullable(memberKey).ifPresent(KeptKey::closeAsync);
+    }
+  }
+
   private CompletableFuture<Void> leave() {
     isClosed = true;
+    closing.close();
     steps.execute(
         () -> {
-          if (state != State.MEMBER) {
+          if (hasBegunLeaving()) {
             return;
           }
           state = State.LEAVING;
@@ -292,7 +320,7 @@ public final class PartitionMember {
       }
       steps.execute(
           () -> {
-            if (state == State.MEMBER) {
+            if (!hasBegunLeaving()) {
               learn(next);
             }
           });

@@ -186,7 +186,9 @@ public final class PartitionWork {
     }
 
     private void pause(Duration pause) {
-      if (!partition.isEnding()) {
+      if (tasks.isClosing()) {
+        partition.giveUp(); // No further run would start here, so another instance must take it.
+      } else if (!partition.isEnding()) {
         timer.put(environment.after(pause, this::next));
       }
     }

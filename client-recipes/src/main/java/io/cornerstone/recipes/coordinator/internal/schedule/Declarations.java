@@ -59,11 +59,20 @@ final class Declarations {
   /** Completes when the key is gone, or when the cluster cannot be told now. */
   CompletableFuture<Void> remove(String name) {
     CompletableFuture<Void> removed = new CompletableFuture<>();
-    wanted.remove(name);
+    if (wanted.remove(name) != null) {
+      unwritten.add(name);
+    }
     firstRevisions.remove(name);
     waiting.add(removed);
-    write(name);
+    flush();
     return removed;
+  }
+
+  /** Removes all declarations, so that other instances do not wait for this one to run a job. */
+  void removeAll() {
+    unwritten.addAll(wanted.keySet());
+    wanted.clear();
+    flush();
   }
 
   void onSession(Session next) {

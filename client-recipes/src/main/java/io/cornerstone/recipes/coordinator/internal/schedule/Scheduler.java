@@ -133,7 +133,9 @@ public final class Scheduler {
       open();
     }
     jobs.put(name, job);
-    declarations.add(name, job.declaration());
+    if (!context.lifecycle().hasBegunClosing()) {
+      declarations.add(name, job.declaration());
+    }
     job.update(liveKeys(name));
   }
 
@@ -142,6 +144,7 @@ public final class Scheduler {
         List.of(
             RangeFollower.start(client, JobKeys.allLive(""), new Follower()),
             JobClock.onMoved(() -> steps.execute(shared.alarms()::check)),
+            context.lifecycle().whenClosing(() -> steps.execute(declarations::removeAll)),
             shared.alarms(),
             ticks);
     var unusedSessions = context.sessions().onSession(session -> steps.execute(this::declareAgain));
