@@ -78,6 +78,11 @@ public interface Environment extends Executor {
   /** Blocks until a future has completed in any way, and returns whether it has in time. */
   boolean await(CompletableFuture<?> future, long timeoutNanos) throws InterruptedException;
 
+  /** Whether a thread is a virtual one, whose interrupt closes the socket that it waits for. */
+  default boolean isVirtual(Thread thread) {
+    return VirtualThreads.isVirtual(thread);
+  }
+
   /** Interrupts a thread, which ends its {@link #await}. */
   void interrupt(Thread thread);
 }

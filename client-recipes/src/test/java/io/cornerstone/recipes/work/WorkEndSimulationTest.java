@@ -3,26 +3,25 @@ package io.cornerstone.recipes.work;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.codec.Codec;
-import io.cornerstone.recipes.CoordinatedQueue;
-import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.client.observe.RecipeObserver;
 import io.cornerstone.recipes.CoordinatorOptions;
-import io.cornerstone.recipes.JobOptions;
+import io.cornerstone.recipes.CurrentWork;
+import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.HoldTimeoutException;
 import io.cornerstone.recipes.JobRecord;
 import io.cornerstone.recipes.JobRecord.Outcome;
-import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.WorkInterceptor;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
-import io.cornerstone.recipes.partitions.App;
 import io.cornerstone.recipes.queue.PermanentFailureException;
-import io.cornerstone.recipes.queue.QueueOptions;
+import io.cornerstone.recipes.work.SimulatedWorker.Threads;
+import io.cornerstone.recipes.work.WorkKind.Limits;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.World;
 import java.time.Duration;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -30,25 +29,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each kind of work, in each way to end, at each moment. The manual has the same table. */
 class WorkEndSimulationTest {
-  private static final String NAME = "work";
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
+  private static final Duration CANCEL = Duration.ofMillis(100);
   private static final Duration LONG = Duration.ofSeconds(30);
-
-  enum Kind {
-    JOB("job"),
-    PERIODIC_JOB("periodic-job"),
-    ITEM("queue"),
-    ITEM_IN_ORDER("queue"),
-    PARTITION_TASK("partition"),
-    LEADER_TASK("leader"),
-    ONCE("once");
-
-    final String label;
-
-    Kind(String label) {
-      this.label = label;
-    }
-  }
 
   /** The first three end at the {@link Moment}; only the third also ends at an interrupt. */
   enum Way {
@@ -72,7 +55,8 @@ class WorkEndSimulationTest {
     GRACE_OVER(3_000, End.CUT_OFF, End.CUT_OFF, End.CUT_OFF, End.CUT_OFF),
     SHORT_OUTAGE(1_000, End.RETURNED, End.FAILED, End.RETURNED, End.RETURNED),
     SESSION_LOST(15_000, End.CUT_OFF, End.CUT_OFF, End.CUT_OFF, End.CUT_OFF),
-    TIMED_OUT(15_000, End.FAILED, End.FAILED, End.FAILED, End.FAILED);
+    TIMED_OUT(15_000, End.FAILED, End.FAILED, End.FAILED, End.FAILED),
+    VISIBILITY_OVER(15_000, End.FAILED, End.FAILED, End.FAILED, End.FAILED);
 
     final int millis;
     final List<End> ends;
@@ -85,19 +69,35 @@ class WorkEndSimulationTest {
     boolean isClosing() {
       return this == UNREGISTERING || this == GRACE || this == GRACE_OVER;
     }
-  }
 
-  /** These have no end of their own, so closing interrupts them without a grace. */
-  private static final Set<Kind> ENDLESS =
-      Set.of(Kind.ITEM_IN_ORDER, Kind.PARTITION_TASK, Kind.LEADER_TASK);
+    boolean isTimeout() {
+      return this == TIMED_OUT || this == VISIBILITY_OVER;
+    }
+
+    boolean appliesTo(WorkKind kind) {
+      return this == TIMED_OUT
+          ? kind.hasTimeout()
+          : this != VISIBILITY_OVER || kind == WorkKind.ITEM;
+    }
+
+    Limits limits() {
+      return new Limits(
+          this == TIMED_OUT ? Optional.of(TIMEOUT) : Optional.empty(),
+          this == VISIBILITY_OVER ? TIMEOUT : Duration.ZERO);
+    }
+  }
 
   static List<Arguments> cells() {
     List<Arguments> cells = new ArrayList<>();
-    for (Kind kind : Kind.values()) {
+    for (WorkKind kind : WorkKind.values()) {
       for (Moment moment : Moment.values()) {
-        for (Way way : Way.values()) {
-          if (moment != Moment.TIMED_OUT || kind == Kind.JOB || kind == Kind.ITEM) {
-            cells.add(Arguments.of(kind, moment, way));
+        for (Way way : moment.appliesTo(kind) ? Way.values() : new Way[0]) {
+          cells.add(Arguments.of(kind, moment, way, Threads.PLATFORM));
+          // The kind of thread only matters for when the interrupt comes.
+          boolean awaitsInterrupt =
+              way == Way.OBEYS_THE_INTERRUPT && expected(kind, moment, way) != End.RETURNED;
+          if (awaitsInterrupt || Boolean.getBoolean("cornerstone.long")) {
+            cells.add(Arguments.of(kind, moment, way, Threads.VIRTUAL));
           }
         }
       }
@@ -105,63 +105,92 @@ class WorkEndSimulationTest {
     return cells;
   }
 
+  private static End expected(WorkKind kind, Moment moment, Way way) {
+    return moment == Moment.GRACE && kind.isEndless()
+        ? End.CUT_OFF
+        : moment.ends.get(way.ordinal());
+  }
+
   @ParameterizedTest
   @MethodSource("cells")
-  void workEndsAsTheTableSays(Kind kind, Moment moment, Way way) {
-    End expected =
-        moment == Moment.GRACE && ENDLESS.contains(kind)
-            ? End.CUT_OFF
-            : moment.ends.get(way.ordinal());
+  void workEndsAsTheTableSays(WorkKind kind, Moment moment, Way way, Threads threads) {
+    End expected = expected(kind, moment, way);
     Simulation.run(
         1,
         world -> {
-          Cell cell = new Cell(world, kind, moment, way);
+          Cell cell = new Cell(world, kind, moment, way, threads);
           cell.play();
 
-          assertThat(cell.ends).first().isEqualTo(expected);
+          if (kind.isLock()) {
+            cell.checkWhatTheCallerGets(expected);
+          } else {
+            assertThat(cell.intercepted).containsExactly(expected);
+            assertThat(cell.measured).containsExactly(expected);
+            assertThat(cell.measuredRuns).isEqualTo(cell.runs);
+          }
           cell.checkWhatFollows(expected);
-          if (!mayOverlap(kind, moment, way)) {
+          if (way == Way.OBEYS_THE_INTERRUPT && expected != End.RETURNED) {
+            assertThat(cell.stop)
+                .as("%s at %s", kind, moment)
+                .isEqualTo(
+                    threads == Threads.VIRTUAL
+                        ? List.of("cancelled", "interrupted")
+                        : List.of("interrupted", "cancelled"));
+          }
+          if (!mayOverlap(moment, way)) {
             assertThat(cell.hasOverlapped).as("a second run beside the first").isFalse();
           }
         });
   }
 
   /** Only work that outlasts its session, or the visibility timeout of its item. */
-  private static boolean mayOverlap(Kind kind, Moment moment, Way way) {
-    boolean losesItsHold =
-        moment == Moment.SESSION_LOST || (moment == Moment.TIMED_OUT && kind == Kind.ITEM);
+  private static boolean mayOverlap(Moment moment, Way way) {
+    boolean losesItsHold = moment == Moment.SESSION_LOST || moment == Moment.VISIBILITY_OVER;
     return (losesItsHold && way != Way.OBEYS_THE_INTERRUPT)
         || (moment.isClosing() && way == Way.IGNORES_THE_INTERRUPT);
   }
 
   /** The first run is on the instance "a", and ends in one way. Later runs return at once. */
-  private static final class Cell {
-    final List<End> ends = new ArrayList<>();
+  private static final class Cell implements RecipeObserver {
+    /** How the first run has ended, for the interceptor and for the meters. */
+    final List<End> intercepted = new ArrayList<>();
+
+    final List<End> measured = new ArrayList<>();
+
+    /** The order of the interrupt, and of the end of the action that the work has registered. */
+    final List<String> stop = new ArrayList<>();
+
+    int runs;
+    int measuredRuns;
     boolean hasOverlapped;
 
     private final World world;
     private final SimulatedCluster cluster;
-    private final Kind kind;
+    private final WorkKind kind;
     private final Moment moment;
     private final Way way;
+    private final Threads threads;
     private final CompletableFuture<Void> momentCame = new CompletableFuture<>();
-    private final App second;
-    private int runs;
+    private final SimulatedWorker second;
+    private Optional<Throwable> thrownAtFirstCaller = Optional.empty();
     private boolean isFirstRunning;
 
-    Cell(World world, Kind kind, Moment moment, Way way) {
+    Cell(World world, WorkKind kind, Moment moment, Way way, Threads threads) {
       this.world = world;
       this.cluster = world.cluster(1);
       this.kind = kind;
       this.moment = moment;
       this.way = way;
+      this.threads = threads;
       this.second = app("b");
     }
 
-    private App app(String name) {
+    private SimulatedWorker app(String name) {
       CoordinatorOptions options =
           CoordinatorOptions.DEFAULT.withInstanceName(name).withInterceptor(this::observe);
-      return new App(world, cluster, options, Duration.ZERO);
+      SimulatedWorker app = SimulatedWorker.start(world, cluster, options, threads);
+      var unused = app.coordinator().client().observe(this);
+      return app;
     }
 
     private void observe(WorkInterceptor.Invocation work) throws Exception {
@@ -172,108 +201,126 @@ class WorkEndSimulationTest {
         end = End.RETURNED;
       } finally {
         if (isFirst) {
-          ends.add(work.isCutOff() ? End.CUT_OFF : end);
+          intercepted.add(work.isCutOff() ? End.CUT_OFF : end);
+        }
+      }
+    }
+
+    @Override
+    public void handlerEnded(String meter, String name, Duration took, boolean hasFailed) {
+      measure(meter, took, hasFailed ? End.FAILED : End.RETURNED);
+    }
+
+    @Override
+    public void handlerCutOff(String meter, String name, Duration took) {
+      measure(meter, took, End.CUT_OFF);
+    }
+
+    private void measure(String meter, Duration took, End end) {
+      if (meter.equals(kind.meter)) {
+        measuredRuns++;
+        if (took.compareTo(CANCEL) > 0) { // Only the first run takes any time.
+          measured.add(end);
         }
       }
     }
 
     void play() throws InterruptedException {
-      App first = app("a");
-      first.coordinator.service("web", Codec.UTF8).register("a");
-      start(first);
-      trigger();
+      SimulatedWorker first = app("a");
+      first.coordinator().service("web", Codec.UTF8).register("a");
+      CompletableFuture<Optional<Throwable>> firstCall = start(first);
+      world.advance(Duration.ofMillis(500));
+      kind.trigger(second.coordinator(), moment.limits());
       world.advance(Duration.ofMillis(500));
       assertThat(isFirstRunning).isTrue();
-      start(second);
+      var unusedSecondCall = start(second);
       world.advance(Duration.ofMillis(500));
 
       if (moment.isClosing()) {
-        var unused = first.run(first.coordinator::close);
+        var unused = first.run(first.coordinator()::close);
       } else if (moment == Moment.SHORT_OUTAGE || moment == Moment.SESSION_LOST) {
-        world.cut(first.process, cluster.members().get(0));
+        world.cut(first.process(), cluster.members().get(0));
       }
       world.advance(Duration.ofMillis(moment.millis));
       momentCame.complete(null);
       world.advance(Duration.ofSeconds(1));
       world.heal();
       world.advance(LONG.plusSeconds(5));
+      thrownAtFirstCaller = world.await(firstCall);
     }
 
-    private void start(App app) {
-      Coordinator coordinator = app.coordinator;
-      Schedule never = Schedule.cron("0 0 30 2 *", ZoneOffset.UTC);
-      JobOptions options =
-          moment == Moment.TIMED_OUT
-              ? JobOptions.DEFAULT.withTimeout(TIMEOUT).withRetries(1, Duration.ZERO)
-              : JobOptions.DEFAULT;
-      switch (kind) {
-        case JOB -> coordinator.schedule(NAME, never, options, run -> work(app));
-        case PERIODIC_JOB -> coordinator.runEvery(NAME, Duration.ofDays(1), hold -> work(app));
-        case ITEM -> queue(app).onItem(1, item -> work(app));
-        case ITEM_IN_ORDER ->
-            coordinator.lead("consumer", hold -> queue(app).handleInOrder(item -> work(app)));
-        case PARTITION_TASK -> coordinator.partitions(NAME, 1, (partition, hold) -> work(app));
-        case LEADER_TASK -> coordinator.lead(NAME, hold -> work(app));
-        case ONCE -> {
-          var unused = app.run(() -> coordinator.once(NAME, hold -> work(app)));
-        }
-      }
+    private CompletableFuture<Optional<Throwable>> start(SimulatedWorker app) {
+      return app.run(() -> kind.start(app.coordinator(), moment.limits(), () -> work(app)));
     }
 
-    private CoordinatedQueue<String> queue(App app) {
-      QueueOptions options =
-          moment == Moment.TIMED_OUT
-              ? QueueOptions.DEFAULT.withVisibilityTimeout(TIMEOUT)
-              : QueueOptions.DEFAULT;
-      return app.coordinator.queue(NAME, Codec.UTF8, options);
-    }
-
-    private void trigger() throws InterruptedException {
-      world.advance(Duration.ofMillis(500));
-      if (kind == Kind.JOB) {
-        second.coordinator.job(NAME).runNow();
-      } else if (kind.label.equals("queue")) {
-        queue(second).put("item");
-      }
-    }
-
-    private void work(App app) throws InterruptedException {
+    private void work(SimulatedWorker app) throws InterruptedException {
       hasOverlapped |= isFirstRunning;
       if (++runs > 1) {
         return;
       }
       isFirstRunning = true;
+      CurrentWork.onStop(
+          () -> {
+            app.sleep(CANCEL);
+            stop.add("cancelled");
+          });
       try {
-        Deadline never = Deadline.never(app.coordinator.client());
+        Deadline never = Deadline.never(app.coordinator().client());
         switch (way) {
           case OBEYS_THE_INTERRUPT -> never.await(momentCame);
-          case IGNORES_THE_INTERRUPT -> app.sleepUninterruptibly(LONG.toMillis());
+          case IGNORES_THE_INTERRUPT ->
+              app.after(LONG).awaitUninterruptibly(new CompletableFuture<>());
           case RETURNS, THROWS -> never.awaitUninterruptibly(momentCame);
         }
         Thread.interrupted(); // As a library does that swallows it.
         if (way == Way.THROWS) {
           throw new PermanentFailureException("the pool is closed");
         }
+      } catch (InterruptedException e) {
+        stop.add("interrupted");
+        throw e;
       } finally {
         isFirstRunning = false;
       }
     }
 
+    /** The work under a lock has a caller, which gets an exception unless the work is complete. */
+    void checkWhatTheCallerGets(End end) {
+      if (end == End.RETURNED) {
+        assertThat(thrownAtFirstCaller).isEmpty();
+        return;
+      }
+      if (moment.isClosing() && way == Way.IGNORES_THE_INTERRUPT) { // It outlasts the session.
+        assertThat(thrownAtFirstCaller).containsInstanceOf(HoldLostException.class);
+        return;
+      }
+      Class<?> ofWork =
+          way == Way.THROWS ? PermanentFailureException.class : InterruptedException.class;
+      assertThat(thrownAtFirstCaller)
+          .containsInstanceOf(
+              switch (moment) {
+                case TIMED_OUT -> HoldTimeoutException.class;
+                case SESSION_LOST -> HoldLostException.class;
+                default -> ofWork;
+              });
+    }
+
     void checkWhatFollows(End end) throws InterruptedException {
       switch (kind) {
         case JOB ->
-            assertThat(second.coordinator.job(NAME).history())
+            assertThat(second.coordinator().job(WorkKind.NAME).history())
                 .extracting(JobRecord::outcome)
                 .isEqualTo(newestFirst(end));
-        case ITEM, ITEM_IN_ORDER -> {
-          boolean isRepeated = end == End.CUT_OFF || moment == Moment.TIMED_OUT;
-          assertThat(queue(second).deadLetters(5))
-              .hasSize(end == End.FAILED && !isRepeated ? 1 : 0);
+        case ITEM, ITEM_IN_ORDER, TIMER -> {
+          boolean isRepeated = end == End.CUT_OFF || moment.isTimeout();
+          assertThat(kind.deadLetters(second.coordinator(), moment.limits()))
+              .isEqualTo(end == End.FAILED && !isRepeated ? 1 : 0);
           assertThat(runs).isEqualTo(isRepeated ? 2 : 1);
         }
         case ONCE -> assertThat(runs).isEqualTo(end == End.RETURNED ? 1 : 2);
         case PERIODIC_JOB -> assertThat(runs).isEqualTo(1);
         case PARTITION_TASK, LEADER_TASK -> assertThat(runs).isGreaterThan(1);
+        case LOCK, ASYNC_LOCK -> assertThat(runs).isEqualTo(2);
       }
     }
 

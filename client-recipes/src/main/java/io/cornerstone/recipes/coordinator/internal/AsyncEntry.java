@@ -242,7 +242,7 @@ public final class AsyncEntry {
    * result. Its blocking calls enter the lock again, and a stop interrupts it.
    */
   public Registration lendToThread() {
-    Acquisition lent = Acquisition.lent(access.context(), access.cluster().title(), hold);
+    Acquisition lent = Acquisition.lent(access.context(), access.cluster().title(), hold, signal);
     Registration owner = access.lock().adopt(lent);
     Registration entered = context().enter();
     borrower = Thread.currentThread();

@@ -7,6 +7,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.internal.context.Interrupter;
 import io.cornerstone.recipes.internal.context.StopSignal;
 import io.cornerstone.recipes.internal.context.WorkContext;
 import io.cornerstone.recipes.internal.plumbing.Failures;
@@ -41,9 +42,13 @@ public final class HeldWork {
 
   private final Hold hold;
   private final Duration margin;
-  private final Runnable stop;
   private final Environment environment;
   private final StopSignal signal;
+  private final Interrupter interrupter;
+
+  /** Stops asynchronous work. It is null for work on a thread, which is interrupted. */
+  private final @Nullable Runnable cancel;
+
   private final ReentrantLock lock = new ReentrantLock();
   private final Slot lossListener = new Slot();
   private final Slot timer = new Slot();
@@ -76,11 +81,13 @@ public final class HeldWork {
     boolean isOnCallingThread();
   }
 
-  private HeldWork(Hold hold, List<WorkGroup> groups, Runnable stop, Environment environment) {
+  private HeldWork(
+      Hold hold, List<WorkGroup> groups, @Nullable Runnable cancel, Environment environment) {
     this.hold = hold;
     this.groups = groups;
     this.margin = marginFor(hold.remaining());
-    this.stop = stop;
+    this.cancel = cancel;
+    this.interrupter = new Interrupter(environment);
     this.environment = environment;
     this.signal = new StopSignal(environment);
   }
@@ -104,9 +111,7 @@ public final class HeldWork {
   public static <T> T call(
       Environment environment, Hold hold, List<WorkGroup> groups, Callable<? extends T> work)
       throws Exception {
-    Thread caller = Thread.currentThread();
-    HeldWork watchdog =
-        new HeldWork(hold, groups, () -> environment.interrupt(caller), environment);
+    HeldWork watchdog = new HeldWork(hold, groups, null, environment);
     Registration entered = WorkContext.current().with(watchdog).enter();
     try (entered) {
       return watch(watchdog, work);
@@ -265,7 +270,11 @@ public final class HeldWork {
       try {
         signal.raise();
       } finally {
-        stop.run();
+        if (cancel != null) {
+          cancel.run();
+        } else {
+          interrupter.interrupt(List.of(signal), margin);
+        }
       }
       return true;
     } finally {
@@ -295,6 +304,7 @@ public final class HeldWork {
       if (state == State.RUNNING) {
         state = State.FINISHED;
       }
+      interrupter.close();
       return state == State.FINISHED;
     } finally {
       lock.unlock();

@@ -9,8 +9,11 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,9 +60,22 @@ public final class StopSignal {
     snapshot().forEach(Listener::close);
   }
 
+  /** Tells the work to stop. The user's actions start first, because one of ours may interrupt. */
   public void raise() {
     isRaised = true;
-    snapshot().forEach(Listener::fire);
+    List<Listener> all = snapshot();
+    all.stream().filter(Listener::isOfUser).forEach(Listener::fire);
+    all.forEach(Listener::fire);
+  }
+
+  /** Completes when the user's actions that any signal has started for this work have returned. */
+  CompletableFuture<Void> actionsEnded() {
+    return CompletableFuture.allOf(
+        snapshot().stream()
+            .filter(listener -> listener.isOver.get())
+            .map(listener -> listener.ended)
+            .filter(Objects::nonNull)
+            .toArray(CompletableFuture<?>[]::new));
   }
 
   public boolean isRaised() {
@@ -84,7 +100,10 @@ public final class StopSignal {
   /** Runs a short action once, on any thread, when the work of the calling thread is stopped. */
   @CanIgnoreReturnValue
   public static Registration onStop(Runnable action) {
-    Listener listener = new Listener(ofThisThread(), action);
+    return listen(new Listener(ofThisThread(), action, null));
+  }
+
+  private static Registration listen(Listener listener) {
     listener.signals.forEach(signal -> signal.add(listener));
     if (isRaisedHere()) {
       listener.fire();
@@ -100,14 +119,18 @@ public final class StopSignal {
     }
     String name = Thread.currentThread().getName() + "-stop";
     var threads = innermost.environment.threads(name); // Here, for the context class loader.
-    return onStop(() -> threads.execute(() -> close(resource)));
+    CompletableFuture<Void> ended = new CompletableFuture<>();
+    Runnable start = () -> threads.execute(() -> close(resource, ended));
+    return listen(new Listener(ofThisThread(), start, ended));
   }
 
-  private static void close(AutoCloseable resource) {
+  private static void close(AutoCloseable resource, CompletableFuture<Void> ended) {
     try {
       resource.close();
     } catch (Exception e) {
       LOG.warn("a resource of work that has to stop could not be closed", e);
+    } finally {
+      ended.complete(null);
     }
   }
 
@@ -132,9 +155,17 @@ public final class StopSignal {
     private final Runnable action;
     private final AtomicBoolean isOver = new AtomicBoolean();
 
-    Listener(List<StopSignal> signals, Runnable action) {
+    /** Completes when the user's action has returned. It is null for an action of ours. */
+    private final @Nullable CompletableFuture<Void> ended;
+
+    Listener(List<StopSignal> signals, Runnable action, @Nullable CompletableFuture<Void> ended) {
+      this.ended = ended;
       this.signals = signals;
       this.action = action;
+    }
+
+    boolean isOfUser() {
+      return ended != null;
     }
 
     void fire() {

@@ -7,6 +7,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.internal.contention.HeldWork;
+import io.cornerstone.recipes.internal.context.Interrupter;
 import io.cornerstone.recipes.internal.context.StopSignal;
 import io.cornerstone.recipes.internal.context.WorkContext;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
@@ -52,7 +53,12 @@ public final class RunningWork {
    * @param title names the work in a warning
    */
   public Activity begin(String title) {
-    Activity activity = new Activity(title);
+    return begin(title, new StopSignal(environment()));
+  }
+
+  /** As {@link #begin(String)}, for a part of work that has a stop signal already. */
+  public Activity begin(String title, StopSignal signal) {
+    Activity activity = new Activity(title, signal);
     locked(() -> byThread.put(activity.thread, activity));
     return activity;
   }
@@ -143,10 +149,12 @@ public final class RunningWork {
     private final String title;
     private final Thread thread = Thread.currentThread();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
-    private final StopSignal signal = new StopSignal(environment());
+    private final StopSignal signal;
+    private final Interrupter interrupter = new Interrupter(environment());
     private volatile boolean isSpared;
 
-    private Activity(String title) {
+    private Activity(String title, StopSignal signal) {
+      this.signal = signal;
       this.title = title;
     }
 
@@ -198,10 +206,12 @@ public final class RunningWork {
             boolean isReached = !isOfCaller() && ofThread.contains(this);
             if (isReached) {
               int first = stopsOuterWork ? 0 : ofThread.indexOf(this);
+              List<StopSignal> signals =
+                  ofThread.stream().skip(first).map(work -> work.signal).toList();
               try {
-                ofThread.subList(first, ofThread.size()).forEach(work -> work.signal.raise());
+                signals.forEach(StopSignal::raise);
               } finally {
-                environment().interrupt(thread);
+                interrupter.interrupt(signals, HeldWork.MARGIN_MAX);
               }
             }
             return isReached;
@@ -224,6 +234,7 @@ public final class RunningWork {
     /** Reports that the work has ended. Idempotent. */
     public void end() {
       locked(() -> byThread.remove(thread, this));
+      interrupter.close();
       ended.complete(null);
     }
 
