@@ -29,6 +29,8 @@ module io.cornerstone.recipes {
       io.cornerstone.spring;
   exports io.cornerstone.recipes.internal.plumbing to
       io.cornerstone.spring;
+  exports io.cornerstone.recipes.internal.work to
+      io.cornerstone.spring;
   exports io.cornerstone.recipes.lock;
   exports io.cornerstone.recipes.observe.micrometer;
   exports io.cornerstone.recipes.observe.opentelemetry;
@@ -44,4 +46,5 @@ module io.cornerstone.recipes {
   opens io.cornerstone.recipes.internal.context;
   opens io.cornerstone.recipes.internal.layout;
   opens io.cornerstone.recipes.internal.plumbing;
+  opens io.cornerstone.recipes.internal.work;
 }

@@ -13,7 +13,11 @@ import io.cornerstone.recipes.internal.contention.HeldWork;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.thread.BlockingLock;
+import io.cornerstone.recipes.internal.work.Judge;
+import io.cornerstone.recipes.internal.work.RunningWork.Activity;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -172,39 +176,37 @@ public class CoordinatedAccess {
   private <T extends @Nullable Object, E extends Exception> T perform(
       Acquisition acquisition, CoordinatedHold.Computation<T, E> work)
       throws E, InterruptedException {
+    Activity activity = acquisition.activity();
+    CoordinatedHold hold = new CoordinatedHold(context.client(), acquisition.hold());
+    HoldTimer timer =
+        holdTimeout == null ? null : new HoldTimer(context, cluster.title(), holdTimeout);
+    Judge judge = new Judge();
+    List<T> result = new ArrayList<>(1);
     Registration release = () -> lock.release(acquisition);
-    Registration signal = acquisition.activity().enter();
-    T result;
+    Registration signal = activity.enter();
     try (release;
         signal) {
-      CoordinatedHold hold = new CoordinatedHold(context.client(), acquisition.hold());
-      result = holdTimeout == null ? hold.perform(work) : performWithin(holdTimeout, hold, work);
+      result.add(timer == null ? hold.perform(work) : performWithin(timer, hold, work));
+    } catch (HoldLostException lost) {
+      judge.holdLoss(lost).timeout(timer == null ? null : timer.failure(lost.getCause()));
     } finally {
-      acquisition.activity().clearInterrupt();
+      activity.clearInterrupt();
     }
-    if (acquisition.activity().wasInterrupted()) {
-      throw new InterruptedException("the coordinator has stopped the work");
-    }
-    return result;
+    judge.interrupted(activity.wasInterrupted()).requireComplete();
+    return result.get(0);
   }
 
   /** The timer stops the work through the watchdog of the hold, which reports that as a loss. */
-  private <T extends @Nullable Object, E extends Exception> T performWithin(
-      Duration limit, CoordinatedHold hold, CoordinatedHold.Computation<T, E> work)
+  private static <T extends @Nullable Object, E extends Exception> T performWithin(
+      HoldTimer timer, CoordinatedHold hold, CoordinatedHold.Computation<T, E> work)
       throws E, InterruptedException {
-    HoldTimer timer = new HoldTimer(context, cluster.title(), limit);
-    try {
-      return hold.<T, E>perform(
-          same -> {
-            try (timer) {
-              timer.start(Thread.currentThread(), HeldWork.innermost()::stop);
-              return work.call(hold);
-            }
-          });
-    } catch (HoldLostException stopped) {
-      Optional<HoldTimeoutException> late = timer.failure(stopped.getCause());
-      throw late.isPresent() ? late.get() : stopped;
-    }
+    return hold.<T, E>perform(
+        same -> {
+          try (timer) {
+            timer.start(Thread.currentThread(), HeldWork.innermost()::stop);
+            return work.call(hold);
+          }
+        });
   }
 
   private AsyncAccess withoutThread() {

@@ -21,8 +21,9 @@ import java.util.Optional;
  *
  * <p>The instance campaigns once the application is ready, and keeps the leadership between calls.
  * An earlier call starts the campaign, and waits for its first result. A running call is
- * interrupted before the leadership passes on; after a loss it throws {@link HoldLostException}.
- * {@link CurrentHold} has the leadership. Only calls through the bean's proxy count.
+ * interrupted before the leadership passes on; after a loss it throws {@link HoldLostException}. If
+ * a shutdown interrupts it, it throws even if the method returns, as with {@link UnderLock}. {@link
+ * CurrentHold} has the leadership. Only calls through the bean's proxy count.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -2,10 +2,10 @@ package io.cornerstone.recipes.coordinator.internal;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
-import io.cornerstone.recipes.HoldTimeoutException;
 import io.cornerstone.recipes.internal.contention.HeldWork;
 import io.cornerstone.recipes.internal.context.StopSignal;
 import io.cornerstone.recipes.internal.context.WorkContext;
@@ -13,6 +13,7 @@ import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.FairGate;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.plumbing.Timeouts;
+import io.cornerstone.recipes.internal.work.Judge;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -80,7 +81,7 @@ public final class AsyncEntry {
     this.hold = hold;
     this.taken = taken;
     this.release = release;
-    this.signal = StopSignal.of(access.context().client());
+    this.signal = new StopSignal(Environment.of(access.context().client()));
     Duration limit = access.holdTimeout();
     this.timer =
         limit == null ? null : new HoldTimer(access.context(), access.cluster().title(), limit);
@@ -288,15 +289,12 @@ public final class AsyncEntry {
   }
 
   private Optional<Throwable> verdict(@Nullable Throwable ofWatchdog, @Nullable Throwable ofWork) {
-    Optional<HoldTimeoutException> late = timer == null ? Optional.empty() : timer.failure(ofWork);
-    if (late.isPresent()) {
-      return Optional.of(late.get());
-    } else if (ofWatchdog instanceof HoldLostException) {
-      return Optional.of(ofWatchdog);
-    }
-    return isStoppedByClosing
-        ? Optional.of(new InterruptedException("the coordinator has stopped the work"))
-        : Optional.empty();
+    // Closing reaches a lent thread before it tells this entry, and then only the signal shows it.
+    return new Judge()
+        .timeout(timer == null ? null : timer.failure(ofWork))
+        .holdLoss(ofWatchdog instanceof HoldLostException ? ofWatchdog : null)
+        .interrupted(isStoppedByClosing || signal.isRaised())
+        .objection();
   }
 
   private Optional<Throwable> ofRelease(@Nullable Throwable refusal, @Nullable Throwable ofWork) {

@@ -8,7 +8,6 @@ import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.plumbing.Threads;
 import io.cornerstone.recipes.internal.work.TimeLimit;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -85,17 +84,17 @@ public final class HoldTimer implements Registration {
   }
 
   /**
-   * Returns the exception for the caller if this timer has stopped the work. Call it after {@link
-   * #close}, on the same thread or after it.
+   * Returns the exception for the caller if this timer has stopped the work, or else null. Call it
+   * after {@link #close}, on the same thread or after it.
    */
-  public Optional<HoldTimeoutException> failure(@Nullable Throwable ofWork) {
+  public @Nullable HoldTimeoutException failure(@Nullable Throwable ofWork) {
     if (!hasStopped) {
-      return Optional.empty();
+      return null;
     }
     HoldTimeoutException failure = new HoldTimeoutException(describe());
     if (ofWork != null) {
       failure.initCause(ofWork);
     }
-    return Optional.of(failure);
+    return failure;
   }
 }

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import java.util.LinkedHashSet;
@@ -33,11 +32,6 @@ public final class StopSignal {
 
   public StopSignal(Environment environment) {
     this.environment = environment;
-  }
-
-  /** For work that no {@code Task} runs: a call of a leader in Spring, or a coroutine. */
-  public static StopSignal of(Client client) {
-    return new StopSignal(Environment.of(client));
   }
 
   /**

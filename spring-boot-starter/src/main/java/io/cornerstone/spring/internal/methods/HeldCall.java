@@ -11,15 +11,18 @@ import io.cornerstone.recipes.HoldTimeoutException;
 import io.cornerstone.recipes.internal.context.StopSignal;
 import io.cornerstone.recipes.internal.context.WorkContext;
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * One call of an annotated method under a hold, and its outcome. The calls of a thread form a
@@ -234,6 +237,19 @@ public final class HeldCall {
       throw failure;
     }
     throw ofHold;
+  }
+
+  /** As {@link #outcome(Exception)}, but throws no checked exception that a method lacks. */
+  @Nullable Object outcomeAfterInterrupt(Method method, InterruptedException interrupt)
+      throws Throwable {
+    try {
+      return outcome(interrupt);
+    } catch (InterruptedException e) {
+      if (ReflectionUtils.declaresException(method, InterruptedException.class)) {
+        throw e;
+      }
+      throw new CancellationException(method.getName() + " was interrupted").initCause(e);
+    }
   }
 
   private static IllegalStateException partlyDone(Throwable loss) {

@@ -5,7 +5,9 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.HoldLostException;
-import io.cornerstone.recipes.internal.context.StopSignal;
+import io.cornerstone.recipes.internal.work.Judge;
+import io.cornerstone.recipes.internal.work.RunningWork;
+import io.cornerstone.recipes.internal.work.RunningWork.Activity;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.HashSet;
@@ -29,6 +31,9 @@ final class LeaderGate {
   private final Client client;
   private final LongSupplier nanos;
 
+  /** The gate has its own, because its interrupt must not stop a job or a handler that calls it. */
+  private final RunningWork work;
+
   @GuardedBy("lock")
   private final Set<Call> calls = new HashSet<>();
 
@@ -41,18 +46,18 @@ final class LeaderGate {
   private static final class Call {
     final Thread thread = Thread.currentThread();
     final CoordinatedHold hold;
-    final StopSignal stop; // Runs what the method has given to CurrentWork.onStop.
-    boolean wasInterrupted; // Guarded by the gate's lock.
+    final Activity activity;
 
-    Call(CoordinatedHold hold, StopSignal stop) {
+    Call(CoordinatedHold hold, Activity activity) {
       this.hold = hold;
-      this.stop = stop;
+      this.activity = activity;
     }
   }
 
   LeaderGate(Client client, LongSupplier nanos) {
     this.client = client;
     this.nanos = nanos;
+    this.work = new RunningWork(client);
   }
 
   boolean isLeader() {
@@ -67,29 +72,35 @@ final class LeaderGate {
   @Nullable Object invoke(
       String election, Method method, CallerTransaction transaction, HeldCall.Body body)
       throws Throwable {
-    Call admitted = enter();
+    Call admitted = enter(election);
     if (admitted == null) {
       return Methods.skipped(method);
     }
     HeldCall call = new HeldCall(List.of(election));
-    try {
+    Judge judge = new Judge();
+    try (Registration unused = admitted.activity.enter()) {
       admitted.hold.call(
           () -> {
             call.run(
                 client,
                 admitted.hold,
                 () -> {
-                  transaction.join(call, () -> retain(admitted));
-                  try (Registration unused = admitted.stop.enter()) {
-                    return body.run();
-                  }
+                  transaction.join(call, () -> retain(election, admitted));
+                  return body.run();
                 });
             return true;
           });
-    } catch (HoldLostException e) {
-      return call.outcome(e);
+    } catch (HoldLostException lost) {
+      judge.holdLoss(lost);
     } finally {
       leave(admitted);
+    }
+    try {
+      judge.interrupted(admitted.activity.wasInterrupted()).requireComplete();
+    } catch (InterruptedException e) {
+      return call.outcomeAfterInterrupt(method, e);
+    } catch (HoldLostException e) {
+      return call.outcome(e);
     }
     return call.outcome();
   }
@@ -97,11 +108,10 @@ final class LeaderGate {
   /**
    * Counts the call once more, so that the instance does not resign before its transaction ends.
    */
-  private Runnable retain(Call call) {
-    Call rest = new Call(call.hold, call.stop);
+  private Runnable retain(String election, Call call) {
+    Call rest = new Call(call.hold, work.begin(election));
     lock.lock();
     try {
-      rest.wasInterrupted = call.wasInterrupted;
       calls.add(rest);
     } finally {
       lock.unlock();
@@ -110,16 +120,17 @@ final class LeaderGate {
   }
 
   /** While it drains, the gate admits only calls from within a running one. */
-  private @Nullable Call enter() {
+  private @Nullable Call enter(String election) {
     lock.lock();
     try {
       if (leadership == null || !leadership.isHeld()) {
         return null;
       }
-      Call call = new Call(leadership, StopSignal.of(client));
-      if (isDraining && calls.stream().noneMatch(other -> other.thread.equals(call.thread))) {
+      Thread caller = Thread.currentThread();
+      if (isDraining && calls.stream().noneMatch(other -> other.thread.equals(caller))) {
         return null;
       }
+      Call call = new Call(leadership, work.begin(election));
       calls.add(call);
       return call;
     } finally {
@@ -131,10 +142,8 @@ final class LeaderGate {
     lock.lock();
     try {
       calls.remove(call);
-      if (call.wasInterrupted
-          && calls.stream().noneMatch(other -> other.thread.equals(call.thread))) {
-        Thread.interrupted(); // It was meant for the call, not for the thread's next task.
-      }
+      call.activity.end();
+      call.activity.clearInterrupt(); // It was meant for the call, not for the thread's next task.
       callEnded.signalAll();
     } finally {
       lock.unlock();
@@ -161,14 +170,7 @@ final class LeaderGate {
     lock.lock();
     try {
       leadership = null;
-      for (Call call : calls) {
-        call.wasInterrupted = true;
-        try {
-          call.stop.raise();
-        } finally {
-          call.thread.interrupt();
-        }
-      }
+      work.interruptAll();
       while (!calls.isEmpty()) {
         try {
           callEnded.await();

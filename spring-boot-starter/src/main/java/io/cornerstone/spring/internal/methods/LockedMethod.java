@@ -21,7 +21,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.env.Environment;
-import org.springframework.util.ReflectionUtils;
 
 /** A method with {@link UnderLock}. */
 final class LockedMethod {
@@ -144,14 +143,7 @@ final class LockedMethod {
 
     @Nullable Object outcomeAfterInterrupt(HeldCall call, InterruptedException interrupt)
         throws Throwable {
-      try {
-        return call.outcome(interrupt);
-      } catch (InterruptedException e) {
-        if (ReflectionUtils.declaresException(method, InterruptedException.class)) {
-          throw e;
-        }
-        throw new CancellationException(method.getName() + " was interrupted").initCause(e);
-      }
+      return call.outcomeAfterInterrupt(method, interrupt);
     }
   }
 
