@@ -7,6 +7,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.fake.Eventually;
 import io.cornerstone.recipes.CoordinatedJob;
 import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.Partitions;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.coordinator.internal.schedule.JobStore;
 import io.cornerstone.recipes.coordinator.internal.schedule.JobView;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -176,5 +178,19 @@ class ReleasedWorkIT {
     Eventually.holds(() -> owned.get() == 2);
     operator.close();
     Eventually.holds(() -> owned.get() == 4);
+  }
+
+  @Test
+  void theReleaseTakesThePartitionsThatAClosingInstanceWillNotTake() {
+    Partitions closing =
+        operator.partitions("tenants", 12, (partition, hold) -> new CountDownLatch(1).await());
+    Supplier<Integer> leaving = current.share("tenants", 12);
+    Supplier<Integer> staying = released.share("tenants", 12);
+    Eventually.holds(() -> closing.owned().size() == 4 && leaving.get() == 4 && staying.get() == 4);
+
+    operator.prepareToClose();
+    current.close();
+
+    Eventually.holds(() -> staying.get() == 8 && closing.owned().size() == 4);
   }
 }

@@ -31,11 +31,14 @@ import org.junit.jupiter.api.io.TempDir;
 class VirtualThreadsIT {
   private static final int TASKS = 24;
 
-  private static Coordinator open(Client client) throws ReflectiveOperationException {
+  static ThreadFactory factory() throws ReflectiveOperationException {
     Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
-    Object factory = Class.forName("java.lang.Thread$Builder").getMethod("factory").invoke(builder);
-    return Coordinator.of(
-        client, CoordinatorOptions.DEFAULT.withThreadFactory((ThreadFactory) factory));
+    return (ThreadFactory)
+        Class.forName("java.lang.Thread$Builder").getMethod("factory").invoke(builder);
+  }
+
+  private static Coordinator open(Client client) throws ReflectiveOperationException {
+    return Coordinator.of(client, CoordinatorOptions.DEFAULT.withThreadFactory(factory()));
   }
 
   @Test
