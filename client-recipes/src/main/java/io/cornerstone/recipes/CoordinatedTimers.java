@@ -67,7 +67,7 @@ public final class CoordinatedTimers<T> {
   CoordinatedTimers(Context context, String name, Codec<T> codec, QueueOptions options) {
     checkArgument(
         requireNonNull(options, "options").capacity() == 0 && options.visibilityTimeout().isZero(),
-        "timers have no capacity and no visibility timeout; set only the back-off and deliveries");
+        "timers have no capacity and no visibility timeout; use withTimeout to limit a run");
     this.context = context;
     this.store = new TimerStore(context.client(), new TimerKeys(name));
     this.codec = requireNonNull(codec, "codec");

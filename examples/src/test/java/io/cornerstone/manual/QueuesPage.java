@@ -32,9 +32,9 @@ abstract class QueuesPage extends Surroundings {
   }
 
   void example2() throws Exception {
-    ItemOptions reminder =
-        ItemOptions.DEFAULT.withDelay(Duration.ofHours(1)).withDeduplicationKey("order 7");
-    String id = queue.submit("remind", reminder).join(); // A second call returns the same id.
+    ItemOptions soon =
+        ItemOptions.DEFAULT.withDelay(Duration.ofSeconds(30)).withDeduplicationKey("album 3");
+    String id = queue.submit("index album 3", soon).join(); // A second call returns the same id.
     boolean wasWaiting = queue.cancel(id).join();
   }
 
@@ -52,6 +52,11 @@ abstract class QueuesPage extends Surroundings {
           }
           shrink(photo);
         });
+  }
+
+  void timeout() {
+    QueueOptions limited = QueueOptions.DEFAULT.withTimeout(Duration.ofMinutes(2));
+    coordinator.queue("photos", Codec.UTF8, limited).onItem(4, photo -> shrink(photo));
   }
 
   void deadLetters(CoordinatedQueue<String> photos) throws Exception {

@@ -41,6 +41,12 @@ public @interface QueueListener {
   /** The longest pause after a failure; may be a property. */
   String backoffMax() default "5m";
 
+  /**
+   * The time after which a call is interrupted and counts as failed, such as {@code 30s}; may be a
+   * property. The item stays taken until the method has returned. By default there is no timeout.
+   */
+  String timeout() default "";
+
   /** The name of a {@link QueueErrorHandler} bean; may be a property. By default there is none. */
   String errorHandler() default "";
 }

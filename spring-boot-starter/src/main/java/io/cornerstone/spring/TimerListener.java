@@ -39,4 +39,10 @@ public @interface TimerListener {
 
   /** The longest pause after a failure; may be a property. */
   String backoffMax() default "5m";
+
+  /**
+   * The time after which a call is interrupted and counts as failed, such as {@code 30s}; may be a
+   * property. The timer stays taken until the method has returned. By default there is no timeout.
+   */
+  String timeout() default "";
 }

@@ -6,7 +6,6 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.layout.FailureFormat;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
-import io.cornerstone.recipes.internal.plumbing.Failures;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,10 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param failure to keep with the item; null to leave an earlier one
  */
 record GiveBack(boolean isFinal, long dueMillis, @Nullable ItemFailure failure) {
-  static boolean isPermanent(Throwable cause) {
-    return Failures.causes(cause).anyMatch(PermanentFailureException.class::isInstance);
-  }
-
   /** The transaction that ends a delivery. Its count shows that the worker has not died. */
   List<Op> ops(QueueKeys layout, Delivery<?> delivery) {
     String id = delivery.itemId();

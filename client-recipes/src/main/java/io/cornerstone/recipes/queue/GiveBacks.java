@@ -18,7 +18,7 @@ record GiveBacks(QueueSpec<?> spec, Session session, int deliveries) {
 
   /** Whether this failure makes the item a dead letter. */
   boolean isFinal(Throwable cause) {
-    return spec.isExhausted(deliveries) || GiveBack.isPermanent(cause);
+    return spec.attempts().isLast(deliveries, cause);
   }
 
   GiveBack after(Duration delay) {

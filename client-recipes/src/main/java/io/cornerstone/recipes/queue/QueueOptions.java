@@ -5,18 +5,20 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Options of a {@link WorkQueue}. The cluster does not store them, so all processes must use the
- * same, except for the back-off. Immutable; start from {@link #DEFAULT}.
+ * same, except for the back-off and the timeout. Immutable; start from {@link #DEFAULT}.
  */
 public final class QueueOptions {
   /**
-   * No limit on the number of items, ten deliveries, no visibility timeout, and a back-off from one
-   * second to five minutes.
+   * No limit on the number of items, ten deliveries, no timeout, no visibility timeout, and a
+   * back-off from one second to five minutes.
    */
   public static final QueueOptions DEFAULT =
-      new QueueOptions(0, 10, Duration.ZERO, Duration.ofSeconds(1), Duration.ofMinutes(5));
+      new QueueOptions(
+          0, 10, Duration.ZERO, Duration.ofSeconds(1), Duration.ofMinutes(5), Optional.empty());
 
   private static final Duration BACKOFF_LIMIT = Duration.ofDays(365);
 
@@ -25,18 +27,21 @@ public final class QueueOptions {
   private final Duration visibilityTimeout;
   private final Duration backoffFirst;
   private final Duration backoffMax;
+  private final Optional<Duration> timeout;
 
   private QueueOptions(
       long capacity,
       int deliveriesMax,
       Duration visibilityTimeout,
       Duration backoffFirst,
-      Duration backoffMax) {
+      Duration backoffMax,
+      Optional<Duration> timeout) {
     this.capacity = capacity;
     this.deliveriesMax = deliveriesMax;
     this.visibilityTimeout = visibilityTimeout;
     this.backoffFirst = backoffFirst;
     this.backoffMax = backoffMax;
+    this.timeout = timeout;
   }
 
   /**
@@ -47,7 +52,8 @@ public final class QueueOptions {
    */
   public QueueOptions withCapacity(long capacity) {
     Arguments.requireNotNegative(capacity, "capacity");
-    return new QueueOptions(capacity, deliveriesMax, visibilityTimeout, backoffFirst, backoffMax);
+    return new QueueOptions(
+        capacity, deliveriesMax, visibilityTimeout, backoffFirst, backoffMax, timeout);
   }
 
   /**
@@ -57,19 +63,40 @@ public final class QueueOptions {
    */
   public QueueOptions withDeliveriesMax(int deliveriesMax) {
     Arguments.requireNotNegative(deliveriesMax, "deliveriesMax");
-    return new QueueOptions(capacity, deliveriesMax, visibilityTimeout, backoffFirst, backoffMax);
+    return new QueueOptions(
+        capacity, deliveriesMax, visibilityTimeout, backoffFirst, backoffMax, timeout);
+  }
+
+  /**
+   * Interrupts a handler after this time, and counts its attempt as failed. If the handler ignores
+   * the interrupt, it is stuck: it keeps its item or timer until it returns, so two attempts do not
+   * overlap. {@link io.cornerstone.recipes.CurrentWork#onStop} can end such work. By default there
+   * is no timeout.
+   *
+   * <p>The timeout applies to the handlers of workers, of timers and of {@code handleInOrder}.
+   * Items that you take yourself have only the {@linkplain #withVisibilityTimeout visibility
+   * timeout}.
+   *
+   * @throws IllegalArgumentException if the time is not positive
+   */
+  public QueueOptions withTimeout(Duration timeout) {
+    Optional<Duration> limit = Optional.of(Arguments.requireTimeout(timeout));
+    return new QueueOptions(
+        capacity, deliveriesMax, visibilityTimeout, backoffFirst, backoffMax, limit);
   }
 
   /**
    * Sets the time after which a taken item returns to the queue, unless the worker {@linkplain
    * Delivery#extend extends} it. Zero, the default, means that a worker can keep the item until its
-   * session ends.
+   * session ends. Unlike {@link #withTimeout}, this returns the item even if its handler still
+   * runs.
    *
    * @throws IllegalArgumentException if the time is negative
    */
   public QueueOptions withVisibilityTimeout(Duration visibilityTimeout) {
     Arguments.requireNotNegative(visibilityTimeout, "visibilityTimeout");
-    return new QueueOptions(capacity, deliveriesMax, visibilityTimeout, backoffFirst, backoffMax);
+    return new QueueOptions(
+        capacity, deliveriesMax, visibilityTimeout, backoffFirst, backoffMax, timeout);
   }
 
   /**
@@ -92,7 +119,7 @@ public final class QueueOptions {
               + ", max="
               + Durations.text(max));
     }
-    return new QueueOptions(capacity, deliveriesMax, visibilityTimeout, first, max);
+    return new QueueOptions(capacity, deliveriesMax, visibilityTimeout, first, max, timeout);
   }
 
   /** The number of items at which puts wait; 0 for no limit. */
@@ -103,6 +130,11 @@ public final class QueueOptions {
   /** The number of deliveries after which an item becomes a dead letter; 0 for no limit. */
   public int deliveriesMax() {
     return deliveriesMax;
+  }
+
+  /** The time after which a handler is interrupted; empty for no limit. */
+  public Optional<Duration> timeout() {
+    return timeout;
   }
 
   /** The time for which a worker can keep an item; zero means until its session ends. */

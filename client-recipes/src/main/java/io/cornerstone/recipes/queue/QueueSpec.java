@@ -3,6 +3,7 @@ package io.cornerstone.recipes.queue;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.internal.environment.BackoffPolicy;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
+import io.cornerstone.recipes.internal.work.Attempts;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.random.RandomGenerator;
@@ -13,9 +14,16 @@ record QueueSpec<T>(
     Codec<T> codec,
     QueueOptions options,
     InstantSource clock,
-    RecentRevision recent) {
+    RecentRevision recent,
+    Attempts attempts) {
   QueueSpec(QueueKeys layout, Codec<T> codec, QueueOptions options, InstantSource clock) {
-    this(layout, codec, options, clock, new RecentRevision(clock));
+    this(
+        layout,
+        codec,
+        options,
+        clock,
+        new RecentRevision(clock),
+        Attempts.upTo(options.deliveriesMax(), PermanentFailureException.class));
   }
 
   /**
@@ -34,6 +42,6 @@ record QueueSpec<T>(
 
   /** Whether an item that was delivered this often becomes a dead letter. */
   boolean isExhausted(long deliveries) {
-    return options.deliveriesMax() > 0 && deliveries >= options.deliveriesMax();
+    return attempts.isLast(deliveries);
   }
 }

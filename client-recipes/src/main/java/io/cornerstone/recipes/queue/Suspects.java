@@ -51,7 +51,7 @@ final class Suspects {
   }
 
   private static boolean isSuspect(KeyValue entry, WorkerTakes worker) {
-    return DeliveryCount.of(entry.value()).isSuspect(worker.deliveriesMax());
+    return DeliveryCount.of(entry.value()).isSuspect(worker.attempts()::isLast);
   }
 
   /**

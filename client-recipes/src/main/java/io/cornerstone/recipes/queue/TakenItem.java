@@ -9,6 +9,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
+import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
@@ -29,6 +30,7 @@ import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.work.QueueHold;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -265,11 +267,6 @@ final class TakenItem<T> extends AbstractHold implements Delivery<T>, QueueHold 
     steps.deliver(() -> ended.done().completeExceptionally(failure));
   }
 
-  /** Whether this failure makes the item a dead letter. */
-  boolean isFinal(Throwable cause) {
-    return giveBacks.isFinal(cause);
-  }
-
   private HoldLostException over() {
     return new HoldLostException("the item was lost or given back: " + id);
   }
@@ -355,8 +352,16 @@ final class TakenItem<T> extends AbstractHold implements Delivery<T>, QueueHold 
 
   @Override
   public CompletableFuture<?> undo() {
-    Op uncount = Op.put(spec.layout().ready(id), countBefore.encode());
-    return endUnlessEnded(next -> settle(List.of(Op.delete(key()), uncount), next));
+    Bytes entry = spec.layout().ready(id);
+    Op uncount = Op.put(entry, countBefore.encode());
+    // After the end of the session, the count can be taken back until another worker acts on it.
+    Op late = Op.when(Compare.modRevision(entry, Relation.EQUAL, fencingToken())).then(uncount);
+    return endUnlessEnded(next -> settle(List.of(Op.delete(key()), uncount), next, late));
+  }
+
+  @Override
+  public Registration markAsStuck(Instant timedOutAt, int attempt) {
+    return StuckMark.write(spec.layout(), session, this, timedOutAt, attempt);
   }
 
   @Override
@@ -404,8 +409,8 @@ final class TakenItem<T> extends AbstractHold implements Delivery<T>, QueueHold 
     return Op.get(spec.layout().body(id), GetOptions.DEFAULT.withKeysOnly());
   }
 
-  private void settle(List<Op> ops, Settlement next) {
-    Txn txn = client().txn().guardedBy(this).then(ops).otherwise(readBody());
+  private void settle(List<Op> ops, Settlement next, Op... ifLost) {
+    Txn txn = client().txn().guardedBy(this).then(ops).otherwise(readBody()).otherwise(ifLost);
     AckBatches.send(txn, List.of(new Ending(this, ops, next)), (answer, index) -> answer);
   }
 

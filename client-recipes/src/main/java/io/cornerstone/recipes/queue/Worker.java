@@ -4,12 +4,15 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Failures;
+import io.cornerstone.recipes.internal.work.Attempts;
+import io.cornerstone.recipes.internal.work.HungHandlers;
 import io.cornerstone.recipes.internal.work.Lanes;
 import io.cornerstone.recipes.internal.work.QueueHold;
 import io.cornerstone.recipes.internal.work.Task;
@@ -17,6 +20,7 @@ import io.cornerstone.recipes.internal.work.Tasks;
 import io.cornerstone.recipes.internal.work.WorkEnd;
 import io.cornerstone.recipes.internal.work.WorkId;
 import io.cornerstone.recipes.internal.work.WorkerTakes;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -36,10 +40,10 @@ import org.slf4j.LoggerFactory;
  * }</pre>
  *
  * <p>The operations that the handler returns are written in one transaction with the
- * acknowledgement of the item. If the handler throws or returns null, its executor rejects it, or
- * the transaction is refused, the item {@linkplain Delivery#fail fails}: it keeps the error, and is
- * delivered again after the {@linkplain QueueOptions#withBackoff back-off}. The handler is
- * interrupted if the item is lost.
+ * acknowledgement of the item. If the handler throws, returns null or exceeds the {@linkplain
+ * QueueOptions#withTimeout timeout}, its executor rejects it, or the transaction is refused, the
+ * item {@linkplain Delivery#fail fails}: it keeps the error, and is delivered again after the
+ * {@linkplain QueueOptions#withBackoff back-off}. The handler is interrupted if the item is lost.
  *
  * @param <T> the type of the payloads
  */
@@ -50,6 +54,8 @@ public final class Worker<T> implements AutoCloseable {
   private final Client client;
   private final Tasks tasks;
   private final Handler<T> handler;
+  private final Attempts attempts;
+  private final Optional<Duration> timeout;
   private final Lanes<Delivery<T>> lanes;
 
   /** Handles an item. */
@@ -71,13 +77,22 @@ public final class Worker<T> implements AutoCloseable {
     this.client = queue.client();
     this.tasks = Tasks.around(client, requireNonNull(executor, "executor"));
     this.handler = requireNonNull(handler, "handler");
-    WorkerTakes takes = new WorkerTakes(queue.spec().options().deliveriesMax(), false);
+    this.attempts = queue.spec().attempts();
+    this.timeout = queue.spec().options().timeout();
+    WorkerTakes takes = new WorkerTakes(attempts, false);
+    HungHandlers hung =
+        new HungHandlers(
+            client,
+            concurrency,
+            timeout.isPresent(),
+            () -> queue.counts().thenApply(QueueCounts::waiting));
     this.lanes =
         new Lanes<>(
             queue.sessions(),
             concurrency,
             () -> queue.takeFor(takes),
             item -> new Handling((TakenItem<T>) item),
+            hung,
             LOG);
   }
 
@@ -142,7 +157,7 @@ public final class Worker<T> implements AutoCloseable {
     Handling(TakenItem<T> item) {
       this.item = item;
       WorkId id = WorkId.ofItem(queue.name(), item.itemId(), item.deliveries());
-      this.task = tasks.create(id, Optional.empty(), item::isOverdue);
+      this.task = tasks.create(id, timeout, item::isOverdue);
     }
 
     @Override
@@ -157,6 +172,15 @@ public final class Worker<T> implements AutoCloseable {
 
     @Override
     public CompletableFuture<?> start() {
+      if (!queue.spec().options().visibilityTimeout().isZero()) {
+        // The handler can outlast its delivery. Operators must still see this consumer then.
+        Registration inUse = queue.keepInUse();
+        return run().whenComplete((done, failure) -> inUse.close());
+      }
+      return run();
+    }
+
+    private CompletableFuture<?> run() {
       return tasks.start(task, item, this::handle).thenCompose(this::settle);
     }
 
@@ -165,19 +189,27 @@ public final class Worker<T> implements AutoCloseable {
     }
 
     private CompletableFuture<?> settle(WorkEnd end) {
-      if (end instanceof WorkEnd.CutOff cutOff) {
-        return cutOff.holdLoss().isPresent() ? giveBack(cutOff.holdLoss().get()) : undo(cutOff);
-      }
+      return switch (attempts.after(item.deliveries(), end)) {
+        case DONE ->
+            item.ack(results).exceptionallyCompose(refusal -> giveBack(Failures.unwrap(refusal)));
+        case UNCOUNTED -> undo((WorkEnd.CutOff) end);
+        case RETRY, GIVE_UP -> fail(end);
+      };
+    }
+
+    private CompletableFuture<?> fail(WorkEnd end) {
       if (end instanceof WorkEnd.Failed failed) {
         failed.context().run(() -> log(failed.failure()));
         return item.fail(failed.failure());
       }
-      return item.ack(results).exceptionallyCompose(refusal -> giveBack(Failures.unwrap(refusal)));
+      return giveBack(Attempts.failureOf(end));
     }
 
-    /** The coordinator closes. The item keeps its place, and the delivery does not count. */
+    /** Returns the item to its place, and does not count the delivery. */
     private CompletableFuture<?> undo(WorkEnd.CutOff end) {
-      closeAsync(); // Or else this worker would take the item again at once.
+      if (end.isShutdown()) {
+        closeAsync(); // Or else this worker would take the item again at once.
+      }
       end.fault()
           .ifPresent(
               thrown ->
@@ -193,7 +225,8 @@ public final class Worker<T> implements AutoCloseable {
     }
 
     private void log(Throwable failure) {
-      if (failure instanceof HoldLostException && item.isLost() && !item.isFinal(failure)) {
+      boolean isLast = attempts.isLast(item.deliveries(), failure);
+      if (failure instanceof HoldLostException && item.isLost() && !isLast) {
         LOG.info(
             "an item was lost while it was handled: queue={}, item={}",
             queue.name(),
@@ -201,7 +234,7 @@ public final class Worker<T> implements AutoCloseable {
       } else {
         LOG.warn(
             "an item was not handled and {}: queue={}, item={}, deliveries={}",
-            item.isFinal(failure) ? "becomes a dead letter" : "will be delivered again",
+            isLast ? "becomes a dead letter" : "will be delivered again",
             queue.name(),
             item.itemId(),
             item.deliveries(),

@@ -48,7 +48,7 @@ class SuspectFormatTest {
 
           TakenItem<String> item = (TakenItem<String>) rig.await(rig.queue.take());
           assertThat(item.deliveries()).isEqualTo(5);
-          assertThat(item.countBefore().isSuspect(10)).isTrue();
+          assertThat(item.countBefore().isSuspect(delivery -> false)).isTrue();
         });
   }
 }

@@ -2,6 +2,7 @@ package io.cornerstone.recipes.internal.layout;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.codec.Codec;
+import java.util.function.LongPredicate;
 
 /**
  * The value of an item's key under {@code ready}, {@code later} or {@code dead}. Pure.
@@ -60,11 +61,10 @@ public record DeliveryCount(long deliveries, int unreported) {
    * Whether an item that is not taken may be the cause of the deaths of its processes. After one
    * death that is assumed only if the next delivery is the last chance of the item.
    *
-   * @param deliveriesMax 0 for no limit
+   * @param isLast says whether the delivery with a number is the last one
    */
-  public boolean isSuspect(int deliveriesMax) {
-    return unreported >= DEATHS_OF_SUSPECT
-        || (unreported > 0 && deliveriesMax > 0 && deliveries + 1 >= deliveriesMax);
+  public boolean isSuspect(LongPredicate isLast) {
+    return unreported >= DEATHS_OF_SUSPECT || (unreported > 0 && isLast.test(deliveries + 1));
   }
 
   public Bytes encode() {

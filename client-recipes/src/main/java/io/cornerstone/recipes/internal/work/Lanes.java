@@ -5,6 +5,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.internal.plumbing.Backoff;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
+import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +30,7 @@ public final class Lanes<I> {
   private final SessionKeeper sessions;
   private final Supplier<CompletableFuture<I>> take;
   private final Function<I, Handling> handlings;
+  private final HungHandlers hung;
   private final Logger log;
   private final List<Lane> lanes;
   private final SerialExecutor steps;
@@ -62,6 +64,11 @@ public final class Lanes<I> {
 
     /** Completes when the delivery has ended. */
     CompletableFuture<?> start();
+
+    /** Whether the item recurs, and its next run is late by at least this time. */
+    default boolean delaysNextRun(Duration late) {
+      return false;
+    }
   }
 
   /**
@@ -72,7 +79,9 @@ public final class Lanes<I> {
       int count,
       Supplier<CompletableFuture<I>> take,
       Function<I, Handling> handlings,
+      HungHandlers hung,
       Logger log) {
+    this.hung = hung;
     this.sessions = sessions;
     this.take = take;
     this.handlings = handlings;
@@ -86,7 +95,12 @@ public final class Lanes<I> {
         () -> {
           lanes.forEach(Lane::next);
           Registration keeperEnd = sessions.onEnded(this::close);
-          steps.whenDone(allEnded(), () -> keeperEnd.close());
+          steps.whenDone(
+              allEnded(),
+              () -> {
+                keeperEnd.close();
+                hung.close();
+              });
         });
   }
 
@@ -115,6 +129,7 @@ public final class Lanes<I> {
     private Registration wait = () -> {}; // For an item, or for the end of a pause.
 
     private @Nullable Handling current; // While BUSY.
+    private final Slot following = new Slot();
 
     void stopWaiting() {
       wait.close();
@@ -129,6 +144,7 @@ public final class Lanes<I> {
 
     void next() {
       current = null;
+      following.put(() -> {});
       if (isClosed) {
         end();
         return;
@@ -167,6 +183,7 @@ public final class Lanes<I> {
         steps.whenDone(handling.item().undo(), this::next);
       } else {
         current = handling;
+        following.put(hung.follow(handling.task(), handling.item(), handling::delaysNextRun));
         steps.deliver(() -> steps.whenDone(handling.start(), this::next));
       }
     }

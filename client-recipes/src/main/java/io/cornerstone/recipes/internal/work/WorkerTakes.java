@@ -8,11 +8,10 @@ import java.util.Optional;
  * How one of our own workers takes items. Unlike an application that takes items itself, a worker
  * leaves an item in the queue while that item must not run beside another one of this process.
  *
- * @param deliveriesMax the number of deliveries after which the worker gives an item up; 0 for no
- *     limit
+ * @param attempts says when the worker gives an item up
  * @param keepsOrder whether later items must wait behind an item that is left in the queue
  */
-public record WorkerTakes(int deliveriesMax, boolean keepsOrder) {
+public record WorkerTakes(Attempts attempts, boolean keepsOrder) {
   /**
    * Returns a codec that carries these rules through the public API of the queue. A queue object
    * with that codec follows them in each {@code take()}.

@@ -30,9 +30,11 @@ record Attributes(Class<? extends Annotation> annotation, Method method, Environ
   }
 
   /** The options from the attributes of a listener that have these names. */
-  QueueOptions retries(String deliveriesMax, String backoff, String backoffMax) {
+  QueueOptions queueOptions(
+      String deliveriesMax, String backoff, String backoffMax, String timeout) {
     QueueOptions options =
         QueueOptions.DEFAULT.withDeliveriesMax(read(deliveriesMax, Attributes::positiveNumber));
+    options = set(options, timeout, Attributes::duration, QueueOptions::withTimeout);
     Duration max = read(backoffMax, Attributes::positiveDuration);
     return set(options, backoff, Attributes::duration, (old, first) -> old.withBackoff(first, max));
   }

@@ -3,6 +3,7 @@ package io.cornerstone.spring.internal.methods;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.internal.context.StopSignal;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.Worker;
@@ -63,8 +64,11 @@ final class ListenerMethod implements BackgroundMethod {
     this.queueName = attributes.read(annotation.value(), Attributes::fixedName);
     this.concurrency = attributes.read(annotation.concurrency(), Attributes::positiveNumber);
     this.options =
-        attributes.retries(
-            annotation.deliveriesMax(), annotation.backoff(), annotation.backoffMax());
+        attributes.queueOptions(
+            annotation.deliveriesMax(),
+            annotation.backoff(),
+            annotation.backoffMax(),
+            annotation.timeout());
     this.errorHandler = attributes.read(annotation.errorHandler(), String::trim);
     Type parameter = Methods.firstParameter(method, beanType);
     this.takesDelivery = method.getParameterTypes()[0] == Delivery.class;
@@ -160,7 +164,9 @@ final class ListenerMethod implements BackgroundMethod {
             .startWorker(concurrency, handler);
   }
 
-  /** A lost item and a shutdown are no failures of the item, so they bypass the error handler. */
+  /**
+   * A call that was stopped bypasses the error handler, since its exception follows from the stop.
+   */
   private static void finish(
       HeldCall call, Delivery<?> item, QueueErrorHandler onError, Shutdown shutdown)
       throws Exception {
@@ -170,6 +176,7 @@ final class ListenerMethod implements BackgroundMethod {
       if (e instanceof Exception failure
           && !(e instanceof InterruptedException)
           && !Thread.currentThread().isInterrupted()
+          && !StopSignal.isRaisedHere()
           && !shutdown.hasBegun()
           && item.isHeld()) {
         onError.handle(item, failure);

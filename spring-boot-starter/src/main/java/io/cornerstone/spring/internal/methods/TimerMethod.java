@@ -37,8 +37,11 @@ final class TimerMethod implements BackgroundMethod {
     this.name = attributes.read(annotation.value(), Attributes::fixedName);
     this.concurrency = attributes.read(annotation.concurrency(), Attributes::positiveNumber);
     this.options =
-        attributes.retries(
-            annotation.deliveriesMax(), annotation.backoff(), annotation.backoffMax());
+        attributes.queueOptions(
+            annotation.deliveriesMax(),
+            annotation.backoff(),
+            annotation.backoffMax(),
+            annotation.timeout());
     Type parameter = Methods.firstParameter(method, beanType);
     this.takesRun = method.getParameterTypes()[0] == TimerRun.class;
     if (!takesRun) {

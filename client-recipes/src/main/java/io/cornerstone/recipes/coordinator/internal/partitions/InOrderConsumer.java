@@ -15,13 +15,17 @@ import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.plumbing.Backoff;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
-import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.watch.RangeFollower;
+import io.cornerstone.recipes.internal.work.Attempts;
+import io.cornerstone.recipes.internal.work.HungHandlers;
+import io.cornerstone.recipes.internal.work.QueueHold;
+import io.cornerstone.recipes.internal.work.Task;
 import io.cornerstone.recipes.internal.work.WorkEnd;
 import io.cornerstone.recipes.internal.work.WorkId;
 import io.cornerstone.recipes.internal.work.WorkerTakes;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.PermanentFailureException;
+import io.cornerstone.recipes.queue.QueueCounts;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
 import java.time.Duration;
@@ -43,18 +47,20 @@ public final class InOrderConsumer<T> {
   private final Context context;
   private final String name;
   private final QueueOptions options;
+  private final Attempts attempts;
   private final Handler<? super T> handler;
 
   public InOrderConsumer(
       Context context, String name, QueueOptions options, Handler<? super T> handler) {
     if (!options.visibilityTimeout().isZero()) {
       throw new IllegalStateException(
-          "handleInOrder keeps an item of %s taken through all its attempts; look the queue up without withVisibilityTimeout"
+          "handleInOrder keeps an item of %s taken through all its attempts; look the queue up without withVisibilityTimeout, and use withTimeout to limit an attempt"
               .formatted(name));
     }
     this.context = context;
     this.name = name;
     this.options = options;
+    this.attempts = Attempts.upTo(options.deliveriesMax(), PermanentFailureException.class);
     this.handler = handler;
   }
 
@@ -65,13 +71,18 @@ public final class InOrderConsumer<T> {
           "handleInOrder needs to be the only consumer of %s; call it in the task of partitions or lead"
               .formatted(name));
     }
-    WorkerTakes takes = new WorkerTakes(options.deliveriesMax(), true);
+    WorkerTakes takes = new WorkerTakes(attempts, true);
     WorkQueue<T> queue = new WorkQueue<>(context.sessions(), name, takes.attachTo(codec), options);
-    try {
+    try (HungHandlers hung =
+        new HungHandlers(
+            context.client(),
+            1,
+            options.timeout().isPresent(),
+            () -> queue.counts().thenApply(QueueCounts::waiting))) {
       awaitPredecessor();
       while (true) {
         context.lifecycle().requireOpen();
-        settle(context.waits().await(queue.take()));
+        settle(context.waits().await(queue.take()), hung);
       }
     } finally {
       Blocking.awaitEnd(context.client(), queue.closeAsync());
@@ -92,10 +103,10 @@ public final class InOrderConsumer<T> {
                         .noneMatch(kv -> ContenderNames.isContender(taken.key(), kv))));
   }
 
-  private void settle(Delivery<T> item) throws InterruptedException {
+  private void settle(Delivery<T> item, HungHandlers hung) throws InterruptedException {
     Optional<Throwable> finalFailure;
     try {
-      finalFailure = item.call(() -> handle(item));
+      finalFailure = item.call(() -> handle(item, hung));
     } catch (Exception stopped) {
       Blocking.awaitEnd(context.client(), item.fail(new StoppedException()));
       if (stopped instanceof InterruptedException interrupt) {
@@ -110,21 +121,19 @@ public final class InOrderConsumer<T> {
   }
 
   /** Tries until the handler returns, or until the item is to become a dead letter. */
-  private Optional<Throwable> handle(Delivery<T> item) throws InterruptedException {
+  private Optional<Throwable> handle(Delivery<T> item, HungHandlers hung)
+      throws InterruptedException {
     Backoff pauses =
         new Backoff(Environment.of(context.client()), options.backoffFirst(), options.backoffMax());
     for (int attempt = item.deliveries(); ; attempt++) {
-      if (!(attempt(item, attempt) instanceof WorkEnd.Failed failed)) {
+      if (!(attempt(item, attempt, hung) instanceof WorkEnd.Failed failed)) {
         return Optional.empty();
       }
       Throwable cause = failed.failure();
-      boolean isPermanent =
-          Failures.causes(cause).anyMatch(PermanentFailureException.class::isInstance);
-      boolean isFinal =
-          isPermanent || (options.deliveriesMax() > 0 && attempt >= options.deliveriesMax());
+      boolean isFinal = attempts.isLast(attempt, cause);
       log(item, attempt, isFinal, failed);
       if (isFinal) {
-        return isPermanent
+        return attempts.isPermanent(cause)
             ? Optional.of(cause)
             : Optional.of(new PermanentFailureException("failed " + attempt + " times", cause));
       }
@@ -161,12 +170,14 @@ public final class InOrderConsumer<T> {
   }
 
   /** Throws if the attempt is cut off. */
-  private WorkEnd attempt(Delivery<T> item, int attempt) throws InterruptedException {
-    WorkEnd end =
-        context
-            .runner()
-            .task(WorkId.ofItem(name, item.itemId(), attempt))
-            .runHere(() -> handler.handle(item.payload()));
+  private WorkEnd attempt(Delivery<T> item, int attempt, HungHandlers hung)
+      throws InterruptedException {
+    Task task =
+        context.runner().task(WorkId.ofItem(name, item.itemId(), attempt), options.timeout());
+    WorkEnd end;
+    try (Registration unused = hung.follow(task, (QueueHold) item, late -> false)) {
+      end = task.runHere(() -> handler.handle(item.payload()));
+    }
     if (end instanceof WorkEnd.CutOff cutOff) {
       Thread.interrupted(); // The exception stands for it.
       InterruptedException stopped =

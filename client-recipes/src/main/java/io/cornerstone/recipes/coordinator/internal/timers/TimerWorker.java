@@ -15,6 +15,8 @@ import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Failures;
+import io.cornerstone.recipes.internal.work.Attempts;
+import io.cornerstone.recipes.internal.work.HungHandlers;
 import io.cornerstone.recipes.internal.work.Lanes;
 import io.cornerstone.recipes.internal.work.QueueHold;
 import io.cornerstone.recipes.internal.work.Task;
@@ -25,8 +27,10 @@ import io.cornerstone.recipes.internal.work.WorkerTakes;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.ItemFailure;
 import io.cornerstone.recipes.queue.PermanentFailureException;
+import io.cornerstone.recipes.queue.QueueCounts;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -43,6 +47,7 @@ public final class TimerWorker {
   private final Context context;
   private final TimerKeys keys;
   private final QueueOptions options;
+  private final Attempts attempts;
   private final Handler handler;
   private final Tasks tasks;
   private final WorkQueue<Bytes> queue;
@@ -62,12 +67,20 @@ public final class TimerWorker {
     this.context = context;
     this.keys = keys;
     this.options = options;
+    this.attempts = Attempts.upTo(options.deliveriesMax(), PermanentFailureException.class);
     this.handler = handler;
     this.tasks = context.runner().tasks();
-    Codec<Bytes> codec = new WorkerTakes(options.deliveriesMax(), false).attachTo(Codec.BYTES);
+    Codec<Bytes> codec = new WorkerTakes(attempts, false).attachTo(Codec.BYTES);
     this.queue = new WorkQueue<>(context.sessions(), keys.queueName(), codec, ENDLESS);
     this.clocks = new ClockMarks(context.sessions(), keys, options.backoffMax());
-    this.lanes = new Lanes<>(context.sessions(), concurrency, queue::take, Handling::new, LOG);
+    HungHandlers hung =
+        new HungHandlers(
+            context.client(),
+            concurrency,
+            options.timeout().isPresent(),
+            () -> queue.counts().thenApply(QueueCounts::waiting));
+    this.lanes =
+        new Lanes<>(context.sessions(), concurrency, queue::take, Handling::new, hung, LOG);
   }
 
   /** The result stops the worker, and waits for its handlers. */
@@ -99,7 +112,8 @@ public final class TimerWorker {
     Handling(Delivery<Bytes> delivery) {
       this.timer = new ClaimedTimer(context.client(), keys, delivery);
       this.attempt = timer.deliveries();
-      this.task = tasks.create(new WorkId(WorkId.Kind.TIMER, keys.name(), attempt));
+      this.task =
+          tasks.create(new WorkId(WorkId.Kind.TIMER, keys.name(), attempt), options.timeout());
     }
 
     @Override
@@ -133,7 +147,7 @@ public final class TimerWorker {
       if (ScheduleText.onlyTime(claimed.schedule()).isEmpty()) {
         clocks.note(claimedAt);
       }
-      if (isLast(attempt - 1)) {
+      if (attempts.isLast(attempt - 1)) {
         return bury(claimed);
       }
       Attempt run = new Attempt(timer.key(), claimed.payload(), scheduledAt, attempt, item());
@@ -142,43 +156,51 @@ public final class TimerWorker {
           .thenCompose(end -> ended(claimed, end));
     }
 
-    private boolean isLast(int number) {
-      return options.deliveriesMax() > 0 && number >= options.deliveriesMax();
+    @Override
+    public boolean delaysNextRun(Duration late) {
+      Instant limit = now().minus(late);
+      try {
+        return timer
+            .current()
+            .flatMap(claimed -> ScheduleText.parse(claimed.schedule()).next(claimedAt))
+            .filter(next -> !next.isAfter(limit))
+            .isPresent();
+      } catch (IllegalArgumentException unknown) {
+        return false; // No handler runs for a schedule that this instance cannot read.
+      }
     }
 
     private CompletableFuture<?> ended(TimerState claimed, WorkEnd end) {
-      if (end instanceof WorkEnd.CutOff cutOff && cutOff.holdLoss().isEmpty()) {
-        lanes.close(); // The coordinator closes. This worker would take the item again at once.
-        cutOff
-            .fault()
-            .map(Failures::describe)
-            .ifPresent(
-                thrown ->
-                    LOG.info(
-                        "a timer has thrown during the shutdown, and is repeated: {}", thrown));
-        return item().undo();
-      }
+      Attempts.Sequel sequel = attempts.after(attempt, end);
       if (end instanceof WorkEnd.Failed failed) {
         failed.context().run(() -> log(claimed, failed.failure()));
-        return fail(claimed, failed.failure());
-      } else if (end instanceof WorkEnd.CutOff lost) {
+      } else if (end instanceof WorkEnd.CutOff && sequel != Attempts.Sequel.UNCOUNTED) {
         LOG.info("a timer was lost while it ran: timers={}, key={}", keys.name(), timer.key());
-        return fail(claimed, lost.holdLoss().orElseThrow());
       }
-      return finish(claimed, Optional.empty());
+      return switch (sequel) {
+        case DONE -> finish(claimed, Optional.empty());
+        case UNCOUNTED -> undo((WorkEnd.CutOff) end);
+        case RETRY -> retry(claimed, Attempts.failureOf(end));
+        case GIVE_UP ->
+            finish(claimed, Optional.of(failure(Failures.describe(Attempts.failureOf(end)))));
+      };
     }
 
-    private boolean isFinal(Throwable cause) {
-      return isLast(attempt)
-          || Failures.causes(cause).anyMatch(PermanentFailureException.class::isInstance);
+    private CompletableFuture<?> undo(WorkEnd.CutOff end) {
+      if (end.isShutdown()) {
+        lanes.close(); // Otherwise this worker would take the item again at once.
+      }
+      end.fault()
+          .map(Failures::describe)
+          .ifPresent(
+              thrown ->
+                  LOG.info("a timer has thrown during the shutdown, and is repeated: {}", thrown));
+      return item().undo();
     }
 
-    private CompletableFuture<?> fail(TimerState claimed, Throwable cause) {
-      if (isFinal(cause)) {
-        return finish(claimed, Optional.of(failure(Failures.describe(cause), attempt)));
-      }
+    private CompletableFuture<?> retry(TimerState claimed, Throwable cause) {
       clocks.note(now());
-      ItemFailure failure = failure(Failures.summarize(cause), attempt);
+      ItemFailure failure = failure(Failures.summarize(cause));
       BackoffPolicy backoff =
           new BackoffPolicy(
               options.backoffFirst(),
@@ -233,8 +255,8 @@ public final class TimerWorker {
           last.error().lines().findFirst().orElse(""));
     }
 
-    private ItemFailure failure(String error, int number) {
-      return new ItemFailure(error, now(), context.instanceName(), number);
+    private ItemFailure failure(String error) {
+      return new ItemFailure(error, now(), context.instanceName(), attempt);
     }
 
     /** What follows is not known yet: the timer may have been cancelled or set during the run. */
