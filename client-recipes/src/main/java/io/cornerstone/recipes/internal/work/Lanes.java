@@ -18,13 +18,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * The loops of a worker. Each takes an item from a queue, has it handled, and takes the next one,
- * until the worker, the queue or the session keeper is closed. Thread-safe.
+ * Runs the loops of a worker, which are called <i>lanes</i>. There is one lane for each item that
+ * the worker may handle at the same time. A lane takes an item from a queue, has it handled, and
+ * then takes the next one. The lanes end when the worker, the queue or the session keeper is
+ * closed. Thread-safe.
  *
  * @param <I> a taken item
  */
 public final class Lanes<I> {
-  /** Pause after the cluster has refused to let the worker take an item. */
+  /** A lane pauses for this time after the cluster has refused its request for an item. */
   private static final Duration REFUSAL_PAUSE = Duration.ofSeconds(5);
 
   private final SessionKeeper sessions;
@@ -34,7 +36,9 @@ public final class Lanes<I> {
   private final Logger log;
   private final List<Lane> lanes;
   private final SerialExecutor steps;
-  private volatile boolean isClosed; // Counts before the step of the close has run.
+
+  /** {@link #close} sets this at once, so that no handler starts before its step has run. */
+  private volatile boolean isClosed;
 
   /**
    * The states of a lane.
@@ -56,13 +60,13 @@ public final class Lanes<I> {
     ENDED
   }
 
-  /** The work for one item, and what follows for the item. */
+  /** Runs the handler for one item, and then acknowledges the item or gives it back. */
   public interface Handling {
     QueueHold item();
 
     Task task();
 
-    /** Completes when the delivery has ended. */
+    /** Starts the handler. The result completes when the delivery has ended. */
     CompletableFuture<?> start();
 
     /** Whether the item recurs, and its next run is late by at least this time. */
@@ -126,9 +130,11 @@ public final class Lanes<I> {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
     private State state = State.TAKING;
-    private Registration wait = () -> {}; // For an item, or for the end of a pause.
 
-    private @Nullable Handling current; // While BUSY.
+    /** Closing this ends the wait for an item, or for the end of a pause. */
+    private Registration wait = () -> {};
+
+    private @Nullable Handling current; // It is null unless the lane is BUSY.
     private final Slot following = new Slot();
 
     void stopWaiting() {
@@ -136,7 +142,8 @@ public final class Lanes<I> {
       Handling busy = current;
       if (state == State.PAUSING) {
         next();
-      } else if (busy != null && busy.task().isThreadGone()) { // It has called System.exit.
+      } else if (busy != null && busy.task().isThreadGone()) {
+        // The handler has called System.exit, so it will never return.
         current = null;
         steps.whenDone(busy.item().release(), this::next);
       }

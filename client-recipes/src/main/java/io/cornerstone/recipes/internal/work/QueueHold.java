@@ -8,27 +8,35 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** What our own workers can do with a delivery of a queue, beyond its public interface. */
+/** A delivery of a queue, with the methods that only our own workers may use. */
 public interface QueueHold extends Hold {
   String itemId();
 
-  /** The payload, as the claim has read it; empty if it has no key. */
+  /**
+   * Returns the payload that the claim has read. It is empty if the key of the payload is missing.
+   */
   Optional<Bytes> body();
 
   boolean hasSessionEnded();
 
-  /** The count that the item had before this delivery. */
+  /** Returns the count that the item had before this delivery. */
   DeliveryCount countBefore();
 
-  /** Returns the item to its place, and does not count the delivery. No work may run under it. */
+  /**
+   * Returns the item to its place, and does not count the delivery. The caller must make sure that
+   * no work runs under this hold any more.
+   */
   CompletableFuture<?> undo();
 
   /** Shows in the cluster that the handler runs after its timeout, until the result is closed. */
   Registration markAsStuck(Instant timedOutAt, int attempt);
 
-  /** The caller is about to delete the key, which listeners must not take for a loss. */
+  /**
+   * Announces that the caller will delete the key of this delivery in a transaction of its own.
+   * That deletion is then not reported to the listeners as a loss of the hold.
+   */
   void expectDeletion();
 
-  /** Ends the delivery without a request. Its key must be gone. */
+  /** Ends the delivery without a request, after the key of the delivery has been deleted. */
   CompletableFuture<?> forget();
 }

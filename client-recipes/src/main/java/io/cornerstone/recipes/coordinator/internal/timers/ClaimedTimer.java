@@ -22,9 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A timer whose item this process has claimed. The delivery ends with one transaction, which
- * replaces the item and writes the next state, if the state is as it was read. Otherwise the next
- * state is derived again from the present one, so the last {@code set} or {@code cancel} wins.
+ * A timer whose item this process has claimed. One transaction ends the delivery: it replaces the
+ * item and writes the next state of the timer. If the state has changed since it was read, that
+ * transaction has no effect. This class then computes the next state again from the changed one, so
+ * the last {@code set} or {@code cancel} wins.
  */
 final class ClaimedTimer {
   private static final Logger LOG = LoggerFactory.getLogger(ClaimedTimer.class);
@@ -66,7 +67,7 @@ final class ClaimedTimer {
     return deliveries;
   }
 
-  /** The state at the claim, if the item stands for its next run. */
+  /** Returns the state that the claim has read, if the claimed item is for the timer's next run. */
   Optional<TimerState> current() {
     return hold.body()
         .flatMap(TimerState::decode)
@@ -80,15 +81,19 @@ final class ClaimedTimer {
   /**
    * Ends the delivery.
    *
-   * @param outcome applies unless the timer was cancelled or has started anew; it throws {@link
-   *     IllegalArgumentException} if this instance cannot read the schedule
+   * @param outcome computes the next state. It is not used if the timer was cancelled or has
+   *     started anew. It throws {@link IllegalArgumentException} if this instance cannot read the
+   *     schedule
    */
   CompletableFuture<?> settle(Function<TimerState, Next> outcome) {
     return settle(outcome, () -> {});
   }
 
   /**
-   * @param applied runs if the cluster confirms the outcome, and no set or cancel has overruled it
+   * Ends the delivery as {@link #settle(Function)} does.
+   *
+   * @param applied runs when the cluster has stored the outcome. It does not run if a {@code set}
+   *     or {@code cancel} has replaced the outcome
    */
   CompletableFuture<?> settle(Function<TimerState, Next> outcome, Runnable applied) {
     hold.expectDeletion();
@@ -159,14 +164,17 @@ final class ClaimedTimer {
     }
   }
 
-  /** The pause is as long as the run is late, so it doubles each time. */
+  /**
+   * Returns when to offer a timer again that this instance cannot read. The pause is as long as the
+   * run is already late, so it doubles each time.
+   */
   private long postponedUntil() {
     long now = JobClock.now(client).toEpochMilli();
     long late = now - TimerKeys.runMillis(id);
     return now + Math.max(POSTPONE_MILLIS_MIN, Math.min(POSTPONE_MILLIS_MAX, late));
   }
 
-  /** The item stays ready, and its next worker goes on with it. */
+  /** Gives the item back after its outcome could not be stored. The next worker repeats the run. */
   private CompletableFuture<?> giveUp(Throwable failure) {
     if (!hold.hasSessionEnded()) {
       LOG.warn("the end of a timer's run was not stored: timers={}", keys.name(), failure);

@@ -33,15 +33,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes back the times that an instance with a fast clock has given to timers.
+ * Corrects the due times that an instance has stored while its clock was ahead.
  *
  * <p>Such an instance stores the next times of timers by its clock, and cannot know that they are
- * wrong. So each instance that stores such times leaves a mark with its own time, and renews it as
- * that time passes. Every worker follows the marks.
+ * wrong. So each instance that stores such times also writes a <i>mark</i>, which is a key with the
+ * time of its clock. It renews the mark as time passes. Every worker watches the marks.
  *
- * <p>A mark that is far ahead causes one pass over all timers, but only when its clock no longer
- * acts: the instance has corrected it, or its session has ended. Before that, the two clocks would
- * undo each other's writes without end.
+ * <p>If a mark is far ahead, a worker reads all timers once and corrects them. It waits with that
+ * until the wrong clock has been corrected, or the session that wrote the mark has ended. Otherwise
+ * the two instances would undo each other's writes without end.
  */
 final class ClockMarks implements RangeFollower.Listener, Registration {
   private static final Logger LOG = LoggerFactory.getLogger(ClockMarks.class);
@@ -83,7 +83,10 @@ final class ClockMarks implements RangeFollower.Listener, Registration {
     follower.put(RangeFollower.start(client, keys.clocks(), this));
   }
 
-  /** This instance is about to store a due time or a back-off that it derives from its clock. */
+  /**
+   * Writes the mark of this instance unless it is recent. The worker calls this before it stores a
+   * due time or a back-off that it has computed from its clock.
+   */
   void note(Instant now) {
     owner.execute(
         () -> {
@@ -170,7 +173,10 @@ final class ClockMarks implements RangeFollower.Listener, Registration {
     check.put(owner.schedule(CHECK_PERIOD, this::review));
   }
 
-  /** After a failure the mark stays, and the next review starts again. */
+  /**
+   * Deletes a mark, and first corrects all timers if {@code mustRewind} is set. After a failure the
+   * mark stays, so the next review tries again.
+   */
   private void remove(KeyValue mark, boolean mustRewind) {
     Txn deletion =
         client

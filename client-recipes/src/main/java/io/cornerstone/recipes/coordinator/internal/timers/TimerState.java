@@ -18,14 +18,16 @@ import java.util.Optional;
  * by the bytes of the payload. Pure.
  *
  * <p>A timer has at most one item in the queue, so it has one run at a time. While that item is
- * delayed, anyone can replace it. Once it is ready, it may be running, and only the worker that has
- * claimed it replaces it. Others then change the state alone.
+ * delayed, any instance can replace it. Once the item is ready, its handler may be running, so only
+ * the worker that has claimed the item replaces it. Other instances then change only this state.
  *
- * @param schedule its text; empty if the timer is cancelled, and only its item is left
+ * @param schedule the text of the schedule; empty if the timer is cancelled and only its item is
+ *     left
  * @param due the next due time that has not been handled
  * @param deadLetter the due time of the last run that has failed for good
  * @param replay the due time of a dead letter that is to run again, before {@code due}
- * @param failure of the dead letter; without one, of the last attempt, until a success
+ * @param failure the error of the dead letter. If there is no dead letter, it is the error of the
+ *     last attempt, and a successful attempt removes it
  */
 public record TimerState(
     String schedule,
@@ -41,8 +43,9 @@ public record TimerState(
   /**
    * The item of a timer.
    *
-   * @param runMillis the time in its id
-   * @param wakeMillis the time in its key while it is delayed; later than the other in a back-off
+   * @param runMillis the due time of the run, which is part of the id of the item
+   * @param wakeMillis the time until which the item is delayed. During a back-off it is later than
+   *     {@code runMillis}
    * @param isOutdated whether the timer was set or cancelled after the item had become ready
    */
   public record Item(long runMillis, long wakeMillis, boolean isOutdated) {
@@ -66,7 +69,7 @@ public record TimerState(
         Optional.empty());
   }
 
-  /** Whether users see the timer. */
+  /** Whether the timer exists for its users: it has a run to come, or a dead letter. */
   public boolean isSet() {
     return runAt().isPresent() || deadLetter.isPresent();
   }
@@ -76,13 +79,13 @@ public record TimerState(
     return replay.or(() -> due);
   }
 
-  /** The end of the back-off after a failed attempt at that run. */
+  /** Returns the end of the back-off, if an attempt at the run of {@link #runAt} has failed. */
   public Optional<Instant> retryAt() {
     return item.filter(own -> hasCurrentItem() && own.wakeMillis() != own.runMillis())
         .map(own -> Instant.ofEpochMilli(own.wakeMillis()));
   }
 
-  /** Whether the item is the one for {@link #runAt}. */
+  /** Whether the timer has an item for the run of {@link #runAt}, and that item is not outdated. */
   boolean hasCurrentItem() {
     return item.filter(own -> !own.isOutdated())
         .map(Item::runMillis)
@@ -94,28 +97,29 @@ public record TimerState(
     return new TimerState(schedule, payload, due, deadLetter, replay, failure, next);
   }
 
-  /** With a new item for the next run, or with none if there is no run to come. */
+  /** Returns this state with a new item for the next run, or with no item if no run is to come. */
   TimerState withNewItem() {
     return withItem(runAt().map(TimerState::millis).map(time -> new Item(time, time, false)));
   }
 
-  /** With its item delayed until a time. */
+  /** Returns this state with its item delayed until a time. */
   TimerState wakingAt(long wakeMillis) {
     return withItem(item.map(own -> new Item(own.runMillis(), wakeMillis, own.isOutdated())));
   }
 
-  /** The keys of a queue have no times before 1970. */
+  /** Replaces a time before 1970 by 0, because the keys of a queue cannot hold a negative time. */
   private static long millis(Instant time) {
     return Math.max(0, time.toEpochMilli());
   }
 
-  /** After a {@code set}. If the timer starts anew, the item that it has is outdated. */
+  /** Returns the state after a {@code set}. If the timer starts anew, its item becomes outdated. */
   TimerState set(Schedule next, Bytes nextPayload, Instant now) {
     String text = next.toString();
     Optional<Instant> onlyTime = ScheduleText.onlyTime(text);
     boolean isSame = text.equals(schedule) && (onlyTime.isEmpty() || nextPayload.equals(payload));
     if (isSame || (onlyTime.isEmpty() && sharesDueTimeWith(next, now))) {
-      // Other rules of the zone may explain a time that is up to a day or one due time later.
+      // Another instance may have other rules for the zone. So the stored time may be later by a
+      // day and one further due time, although no clock is wrong.
       Optional<Instant> latest =
           ScheduleText.zone(text).getRules().isFixedOffset()
               ? next.next(now.plus(DueTimes.SKEW_MAX))
@@ -129,21 +133,27 @@ public record TimerState(
         : fresh(text, nextPayload, first).withItem(item.map(Item::outdated));
   }
 
-  /** A due time that has passed and is not handled yet must not be lost to such a change. */
+  /**
+   * Whether a new schedule includes the pending due time, and has no earlier time to come. The
+   * timer then keeps that due time, so that a run which is already due is not lost.
+   */
   private boolean sharesDueTimeWith(Schedule next, Instant now) {
     return due.isPresent()
         && next.next(due.get().minusMillis(1)).equals(due)
         && next.next(now).filter(first -> first.isBefore(due.get())).isEmpty();
   }
 
-  /** Replaces a due time that only a wrong clock can have written by the next one from now. */
+  /**
+   * Returns the stored due time, unless it is after {@code latest}. Only a wrong clock can have
+   * written such a time, so the result is then the next due time from now.
+   */
   private Optional<Instant> dueAtMost(Optional<Instant> latest, Schedule times, Instant now) {
     return due.flatMap(stored -> latest.filter(stored::isAfter)).isPresent()
         ? times.next(now)
         : due;
   }
 
-  /** Without a due time or a back-off that a clock far ahead of this one has written. */
+  /** Corrects a due time or a back-off that was computed by a clock far ahead of this one. */
   TimerState rewound(Instant now, Duration backoffMax) {
     Schedule times;
     try {
@@ -164,7 +174,7 @@ public record TimerState(
         waitsTooLong ? item.map(Item::outdated) : item);
   }
 
-  /** Without the dead letter of a due time. A later one stays. */
+  /** Removes the dead letter if it has this due time. A dead letter with another time stays. */
   TimerState dismissed(Instant scheduledAt) {
     return deadLetter.equals(Optional.of(scheduledAt))
         ? new TimerState(schedule, payload, due, Optional.empty(), replay, Optional.empty(), item)
@@ -189,7 +199,7 @@ public record TimerState(
   }
 
   /**
-   * After the last attempt at a run.
+   * Returns the state after the last attempt at a run.
    *
    * @param claimed the state at the start of that attempt
    * @param covered the run counts for all due times up to this one
@@ -228,7 +238,7 @@ public record TimerState(
         .concat(payload);
   }
 
-  /** Empty for foreign data, and for the format of a later release. */
+  /** Returns empty for foreign data, and for the format of a later release. */
   public static Optional<TimerState> decode(Bytes value) {
     for (int end = 2; end <= value.size(); end++) {
       if (value.unsignedAt(end - 2) == '\n' && value.unsignedAt(end - 1) == '\n') {

@@ -49,7 +49,7 @@ public record TimerStore(Client client, TimerKeys keys) {
         payload.size());
   }
 
-  /** All results below are the state before the change. */
+  /** Creates or changes a timer. Completes with the state before the change. */
   public CompletableFuture<TimerState> set(String key, Schedule schedule, Bytes payload) {
     requireStorable(key, payload);
     if (!TimerState.ABSENT.set(schedule, payload, JobClock.now(client)).isSet()) {
@@ -97,7 +97,8 @@ public record TimerStore(Client client, TimerKeys keys) {
   }
 
   /**
-   * Takes all timers back from the future; see {@link TimerState#rewound}. Fails if it is stopped.
+   * Corrects all timers whose times a fast clock has stored; see {@link TimerState#rewound}. The
+   * result fails if {@code isStopped} becomes true before the last page.
    */
   CompletableFuture<?> rewindAll(Duration backoffMax, BooleanSupplier isStopped) {
     return rewindAfter("", state -> state.rewound(JobClock.now(client), backoffMax), isStopped);
@@ -126,10 +127,12 @@ public record TimerStore(Client client, TimerKeys keys) {
             });
   }
 
+  /** Removes a timer. Completes with the state before the change. */
   public CompletableFuture<TimerState> cancel(String key) {
     return update(key, TimerState::cancelled);
   }
 
+  /** Makes the dead letter of a timer run again. Completes with the state before the change. */
   public CompletableFuture<TimerState> replay(String key) {
     return update(key, TimerState::replayed);
   }
@@ -164,13 +167,13 @@ public record TimerStore(Client client, TimerKeys keys) {
                         .formatted(key, stored.key().utf8())));
   }
 
-  /** The timers whose keys have a prefix and come after a key, in the order of the keys. */
+  /** Reads a page of the timers whose keys have a prefix, in the order of their keys. */
   public CompletableFuture<List<Entry>> list(String prefix, String afterKey, int count) {
     return new Listing(keys.state(prefix), count, CompletableFuture::completedFuture)
         .after(keys.state(afterKey));
   }
 
-  /** As {@link #list}, for the timers that have a dead letter. */
+  /** Reads a page as {@link #list} does, but only with the timers that have a dead letter. */
   public CompletableFuture<List<Entry>> deadLetters(String prefix, String afterKey, int count) {
     return new Listing(keys.failed(prefix), count, this::statesOfMarks)
         .after(keys.failed(afterKey));
@@ -196,7 +199,9 @@ public record TimerStore(Client client, TimerKeys keys) {
                     .toList());
   }
 
-  /** Reads on until the page is full, since some keys may be no timers. */
+  /**
+   * Fills one page. It may need several reads, because it skips cancelled timers and foreign keys.
+   */
   private final class Listing {
     private final KeyRange range;
     private final int count;

@@ -21,12 +21,15 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One change of a timer by a user: reads its state, and writes the next one if the state is
- * unchanged. Requests follow one another, and are repeated for one call timeout.
+ * Makes one change that a user has asked for. It reads the state of the timer, and writes the next
+ * state on the condition that the stored one is unchanged. It sends one request at a time, and
+ * repeats failed requests for one call timeout.
  *
- * <p>A delayed copy of a write finds another revision, and has no effect. But the revision of an
- * absent key is 0 again once the timer is gone. So a write that creates a timer also compares the
- * fence, and a caller that may have left such a copy behind changes the fence before it returns.
+ * <p>A write that got no response may still arrive later. It then finds another revision, and has
+ * no effect. That does not hold for a write that creates a timer: it expects the revision 0, and
+ * the key has that revision again once the timer is gone. So such a write also compares the key
+ * {@code fence}. If one of these writes got no response, this class changes the fence before it
+ * completes, so that the late write fails.
  */
 final class TimerUpdate {
   private final Client client;

@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
 public final class TimerWorker {
   private static final Logger LOG = LoggerFactory.getLogger(TimerWorker.class);
 
-  /** The queue must not bury an item, since the state of its timer would not show that. */
+  /** The queue itself must make no dead letters. This worker stores them in the timer's state. */
   private static final QueueOptions ENDLESS = QueueOptions.DEFAULT.withDeliveriesMax(0);
 
   private final Context context;
@@ -83,7 +83,7 @@ public final class TimerWorker {
         new Lanes<>(context.sessions(), concurrency, queue::take, Handling::new, hung, LOG);
   }
 
-  /** The result stops the worker, and waits for its handlers. */
+  /** Starts a worker. Closing the result stops the worker, and waits for its handlers. */
   public static Registration start(
       Context context, TimerKeys keys, QueueOptions options, int concurrency, Handler handler) {
     Arguments.requirePositive(concurrency, "concurrency");
@@ -211,7 +211,10 @@ public final class TimerWorker {
       return timer.settle(state -> again(claimed, state.failed(failure).wakingAt(wake), count));
     }
 
-    /** A replay that has come in the meantime runs first. */
+    /**
+     * Keeps the item for another attempt at the same run. If a dead letter was replayed meanwhile,
+     * that run comes first and gets a new item.
+     */
     private Next again(TimerState claimed, TimerState state, DeliveryCount count) {
       return state.runAt().equals(claimed.runAt())
           ? new Next(state, count)
@@ -233,8 +236,9 @@ public final class TimerWorker {
     }
 
     /**
-     * A first attempt counts for all times that were due at its start, so an outage is caught up
-     * with one run. Times that came during retries get a run of their own.
+     * Ends a run, and moves the timer to its next due time. A first attempt counts for all times
+     * that were due at its start, so one run catches up after an outage. A retry counts only for
+     * its own time, so the times that have passed during the retries get one further run.
      */
     private CompletableFuture<?> finish(
         TimerState claimed, Optional<ItemFailure> failure, DeliveryCount ofNextRun) {
@@ -259,7 +263,10 @@ public final class TimerWorker {
       return new ItemFailure(error, now(), context.instanceName(), attempt);
     }
 
-    /** What follows is not known yet: the timer may have been cancelled or set during the run. */
+    /**
+     * Logs a failed attempt. The message promises no retry, because the timer may have been
+     * cancelled or set again during the run.
+     */
     private void log(TimerState claimed, Throwable cause) {
       LOG.warn(
           "a timer has failed: timers={}, key={}, scheduledAt={}, attempt={}",

@@ -15,7 +15,10 @@ import java.util.Optional;
  * the stored state is still {@code before}. Pure.
  */
 record TimerWrites(TimerKeys keys, String key, TimerState before) {
-  /** For a caller that has not claimed the item. It replaces the item only while it is delayed. */
+  /**
+   * Returns the operations for a caller that has not claimed the item. They replace the item if it
+   * is delayed. If it is ready, its handler may be running, so they change only the state.
+   */
   List<Op> change(TimerState after) {
     if (after.hasCurrentItem()) {
       return store(after);
@@ -33,7 +36,7 @@ record TimerWrites(TimerKeys keys, String key, TimerState before) {
     return List.of(new Op.Nested(List.of(mayBeRunning), store(after), replace));
   }
 
-  /** Stores a state, and puts its item, if it has one, among the delayed items. */
+  /** Returns the operations that store a state, and add its item, if any, as a delayed item. */
   List<Op> storeAndDelay(TimerState after, DeliveryCount count) {
     List<Op> ops = new ArrayList<>(store(after));
     after.item().ifPresent(item -> ops.add(Op.put(delayed(item), count.encode())));
