@@ -55,7 +55,7 @@ final class Orchestrator {
   private final boolean keepsDisks;
   private final Deque<SimInstance> parked = new ArrayDeque<>(); // Kept disks after scaling down.
   private final List<String> lastCopies = new ArrayList<>(); // Snapshot files of dead clusters.
-  private final Map<String, Long> loopTerms = new TreeMap<>(); // Of the last crash loop, by URL.
+  private final CrashLoops loops;
 
   Orchestrator(Replicas pods, boolean keepsDisks) {
     this.pods = pods;
@@ -64,6 +64,7 @@ final class Orchestrator {
     this.random = site.random();
     this.locks = new LockTraffic(fleet);
     this.keepsDisks = keepsDisks;
+    this.loops = new CrashLoops(pods, this::awaitRestingVotes);
   }
 
   void deploy() {
@@ -257,7 +258,7 @@ final class Orchestrator {
     final long id = id(original);
     final boolean wasVoter = original.isVoter();
     // A voter in a crash loop also loses its vote to a standby that is placed just as well.
-    final int crowding = Replicas.crowding(pods.voters()) + (isLooping(original) ? 1 : 0);
+    final int crowding = Replicas.crowding(pods.voters()) + (loops.isLooping(original) ? 1 : 0);
     final SimInstance copy = fleet.add("");
     fleet.machines().remove(copy);
     copy.copyDisk(original);
@@ -382,40 +383,14 @@ final class Orchestrator {
     }
   }
 
-  /** A voter's container restarts on its disk, each time before it would count as gone. */
   private void crashAgainAndAgain() {
     if (fleet.voters() < 3) {
       return;
     }
     scale(fleet.voters() + 1);
     awaitRestingVotes();
-    final SimInstance pod = voters().get(0);
-    final int before = Replicas.crowding(voters());
-    for (int i = 0; i < 5; i++) {
-      pod.kill(false);
-      pause(3 * SECOND);
-      pod.start();
-      site.run(4 * SECOND);
-    }
-    awaitRestingVotes();
-    final int after = Replicas.crowding(voters());
-    site.check(after <= before, "a crash loop has made the spread of the voters worse");
-    final List<SimInstance> others = new ArrayList<>(pods.staying());
-    others.remove(pod); // The other voters and the one standby.
-    // A leader moves no vote to a standby that it has seen in a crash loop too.
-    final boolean isStandbyLooping = others.stream().anyMatch(o -> !o.isVoter() && isLooping(o));
-    site.check(
-        !pod.isVoter() || Replicas.crowding(others) > after || isStandbyLooping,
-        "a voter in a crash loop keeps its vote");
-    loopTerms.put(pod.url(), term());
-  }
-
-  private boolean isLooping(SimInstance pod) {
-    return loopTerms.getOrDefault(pod.url(), -1L) == term();
-  }
-
-  private long term() {
-    return fleet.leader().flatMap(SimInstance::member).map(m -> m.raftStatus().term()).orElse(0L);
+    loops.withQuickRestarts(voters().get(0));
+    loops.withSlowRestarts(voters().get(0));
   }
 
   /** Follows the answers, as the command does. */
