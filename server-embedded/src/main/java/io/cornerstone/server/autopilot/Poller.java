@@ -16,6 +16,9 @@ import java.util.function.Predicate;
 final class Poller {
   private static final int TICKS_PER_LOOK_AROUND = 5;
 
+  /** A starting instance with at most this many addresses calls all of them in each tick. */
+  private static final int FEW = 7;
+
   private record Call(String url, boolean awaitsNews) {}
 
   private final long ownRun;
@@ -26,6 +29,7 @@ final class Poller {
   private final Map<Call, Long> sentAt = new HashMap<>(); // The calls in progress.
   private long turn; // Differs between instances, so that they do not all call the same address.
   private long lookedAt;
+  private boolean hasSampled;
   private String suspect = ""; // Gets the next look around.
 
   Poller(Surroundings around, long now) {
@@ -48,16 +52,26 @@ final class Poller {
     final Set<String> others = known(own.clusterId(), now);
     survey.neighbours().forEach(other -> others.add(other.url()));
     others.removeAll(urls);
-    if (isProposing || others.size() <= Survey.SAMPLE) {
+    if (isProposing || others.size() <= (link.hasHadLeader() ? Survey.SAMPLE : FEW)) {
       urls.addAll(others);
     } else if (!link.hasHadLeader()) {
-      addNext(Survey.SAMPLE, others, urls);
+      addNext(countAtStart(others.size()), others, urls);
+      hasSampled = true;
     } else if (looksAround(TICKS_PER_LOOK_AROUND * timing.tick(), now)) {
       addNext(1, others, urls);
     } else if (!own.state().isMember()) {
       urls.clear(); // Many standbys must not keep the voters from their election.
     }
     return urls;
+  }
+
+  /**
+   * At a first start every instance calls every other, and each failure costs a new connection. So
+   * after its first sample, an instance calls each address only about once a second.
+   */
+  private int countAtStart(int addresses) {
+    final int inTurn = (int) ((addresses * timing.tick() - 1) / timing.rest() + 1);
+    return Math.min(Survey.SAMPLE, hasSampled ? inTurn : addresses);
   }
 
   private Set<String> likelyLeaders(long clusterId, long now) {

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -137,6 +138,25 @@ class QuietClusterSimulationTest {
     site.run(5 * SECOND + SECOND / 5);
     assertThat(standby.isReady()).isFalse();
     assertThat(standby.status().tolerance()).isEqualTo(new Tolerance(-1, -1));
+  }
+
+  @Test
+  void anInstanceThatWaitsForManyOthersCallsEachOnceASecond() {
+    final List<String> all = IntStream.range(0, 40).mapToObj(i -> "http://h" + i + ":1").toList();
+    final Fleet listed =
+        new Fleet(
+            site,
+            new SimInstance.Settings("i", "", 3, any -> new Seeds(all, true), Optional.empty()));
+    final SimInstance first = listed.add(all.get(0));
+    first.start();
+    site.run(5 * SECOND);
+    calls.clear();
+    site.run(10 * SECOND);
+
+    assertThat(callsOf(first).stream().filter(url -> !url.equals(first.url())))
+        .hasSizeBetween(350, 450);
+    all.stream().skip(1).map(listed::add).forEach(SimInstance::start);
+    site.await("all voters", listed::isWhole);
   }
 
   @Test
