@@ -157,6 +157,9 @@ public final class JoinConfig {
    * one to the other. An instance without a name mixes with all, so a rolling deployment can add
    * the name.
    *
+   * <p>If two clusters with the same name and secret find each other, one of them stops. Behind a
+   * DNS name, two clusters without a name both go on, since they may be two applications.
+   *
    * @param name up to 63 ASCII letters, digits, dots, dashes and underscores; different for each
    *     application and environment
    */
@@ -218,7 +221,8 @@ public final class JoinConfig {
 
   /**
    * Sets whether an instance that has been ready stays so while the cluster has no leader. For an
-   * application that can serve without coordination.
+   * application that can serve without coordination. An instance whose cluster has stopped in
+   * favour of a second one is not ready in any case.
    */
   public JoinConfig withStaysReady(boolean staysReady) {
     return with(copy -> copy.staysReady = staysReady);

@@ -3,6 +3,7 @@ package io.cornerstone.it.instance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.client.fake.Eventually;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.server.ClusterInstance;
@@ -70,7 +71,8 @@ class TwoClustersIT {
           toSecond.heal();
           ended.get();
 
-          held.get().lost().get();
+          Eventually.holds(
+              "the end of the hold", Duration.ofMinutes(1), () -> !held.join().isHeld(), () -> "");
           assertThat(heldAgain).isNotDone();
           assertThat(young.isReady()).isFalse();
           assertThat(young.stopped()).isNotDone();
@@ -87,7 +89,7 @@ class TwoClustersIT {
   private ClusterInstance start(String own, String... addresses) {
     URI url = URI.create("http://" + own);
     return ClusterInstance.start(
-        JoinConfig.of(addresses).withVoters(1),
+        JoinConfig.of(addresses).withVoters(1).withStaysReady(true),
         ServerConfig.DEFAULT
             .withStorage(StorageConfig.DEFAULT.withDataDir(directory.resolve("" + url.getPort())))
             .withListeners(ListenerConfig.DEFAULT.withPeerUrls(List.of(url)))

@@ -82,7 +82,7 @@ final class Halt {
   private void stop(String reason, long now) {
     since = now;
     around.link().reset(around.link().members(), now);
-    recovery.cancel("the instance has stopped, since another cluster goes on");
+    recovery.cancel(InstanceStatus.OUTRANKED);
     own.stop(reason);
     notices.stopped(reason, own.state().isMember());
   }

@@ -11,4 +11,11 @@ import org.jspecify.annotations.Nullable;
 public record InstanceStatus(String obstacle, Targets targets, @Nullable Tolerance tolerance) {
   public static final InstanceStatus STARTING =
       new InstanceStatus("the instance is starting", Targets.NONE, Tolerance.NO_LEADER);
+
+  static final String OUTRANKED = "the instance has stopped, since another cluster goes on";
+
+  /** Whether the instance has stopped because its cluster has met one that goes on in its place. */
+  public boolean isOutranked() {
+    return obstacle.equals(OUTRANKED);
+  }
 }

@@ -63,7 +63,7 @@ final class Readiness {
       return "the instance is leaving";
     }
     if (own.phase() == Phase.STOPPED) {
-      return "the instance has stopped, since another cluster goes on";
+      return InstanceStatus.OUTRANKED;
     }
     if (stage == Stage.REACHED && (link.hasLeader(now) || !needsLeader)) {
       return "";

@@ -150,7 +150,7 @@ public final class InstanceRun {
     if (stopped.isDone()) {
       return STOPPED;
     }
-    if (setup.join().staysReady() && ready.isDone() && !isEnding.get()) {
+    if (setup.join().staysReady() && ready.isDone() && !isEnding.get() && !status.isOutranked()) {
       return ""; // Also while the parts are replaced.
     }
     return supervisor.hasFailed() ? RESTARTING : status.obstacle();
