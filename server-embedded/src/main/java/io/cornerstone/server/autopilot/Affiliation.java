@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * The stored state of an instance and its {@link Phase}. The state reaches the disk before a member
- * runs or is deleted, so that a crash never leaves a member that the state does not explain.
+ * Holds the stored state of an instance and its {@link Phase}. The state reaches the disk before a
+ * member runs or is deleted. So after a crash, the state always explains the member's files.
  */
 final class Affiliation {
   private final RandomGenerator random;
@@ -44,7 +44,10 @@ final class Affiliation {
     return state.cluster().hasFounder(state.id());
   }
 
-  /** Whether it is what these members say: a standby, or a voter whose member serves. */
+  /**
+   * Whether the instance does what the list of members expects of it. It must be either a standby
+   * that is not listed, or a listed voter whose member serves.
+   */
   boolean fillsItsRole(List<MemberInfo> members, MemberStatus member) {
     return phase == Phase.STANDBY
         ? !MemberInfo.contains(members, id())
@@ -63,7 +66,10 @@ final class Affiliation {
     effects.inform("the instance belongs to cluster %x".formatted(cluster.clusterId()));
   }
 
-  /** The cluster is whole, so it exists until an operator says otherwise. */
+  /**
+   * Notes that the leader has reported a complete cluster. From now on, the instance no longer
+   * gives the cluster up just because all its voters are silent.
+   */
   void confirm() {
     if (phase == Phase.JOINING) {
       phase = Phase.STANDBY;
@@ -129,7 +135,8 @@ final class Affiliation {
   }
 
   /**
-   * Follows the leader's word that this id was removed, or belongs to another process.
+   * Takes a new id, because the leader has said that the present one was removed or belongs to
+   * another process.
    *
    * @param isListed whether the leader still has a member with this id
    */
@@ -156,8 +163,8 @@ final class Affiliation {
   }
 
   /**
-   * The new id is used before it is on disk. After a crash, the instance returns with the old one,
-   * and the leader tells it again.
+   * Continues as a standby. The new id is used before it is on disk, because the disk may hang.
+   * After a crash, the instance returns with the old id, and the leader tells it again.
    */
   private void becomeStandby(boolean keepsData) {
     state = state.renewed(random);
@@ -165,7 +172,10 @@ final class Affiliation {
     effects.discard(state, keepsData);
   }
 
-  /** Goes on like an instance with an empty disk. Requires that it has no member. */
+  /**
+   * Forgets the cluster, so that the instance behaves as if its disk were empty. The instance must
+   * have no member.
+   */
   void forget() {
     effects.inform("no data of cluster %x is left, so it is given up".formatted(clusterId()));
     save(InstanceState.blank(random));

@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The decisions of one instance. Not thread-safe.
+ * Makes the decisions of one instance. This class is not thread-safe.
  *
  * <p>It exchanges reports, follows the leader, and passes the rest to its parts: {@link Binding}
  * chooses the cluster, {@link MembershipPlanner} changes the members while this instance leads,
@@ -37,7 +37,7 @@ public final class Autopilot {
   private final Rivalry rivalry;
 
   private MemberStatus member = MemberStatus.NONE;
-  private @Nullable MembershipPlanner planner; // While it leads.
+  private @Nullable MembershipPlanner planner; // This is null unless the instance leads.
 
   public Autopilot(
       Profile self,
@@ -72,13 +72,13 @@ public final class Autopilot {
     }
   }
 
-  /** The configured addresses were resolved. */
+  /** Takes the result of a lookup of the configured addresses. */
   public void resolved(Seeds found, long now) {
     survey.resolved(found);
     binding.resumeIfAlone(now);
   }
 
-  /** The state of this instance's member, before each tick. */
+  /** Takes the state of this instance's member. The caller passes it before each tick. */
   public void memberIs(MemberStatus current, long now) {
     member = current;
     stalls.memberIs(current, now);
@@ -92,7 +92,8 @@ public final class Autopilot {
   }
 
   /**
-   * Called after each {@link #pause}, and at once when it stops {@linkplain #isResting resting}.
+   * Does the periodic work. The caller ticks after each {@link #pause}, and also at once when the
+   * instance stops {@linkplain #isResting resting}.
    */
   public void tick(long now) {
     contacts.forgetOld(now);
@@ -152,7 +153,10 @@ public final class Autopilot {
     return news.number();
   }
 
-  /** Answers the call of another instance. An answer that {@link Report#isNoNewsTo} it may wait. */
+  /**
+   * Answers the call of another instance. If the answer {@linkplain Report#isNoNewsTo tells nothing
+   * new}, the call may be held until {@link #news} changes.
+   */
   public Report called(Report caller, long now) {
     if (!accepts(caller, now)) {
       return report(null, now);
@@ -166,7 +170,7 @@ public final class Autopilot {
   /** Returns the present answer to a call that {@link #called} has handled. */
   public Report answer(Report caller, long now) {
     final LeaderReply reply = replyTo(caller, now);
-    // A change depends on current reports of the members.
+    // During a change, the members must keep calling, since the leader needs their reports.
     final boolean mayRest =
         reply != null && planner != null && (!caller.state().isMember() || planner.isAtRest(now));
     final Report answer =
@@ -175,7 +179,7 @@ public final class Autopilot {
   }
 
   /**
-   * The end of {@link Effects#ask}.
+   * Handles the end of a call that {@link Effects#ask} has sent.
    *
    * @param received null if the call has failed
    */
@@ -214,27 +218,30 @@ public final class Autopilot {
     }
   }
 
-  /** The instance at this URL still holds a call that {@link Report#needsPulses}. */
+  /** Notes a pulse. It shows that the leader at this URL is alive and still holds the call. */
   public void pulsed(String url, long now) {
     link.pulsed(url, now);
   }
 
-  /** This instance's member has lost its leader or found another, which ends the rest. */
+  /** Ends the rest, because this instance's member has lost its leader or found another. */
   public void leaderChanged() {
     link.doubt();
   }
 
-  /** A call has met another secret. It still ends with {@link #answered}. */
+  /** Notes that a call has met another secret. {@link #answered} must still follow. */
   public void refused(String url, long now) {
     survey.refused(url, now);
   }
 
-  /** No process listens at this URL. The call still ends with {@link #answered}. */
+  /** Notes that no process listens at this URL. {@link #answered} must still follow. */
   public void portRefused(String url, long now) {
     contacts.portRefused(url, now);
   }
 
-  /** The member has stopped, and must not run again on its data. May be repeated. */
+  /**
+   * Gives up a member that has stopped and must not run on its data again. Repeated calls do no
+   * harm.
+   */
   public void dataLost() {
     own.dataLost();
   }
@@ -247,13 +254,14 @@ public final class Autopilot {
         : voters.size() == 1 && voters.get(0).id() == own.id();
   }
 
-  /** The end of {@link Effects#create}. */
+  /** Handles the end of {@link Effects#create}. */
   public void created(long memberId, boolean hasSucceeded) {
     own.created(memberId, hasSucceeded);
   }
 
   /**
-   * This instance's member leads, and no change of its own is in progress.
+   * Handles a new view of the cluster. The caller passes one while this instance's member leads and
+   * has no change in progress.
    *
    * @param view requested after the last call of this method
    * @param revision the revision of the member's store
@@ -289,7 +297,7 @@ public final class Autopilot {
     recovery.cancel("its caller has gone");
   }
 
-  /** The end of {@link Effects#recover}. */
+  /** Handles the end of {@link Effects#recover}. */
   public void recovered(boolean hasSucceeded) {
     if (hasSucceeded) {
       seniority.recovered();
@@ -335,7 +343,10 @@ public final class Autopilot {
     return new InstanceStatus(obstacle(needsLeader, now), link.targets(), link.tolerance(now));
   }
 
-  /** Returns where the members were heard lately, which the cluster may not have registered. */
+  /**
+   * Returns the URLs at which the members were heard lately. After a move, these differ from the
+   * registered ones.
+   */
   public Map<Long, String> addresses(long now) {
     return contacts.memberUrls(own.clusterId(), now);
   }
@@ -390,7 +401,7 @@ public final class Autopilot {
     final Standing standing = reply.standing();
     final boolean isLetGo = standing == Standing.DISMISSED || standing == Standing.REMOVED;
     if (departure.hasBegun() && isLetGo) {
-      departure.end(); // It keeps its data: the last copy, if the other voters never return.
+      departure.end(); // Its data stays. It is the last copy if the others never return.
       return;
     }
     if (!rivalry.follow(leader, standing, now)) {
@@ -398,7 +409,7 @@ public final class Autopilot {
     }
     readiness.told(standing);
     if (standing == Standing.REMOVED) {
-      // Only a leader's word counts: until there is one, this member's vote may be needed.
+      // Only a leader may say this. As long as there is none, an election may need this vote.
       stalls.memberRemoved(now);
       own.removed(MemberInfo.contains(leader.members(), own.id()));
     } else if (MemberInfo.contains(leader.members(), own.id())) {
@@ -445,7 +456,7 @@ public final class Autopilot {
       return;
     }
     final PaxosRequest request = binding.request();
-    // First on its own disk, so that it never uses a ballot twice.
+    // The proposer stores its own vote first, so that it never uses a ballot twice.
     binding.vote(request, departure.hasBegun(), now);
     poller.sent(url, knownNews != News.NONE, now);
     final Report question = report(request, null, survey.isSeed(url), knownNews, now);

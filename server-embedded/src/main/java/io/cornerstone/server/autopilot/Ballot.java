@@ -1,8 +1,8 @@
 package io.cornerstone.server.autopilot;
 
-/** One attempt to form a cluster. No two instances use the same ballot. */
+/** Identifies one attempt to form a cluster. No two instances use the same ballot. */
 public record Ballot(long round, long proposer) {
-  /** Below all others. */
+  /** This ballot is lower than all others. */
   public static final Ballot NONE = new Ballot(0, 0);
 
   boolean isAbove(Ballot other) {

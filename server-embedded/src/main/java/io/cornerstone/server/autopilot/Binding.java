@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides to which cluster an instance belongs.
  *
- * <p>Two rules keep applications, and generations of one cluster, apart. Apart from founding, only
- * a live leader that the instance's own addresses lead to binds it. And it takes no part in {@link
- * Forming} while a neighbour belongs to a cluster, or has another secret.
+ * <p>Two rules keep applications apart, and also an old cluster from its successor. First, an
+ * instance that is no founder joins only a live leader that its own addresses lead to. Second, it
+ * takes no part in {@link Forming} while a neighbour belongs to a cluster or has another secret.
  */
 final class Binding {
   private final Timing timing;
@@ -23,7 +23,7 @@ final class Binding {
   private final DuplicateCheck duplicates;
   private final Verdicts verdicts;
   private final Resumption resumption;
-  private long candidateUntil; // It has voted, and may still learn that it is a founder.
+  private long candidateUntil; // Until then, it may still learn that it is a founder.
 
   Binding(Verdicts verdicts, Surroundings around, Forming forming, Notices notices, long now) {
     this.timing = around.timing();
@@ -49,7 +49,7 @@ final class Binding {
     if (isStillborn(current, now) || isOutdated(now)) {
       giveUp(now);
     } else if (own.isFounder() && !link.hasLeader(now)) {
-      create(own.state().cluster(), now); // Also a leaver, since the first election may need it.
+      create(own.state().cluster(), now); // Even a leaver does, as the election may need it.
     }
   }
 
@@ -94,7 +94,10 @@ final class Binding {
     }
   }
 
-  /** Returns the state for a call. A leader of 0.2.0 replies only if that names its cluster. */
+  /**
+   * Returns the state that a call to this URL carries. A leader of 0.2.0 replies only to a caller
+   * that names its cluster, so an empty instance claims to belong to it.
+   */
   InstanceState stateFor(String url) {
     return around
         .contacts()
@@ -178,7 +181,10 @@ final class Binding {
     }
   }
 
-  /** Returns the addresses where this instance's id runs or may run, while its member waits. */
+  /**
+   * Returns the addresses to call before this instance's member may start. Another process has the
+   * same id there, or may have it because the cluster has registered the id there.
+   */
   List<String> suspects(long now) {
     final List<String> urls = new ArrayList<>();
     if (own.phase().awaitsMember()) {
@@ -195,8 +201,9 @@ final class Binding {
   }
 
   /**
-   * Whether the cluster has died before this instance had any of its data, or saw it whole. A
-   * silent address may hide the rest of the cluster, so all must answer.
+   * Whether the cluster has died so early that this instance may give it up. That is the case if
+   * the instance has none of its data and has never seen it complete. All addresses must answer,
+   * since a silent one may hide the rest of the cluster.
    */
   private boolean isStillborn(Report current, long now) {
     final boolean isUnusedFounder =
@@ -215,7 +222,10 @@ final class Binding {
         && siblings.stream().allMatch(one -> !one.state().isMember() || one.log().isBlank());
   }
 
-  /** Whether this is an old directory without data, beside the live cluster that has followed. */
+  /**
+   * Whether this is a standby of an earlier cluster, whose addresses now lead only to the
+   * successor. It has no data to lose, so it may join that one.
+   */
   private boolean isOutdated(long now) {
     return own.phase() == Phase.STANDBY
         && !link.hasHadLeader()
@@ -226,7 +236,10 @@ final class Binding {
             .noneMatch(one -> one.state().isMember());
   }
 
-  /** Drops the member if there is one. The cluster follows when that has long been deleted. */
+  /**
+   * Gives up the cluster in two steps. The first call deletes the member, if there is one. A later
+   * call forgets the cluster, when the member's files have long been deleted.
+   */
   void giveUp(long now) {
     if (own.state().isMember()) {
       own.renew(Phase.JOINING);

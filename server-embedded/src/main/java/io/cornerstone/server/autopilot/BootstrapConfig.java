@@ -3,12 +3,12 @@ package io.cornerstone.server.autopilot;
 import java.util.List;
 
 /**
- * The value that forming agrees on.
+ * Describes the start of a cluster. The instances agree on it when they form one.
  *
  * @param founders the first voters; may be empty in an instance that has joined later
  */
 public record BootstrapConfig(long clusterId, List<MemberInfo> founders, Origin origin) {
-  /** No cluster. */
+  /** This stands for no cluster. */
   public static final BootstrapConfig NONE = new BootstrapConfig(0, List.of());
 
   public BootstrapConfig {

@@ -3,19 +3,20 @@ package io.cornerstone.server.autopilot;
 import java.util.List;
 
 /**
- * One step of the leader towards the expected voters.
+ * Describes one step by which the leader moves the members towards the expected voters.
  *
- * @param peerUrls for {@link Kind#ADD_LEARNER} and {@link Kind#MOVE}
+ * @param peerUrls the new URLs of the member; only {@link Kind#ADD_LEARNER} and {@link Kind#MOVE}
+ *     use them
  */
 public record Change(Kind kind, long memberId, List<String> peerUrls) {
-  /** What happens to the member. */
+  /** Says what happens to the member. */
   public enum Kind {
     ADD_LEARNER,
     PROMOTE,
     REMOVE,
-    /** It gets other peer URLs, or none. */
+    /** The member gets other peer URLs, or none. */
     MOVE,
-    /** It becomes the leader. */
+    /** The member becomes the leader. */
     LEAD
   }
 

@@ -8,17 +8,19 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last report of each instance that has called or answered, including this one.
+ * Keeps the last report of each instance that has called or answered, including this one.
  *
- * <p>After a data directory was copied, two processes use one id. The one with the better {@link
- * Report#claim}, or else the first, stands for the instance for as long as it is heard. The other
- * one is a <em>duplicate</em>. An instance that restarts at another address is one for a moment.
+ * <p>After a data directory was copied, two processes use one id. The process with the better
+ * {@link Report#claim} counts as the instance for as long as it is heard. If the claims are equal,
+ * the one that was heard first does. The other process is a <em>duplicate</em>. An instance that
+ * restarts at another address also looks like a duplicate, until its old report has expired.
  */
 final class Contacts {
   /**
    * @param since when this process of the instance was first heard
-   * @param at when it was last heard
-   * @param stayingAt when it was first heard to leave; else like {@code at}
+   * @param at when the process was last heard
+   * @param stayingAt when it was first heard to leave, or the same as {@code at} if it is not
+   *     leaving
    */
   record Contact(Report report, long since, long at, long stayingAt) {
     /** Returns when this process was first heard, or first heard to leave. */
@@ -32,16 +34,23 @@ final class Contacts {
   private final Map<Long, Contact> byId = new TreeMap<>();
   private final Map<Long, Contact> duplicates = new TreeMap<>(); // By run.
 
-  /** For each instance, when the last call that it has answered was sent. */
+  /**
+   * For each instance, this holds the time at which the last call that it has answered was sent.
+   */
   private final Map<Long, Long> aliveAt = new TreeMap<>();
 
-  /** Likewise, but only calls to the URL that it advertises. */
+  /**
+   * This is like {@link #aliveAt}, but it counts only calls to the URL that the instance
+   * advertises.
+   */
   private final Map<Long, Long> reachedAt = new TreeMap<>();
 
-  /** When the last call to a URL has failed, unless a later one has succeeded. */
+  /** For each URL whose last call has failed, this holds the time of that failure. */
   private final Map<String, Long> missedAt = new TreeMap<>();
 
-  /** When the port of a URL has last refused a connection, unless it has answered since. */
+  /**
+   * For each URL whose port has refused a connection and not answered since, this holds the time.
+   */
   private final Map<String, Long> portRefusedAt = new TreeMap<>();
 
   private long changedAt;
@@ -64,13 +73,13 @@ final class Contacts {
     }
     duplicates.remove(report.run());
     if (before == null || !isSameRun) {
-      // One process has one id, and one address has one process.
+      // A process has one id, and an address has one process, so older reports from there go.
       byId.values()
           .removeIf(old -> old.report().url().equals(report.url()) && !old.report().isLeaving());
       byId.put(report.id(), new Contact(report, now, now, now));
       missedAt.remove(report.url());
       changedAt = now;
-    } else if (report.isLeaving() || !before.report().isLeaving()) { // Else it was overtaken.
+    } else if (report.isLeaving() || !before.report().isLeaving()) { // Else it is a late report.
       final long stayingAt = before.report().isLeaving() ? before.stayingAt() : now;
       changedAt = report.isLeaving() && !before.report().isLeaving() ? now : changedAt;
       byId.put(report.id(), new Contact(report, before.since(), now, stayingAt));
@@ -88,7 +97,10 @@ final class Contacts {
         && first.claim().compareTo(other.claim()) >= 0;
   }
 
-  /** A report that was just heard is the answer to a call that was sent at this moment. */
+  /**
+   * Notes that a report which {@link #heard} has just taken answers a call that was sent at this
+   * moment.
+   */
   void answered(Report answer, String url, long sentAt) {
     missedAt.remove(url);
     portRefusedAt.remove(url);
@@ -100,12 +112,12 @@ final class Contacts {
     }
   }
 
-  /** A call has failed. */
+  /** Notes that a call has failed. */
   void missed(String url, long now) {
     missedAt.put(url, now);
   }
 
-  /** A call has failed because no process listens at this URL. */
+  /** Notes that a call has failed because no process listens at this URL. */
   void portRefused(String url, long now) {
     portRefusedAt.put(url, now);
   }
@@ -127,7 +139,10 @@ final class Contacts {
     return at(url).filter(one -> one.id() != id && wasReachedAfter(one.id(), moment)).isPresent();
   }
 
-  /** Returns the time since a call to an instance has failed; the maximum if none has lately. */
+  /**
+   * Returns the time since a call to an instance has failed, or the greatest long if none has
+   * failed lately.
+   */
   long sinceMissed(Report instance, long now) {
     final Long at = missedAt.get(instance.url());
     return at == null ? Long.MAX_VALUE : now - at;
@@ -137,7 +152,10 @@ final class Contacts {
     return duplicates.containsKey(report.run());
   }
 
-  /** Returns the process that stands for a duplicate's id, if both were running at once. */
+  /**
+   * Returns the original of a duplicate, if it has answered since the duplicate appeared. Otherwise
+   * the duplicate may be the same instance after a restart.
+   */
   Optional<Report> originalOf(Report duplicate, long now) {
     return Optional.ofNullable(duplicates.get(duplicate.run()))
         .filter(contact -> ranAfter(duplicate.id(), contact.since()))
@@ -165,13 +183,19 @@ final class Contacts {
     return reached != null && reached - moment >= 0;
   }
 
-  /** Whether an instance ran after a moment. Its own calls prove nothing: they may be late. */
+  /**
+   * Whether an instance has answered a call that was sent at this moment or later. Its own calls
+   * prove nothing, since they may arrive after it has died.
+   */
   boolean ranAfter(long id, long moment) {
     final Long alive = aliveAt.get(id);
     return alive != null && alive - moment >= 0;
   }
 
-  /** Whether an instance ran after each known process had started, or begun to leave. */
+  /**
+   * Whether an instance has answered since the last change among the processes. A change is a new
+   * process, or one that begins to leave.
+   */
   boolean ranAfterAll(long id) {
     return ranAfter(id, changedAt);
   }

@@ -3,7 +3,7 @@ package io.cornerstone.server.autopilot;
 import java.util.List;
 
 /**
- * The orderly stop of an instance.
+ * Tracks the orderly stop of an instance.
  *
  * <pre>
  * staying → leaving  it is closed
@@ -60,7 +60,10 @@ final class Departure {
     }
   }
 
-  /** Whether a leaver has a vote, or may get one, and a leader may still come to pass it on. */
+  /**
+   * Whether a leaving instance should wait. It should if it has a vote or may get one, and if a
+   * leader may still come that can pass this vote on.
+   */
   boolean mayBeNeeded(long now) {
     if (own.phase() == Phase.EMPTY) {
       return binding.mayBecomeFounder(now);

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds out why an instance has no leader, for the log.
+ * Finds out why an instance has no leader, and has that logged.
  *
- * <p>A recovery beside a working majority does harm, and an instance that is starved or cut off
- * sees the same silence as the survivor of a lost majority. So it advises one only after it has
- * watched for a long time without a pause, and if no instance that it hears has a leader.
+ * <p>A recovery beside a working majority does harm. But an instance that is short of CPU or cut
+ * off sees the same silence as the survivor of a lost majority. So it advises a recovery only if it
+ * has watched for a long time without being paused, and if no instance that it hears has a leader.
  */
 final class Diagnosis {
   private final Affiliation own;

@@ -47,7 +47,7 @@ public interface Effects {
    */
   void recover(long memberId);
 
-  /** The request of {@link Autopilot#recover} has ended. */
+  /** Reports the end of the request that {@link Autopilot#recover} has made. */
   void recoveryEnded(RecoveryResult result);
 
   /** Tells the operator of a change. */

@@ -2,7 +2,7 @@ package io.cornerstone.server.autopilot;
 
 /** Whether an instance gets its work done on its disk. The order is part of the wire format. */
 public enum Fitness {
-  /** Also any instance before 0.5.0, which does not tell. */
+  /** The instance works. An instance before 0.5.0 does not tell, and always counts as fit. */
   FIT,
 
   /**
@@ -11,6 +11,9 @@ public enum Fitness {
    */
   STALLED,
 
-  /** It has lost its member for a stall lately, and would be no better than a stalled voter. */
+  /**
+   * The instance's member was lately removed because of a stall. As a voter, it would probably be
+   * no better than the stalled one that it replaces.
+   */
   ON_PROBATION
 }

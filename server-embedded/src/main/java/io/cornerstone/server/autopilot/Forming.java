@@ -36,9 +36,9 @@ final class Forming {
   private PaxosRequest request = PaxosRequest.NONE;
   private Seeds acceptors = Seeds.NONE;
   private Origin origin = Origin.NONE;
-  private long abandonedId; // A cluster that has died before it had any data.
+  private long abandonedId; // This cluster has died before it had any data.
   private long highestRound;
-  private long until; // The end of the attempt, or of the pause before the next one.
+  private long until; // The attempt, or the pause before the next one, ends then.
 
   Forming(Profile self, Timing timing, RandomGenerator random, Effects effects, long now) {
     this.self = self;
@@ -68,7 +68,9 @@ final class Forming {
     return List.copyOf(byId.values());
   }
 
-  /** Begins an attempt, or gives one up. */
+  /**
+   * Begins an attempt if enough empty instances are there, or gives up one that has taken too long.
+   */
   void tick(InstanceState own, Seeds seeds, List<Report> present, long now) {
     if (now - until < 0) {
       return;

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * What an instance keeps on disk beside the data of its member.
+ * Holds what an instance keeps on disk beside the data of its member.
  *
  * @param id the id of its member, now or when it gets one; never used again after a loss of data
  * @param isMember whether a member with this id may have run, so that its data must exist
  * @param cluster the cluster that it belongs to, also while it has no member
- * @param promised it accepts no lower ballot
+ * @param promised the highest ballot that it has promised; it accepts no lower one
  * @param accepted the last request with a configuration that it has accepted
  */
 public record InstanceState(
@@ -20,7 +20,7 @@ public record InstanceState(
         newId(random), false, BootstrapConfig.NONE, Ballot.NONE, PaxosRequest.NONE);
   }
 
-  /** Returns the state for the data of a member that was created in another way. */
+  /** Returns the state for a member that no instance has created, such as a restored one. */
   public static InstanceState ofMember(long clusterId, long memberId) {
     return new InstanceState(
         memberId, true, new BootstrapConfig(clusterId, List.of()), Ballot.NONE, PaxosRequest.NONE);
@@ -43,7 +43,10 @@ public record InstanceState(
     return new InstanceState(id, isMember, chosen, promised, accepted);
   }
 
-  /** Returns the state after a vote on the request; this one if it is too late for it. */
+  /**
+   * Returns the state after a vote on the request. It is unchanged if the instance has a cluster,
+   * or has promised a higher ballot.
+   */
   InstanceState after(PaxosRequest request) {
     if (cluster.exists() || promised.isAbove(request.ballot())) {
       return this;

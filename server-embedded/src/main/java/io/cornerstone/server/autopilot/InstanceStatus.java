@@ -3,7 +3,7 @@ package io.cornerstone.server.autopilot;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an instance shows to its application and its operator.
+ * Holds what an instance shows to its application and its operator.
  *
  * @param obstacle why it is not ready; empty if it is
  * @param tolerance null if the leader runs 0.3.0 or earlier

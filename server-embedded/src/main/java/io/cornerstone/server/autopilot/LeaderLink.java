@@ -3,7 +3,7 @@ package io.cornerstone.server.autopilot;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What an instance knows of the leader of its cluster. */
+/** Holds what an instance knows of the leader of its cluster. */
 final class LeaderLink {
   private record Answer(Report leader, LeaderReply reply) {}
 
@@ -12,7 +12,7 @@ final class LeaderLink {
   private List<MemberInfo> members = List.of();
   private boolean isBroken; // The last call to that leader brought no reply, or it is in doubt.
   private boolean isResting; // The next reply is not due for a while.
-  private long since; // The last reply or pulse, or the start of the wait for the first one.
+  private long since; // This is the last reply or pulse, or the start of the wait for one.
 
   LeaderLink(Timing timing, long now) {
     this.timing = timing;
@@ -34,19 +34,22 @@ final class LeaderLink {
     since = now;
   }
 
-  /** The instance at this URL holds a call, and its last reply still stands. */
+  /** Notes a pulse from this URL. If the leader has sent it, its last reply is still valid. */
   void pulsed(String url, long now) {
     if (last != null && last.leader().url().equals(url)) {
       since = now;
     }
   }
 
-  /** The leader may have changed, whatever it has replied last. */
+  /** Notes that the leader may have changed, so that its last reply no longer counts as current. */
   void doubt() {
     isBroken = true;
   }
 
-  /** The next reply may take as long as {@link Timing#rest}, and no pulse comes before it. */
+  /**
+   * Notes that the leader holds the next call for up to {@link Timing#rest}, and sends no pulses
+   * meanwhile.
+   */
   void rest() {
     isResting = true;
   }
@@ -56,12 +59,14 @@ final class LeaderLink {
     return last == null ? News.NONE : last.leader().news();
   }
 
-  /** A call to this URL has brought no reply. */
+  /**
+   * Notes that a call to this URL has failed, or was answered by an instance that does not lead.
+   */
   void missed(String url) {
     isBroken |= last != null && last.leader().url().equals(url);
   }
 
-  /** Takes the members from another source than the leader, unless that knows none. */
+  /** Takes the members from another source than the leader. An empty list changes nothing. */
   void membersAre(List<MemberInfo> known) {
     members = known.isEmpty() ? members : known;
   }
@@ -104,12 +109,15 @@ final class LeaderLink {
     return last == null ? Targets.NONE : last.reply().targets();
   }
 
-  /** Returns null if the leader does not tell. */
+  /** Returns the failure tolerance, or null if the leader's release does not report it. */
   @Nullable Tolerance tolerance(long now) {
     return last != null && hasLeader(now) ? last.reply().tolerance() : Tolerance.NO_LEADER;
   }
 
-  /** Whether another leader has dropped the one that still replies, and that did not leave. */
+  /**
+   * Whether a second leader does not list the leader that this instance has heard lately. Unless
+   * that one is leaving, the two lead different histories of the cluster, as after a recovery.
+   */
   boolean isContradictedBy(Report other, Contacts contacts, long now) {
     return last != null
         && hasLeader(now)

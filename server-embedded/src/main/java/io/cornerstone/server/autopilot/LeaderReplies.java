@@ -6,13 +6,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What the leader of one term tells the instances: who is ready, may go, or was removed. */
+/**
+ * Decides what the leader of one term tells each instance: whether it is ready, may go, or was
+ * removed.
+ */
 final class LeaderReplies {
   private final Roster roster;
   private final Timing timing;
   private final Contacts contacts;
 
-  /** Since when instances with a member that the cluster does not list have been calling. */
+  /**
+   * For each member that calls although the cluster does not list it, this holds the first call's
+   * time.
+   */
   private final Map<Long, Long> unlistedSince = new TreeMap<>();
 
   LeaderReplies(Roster roster, Timing timing, Contacts contacts) {
@@ -21,7 +27,10 @@ final class LeaderReplies {
     this.contacts = contacts;
   }
 
-  /** Returns the answer to an instance of this cluster or of none, which is among the contacts. */
+  /**
+   * Returns the reply to an instance that belongs to this cluster or to none. {@link Contacts} must
+   * already have its report.
+   */
   LeaderReply to(Report asker, long now) {
     unlistedSince.keySet().removeIf(id -> contacts.of(id) == null || isListed(id));
     if (contacts.isDuplicate(asker)) {
@@ -33,7 +42,10 @@ final class LeaderReplies {
     return reply(asker.id(), standing, isWorthWaiting);
   }
 
-  /** A copy gives up its id once the original is known to work. Until then it is told nothing. */
+  /**
+   * Tells a copy to give up its id once the original is known to work. Until then the reply names
+   * no instance, so the copy does nothing.
+   */
   private LeaderReply toDuplicate(Report asker, long now) {
     final boolean isCopy =
         contacts
@@ -68,7 +80,10 @@ final class LeaderReplies {
         : Standing.WAITING;
   }
 
-  /** Whether the addition of this member was lost in a recovery, which so could not remove it. */
+  /**
+   * Whether the cluster has never heard of this member. That happens if a recovery has lost the
+   * entry that added it, so that the recovery could not remove it either.
+   */
   private boolean isForgotten(Report asker, long now) {
     return asker.state().isMember()
         && !isListed(asker.id())
@@ -79,7 +94,10 @@ final class LeaderReplies {
     return MemberInfo.contains(roster.view().members(), id);
   }
 
-  /** A leaver that waits is replaced or removed; see {@link MembershipPlanner}. */
+  /**
+   * Whether a leaving instance must wait until {@link MembershipPlanner} has replaced or removed
+   * it.
+   */
   private boolean mustWait(long id, long now) {
     if (!isListed(id)) {
       return false;
@@ -98,7 +116,10 @@ final class LeaderReplies {
         && roster.voters().stream().anyMatch(voter -> voter.id() != id && roster.isHeld(voter));
   }
 
-  /** A voter that was killed just before the asker started looks healthy, but does not answer. */
+  /**
+   * Whether the cluster is complete enough for the asker to be ready. Each voter must have answered
+   * since the asker started, because one that was killed just before still looks healthy.
+   */
   private boolean isWholeFor(long asker, long startedAt, long now) {
     final List<MemberInfo> staying = roster.staying();
     for (MemberInfo voter : staying) {

@@ -4,11 +4,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the leader tells one instance.
+ * Holds what the leader tells one instance.
  *
  * @param about the id of that instance, or {@link #NOBODY}
  * @param founders the members at the start of the log, with which a new member begins
- * @param clientUrls of the voters that the clients of 0.3.0 and earlier should use
+ * @param clientUrls the URLs of the voters that the clients of 0.3.0 and earlier should use
  * @param isWorthWaiting whether a leaver should wait for the next leader; only 0.2.0 reads it
  * @param tolerance null from a leader before 0.4.0
  */
@@ -33,20 +33,20 @@ public record LeaderReply(
     return new LeaderReply(about, standing, founders, clientUrls, isWorthWaiting, voters, margin);
   }
 
-  /** The situation of the instance. The order is part of the wire format. */
+  /** Describes the situation of the instance. The order is part of the wire format. */
   public enum Standing {
-    /** None of the others. */
+    /** None of the other values applies yet. */
     WAITING,
-    /** It is a healthy voter, but the cluster is not whole. */
+    /** The instance is a healthy voter, but the cluster is not whole. */
     VOTING,
     /**
-     * All expected voters stay, or as many as there are instances, and have been seen healthy since
-     * the instance started.
+     * The cluster has all expected voters, or as many as there are instances. None of them is
+     * leaving, and each has been seen healthy since this instance started.
      */
     WHOLE,
-    /** It wants to leave, and waiting would gain nothing. */
+    /** The instance wants to leave, and may go now, since waiting would gain nothing. */
     DISMISSED,
-    /** Its id was removed from the cluster, or belongs to another process. */
+    /** The instance's id was removed from the cluster, or belongs to another process. */
     REMOVED
   }
 }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The cluster as its leader sees it, right after a quorum has confirmed the leadership.
+ * Describes the cluster as its leader sees it, right after a quorum has confirmed the leadership.
  *
  * @param matchIndexes how much of the log the other members have; only those that have answered
  *     recently

@@ -1,11 +1,12 @@
 package io.cornerstone.server.autopilot;
 
 /**
- * Where an instance runs.
+ * Says where an instance runs.
  *
  * @param host the machine; empty from an instance before 0.4.0, which counts as alone on its host
  * @param zone empty if it has none
- * @param isLoopback whether its peer address is, so that the cluster is a trial on one machine
+ * @param isLoopback whether its peer address is a loopback address, so that the cluster is a trial
+ *     on one machine
  */
 public record Location(String host, String zone, boolean isLoopback) {
   public static final Location UNKNOWN = new Location("", "", false);

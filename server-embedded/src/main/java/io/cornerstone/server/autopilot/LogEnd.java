@@ -2,10 +2,16 @@ package io.cornerstone.server.autopilot;
 
 /** The position of the last entry in the log of a member. */
 public record LogEnd(long term, long index) {
-  /** Not read yet, or changing because there is a leader. Older than all others. */
+  /**
+   * The log has not been read yet, or is changing because there is a leader. This value is older
+   * than all others.
+   */
   public static final LogEnd UNKNOWN = new LogEnd(-1, -1);
 
-  /** Reported from the decision to recover until there is a leader. Newer than all others. */
+  /**
+   * An instance reports this value from its decision to recover until it leads. It is newer than
+   * all others, so that no second survivor recovers too.
+   */
   static final LogEnd RECOVERED = new LogEnd(Long.MAX_VALUE, Long.MAX_VALUE);
 
   boolean isKnown() {

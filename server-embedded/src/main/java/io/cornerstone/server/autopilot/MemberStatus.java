@@ -3,9 +3,9 @@ package io.cornerstone.server.autopilot;
 import java.util.List;
 
 /**
- * The member of an instance, as it was last seen.
+ * Describes the member of an instance as it was last seen.
  *
- * @param members as it has applied them; empty if it does not run
+ * @param members the members that it has applied; empty if it does not run
  * @param ttl the longest TTL of its leases, in nanoseconds; read together with {@code log}
  * @param isStalled see {@link Fitness#STALLED}
  */
@@ -16,7 +16,7 @@ public record MemberStatus(
     LogEnd log,
     long ttl,
     boolean isStalled) {
-  /** No member. */
+  /** This is the status of an instance without a running member. */
   public static final MemberStatus NONE =
       new MemberStatus(Report.Condition.IDLE, false, List.of(), LogEnd.UNKNOWN, 0, false);
 }

@@ -11,12 +11,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes of the members that the leader of one term makes.
+ * Plans the changes of the members for the leader of one term.
  *
- * <p>An outgoing voter keeps its vote until a learner is ready to take it. A silent one is removed
- * before that learner is promoted, and one that still runs afterwards, so that the quorum never
- * needs more of the healthy voters than it must. If the leavers would take the majority with them
- * and no successor comes, the voters shrink until those that stay are a majority.
+ * <p>An outgoing voter keeps its vote until a learner is ready to take it. If the voter is silent,
+ * it is removed before the learner is promoted. If it still runs, it is removed afterwards. With
+ * this order, the quorum depends on as few of the healthy voters as possible.
+ *
+ * <p>If so many voters leave that no majority would stay, and no successor comes, the planner
+ * removes voters until those that stay are a majority.
  *
  * <p>A vote also moves to a standby that improves the {@link Placement}, by the same steps.
  */
@@ -53,7 +55,7 @@ final class MembershipPlanner {
     return roster.view().term();
   }
 
-  /** Whether the last view is recent enough to speak as the leader. */
+  /** Whether the last view is so recent that this instance may still reply as the leader. */
   boolean isCurrent(long now) {
     return now - roster.viewAt() <= timing.fresh();
   }
@@ -150,7 +152,11 @@ final class MembershipPlanner {
         : Optional.empty();
   }
 
-  /** A new leader may not have heard the old address yet, and a leaver's may have a new owner. */
+  /**
+   * Registers the new address of a member. A new leader waits with that, since it may not have
+   * heard the process at the old address yet. A leaver is left alone, since its address may already
+   * have a new owner.
+   */
   private Optional<Change> move() {
     if (!roster.isInformed()) {
       return Optional.empty();
@@ -165,7 +171,10 @@ final class MembershipPlanner {
     return Optional.empty();
   }
 
-  /** Two members cannot have one URL, so its former holder loses it first. */
+  /**
+   * Returns the change that gives a member this instance's URL. Two members cannot have one URL, so
+   * if another member still has it, the change first takes it from that one.
+   */
   private Change claim(Kind kind, Report report) {
     return roster.view().members().stream()
         .filter(member -> member.peerUrls().contains(report.url()))
@@ -214,7 +223,8 @@ final class MembershipPlanner {
         || (roster.staying().size() >= expected && !improves(successor.get()))) {
       return Optional.empty();
     }
-    // Otherwise the quorum would depend on the successor, whose loss would then be final.
+    // Without a reserve, the quorum would depend on the successor. Its loss would then stop the
+    // cluster for good.
     final boolean hasReserve =
         voters.stream().filter(roster::isHealthy).count() > (voters.size() + 1) / 2;
     for (MemberInfo voter : voters) {
@@ -235,10 +245,13 @@ final class MembershipPlanner {
         .map(member -> Change.of(Kind.PROMOTE, member));
   }
 
-  /** Removes first what the quorum can least depend on: a silent voter, or the first leaver. */
+  /**
+   * Removes a voter if too few would stay for a majority. A silent voter goes first, and else the
+   * one that began to leave first, since the quorum can rely on these least.
+   */
   private Optional<Change> shrink() {
     final long now = roster.viewAt();
-    // Leavers that were stopped together are heard within a moment, and then nobody stays.
+    // The wait shows whether all instances are being stopped together. Then all keep their votes.
     final long patience = roster.hasSuccessor(now) ? timing.leave() / 2 : timing.election();
     final boolean isDue =
         roster.voters().stream()
@@ -256,7 +269,10 @@ final class MembershipPlanner {
         .map(voter -> Change.of(Kind.REMOVE, voter));
   }
 
-  /** Once most voters have been let go, a learner would only hold a copy that cannot elect. */
+  /**
+   * Adds a standby as a learner. That is pointless once most voters have been let go, since the
+   * learner would hold a copy of the data but could not win an election.
+   */
   private Optional<Change> recruit() {
     if (!roster.hasQuorum(roster.voters())) {
       return Optional.empty();
@@ -264,7 +280,10 @@ final class MembershipPlanner {
     return recruiter.recruit().map(report -> claim(Kind.ADD_LEARNER, report));
   }
 
-  /** An instance whose member cannot run is its own successor, once it has given up its data. */
+  /**
+   * Removes a voter whose member cannot run, even without a successor. Its instance then deletes
+   * the data, and can take the vote again under a new id.
+   */
   private Optional<Change> dropBroken() {
     return roster.voters().stream()
         .filter(voter -> roster.learners().isEmpty() && roster.silence(voter) > timing.dead())

@@ -4,15 +4,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbers what the leader has to tell, so that a stable cluster needs few calls. An instance at
- * rest calls with the number that it knows, and gets the answer when the number changes: with any
- * change, and else after {@link Timing#rest}. So it learns of a change, and of the end of the
- * leader's process, at once. A voter learns of a silent leader from its member, and a standby from
- * the end of the pulses that it gets while it waits.
+ * Numbers what the leader has to tell, so that a stable cluster needs few calls.
+ *
+ * <p>An instance at rest calls with the number that it knows, and the leader holds that call until
+ * the number changes. The number changes with any change in the cluster, and at the latest after
+ * {@link Timing#rest}. So the instance learns at once of a change, and of the end of the leader's
+ * process.
+ *
+ * <p>If the leader only falls silent, a voter learns that from its member. A standby notices that
+ * the pulses have ended, which it gets while its call waits.
  */
 final class News {
   /**
-   * Stands for no number: the call wants its answer at once, or the leader wants frequent calls.
+   * This stands for no number. In a call, it asks for an answer at once. In an answer, it asks for
+   * frequent calls.
    */
   static final long NONE = 0;
 

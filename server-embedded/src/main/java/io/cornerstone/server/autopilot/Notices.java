@@ -7,7 +7,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Tells the operator what the instances cannot solve: each problem once, in one line. */
+/**
+ * Tells the operator of problems that the instances cannot solve. Each problem is logged once, in
+ * one line.
+ */
 final class Notices {
   private static final String REMEDY =
       "stop the instances of one cluster and delete their data directories";
@@ -26,11 +29,11 @@ final class Notices {
   private final Map<Long, Long> foreignSince = new TreeMap<>(); // By cluster id.
   private final Set<String> meetings = new TreeSet<>(); // The lines about other leaders.
   private final Set<String> otherNames = new TreeSet<>();
-  private final Set<String> duplicates = new TreeSet<>(); // Their URLs.
+  private final Set<String> duplicates = new TreeSet<>(); // It holds their URLs.
   private final Set<Long> unreachable = new TreeSet<>();
   private String problem = "";
-  private boolean isWarned; // Of that problem.
-  private long quietUntil; // The problem may still pass.
+  private boolean isWarned; // That problem was logged as a warning.
+  private long quietUntil; // Until then, a problem may still pass by itself.
   private long prevailedOver; // The run of a leader.
   private long rivalId;
   private long rivalSince;
@@ -72,7 +75,10 @@ final class Notices {
     }
   }
 
-  /** A second leader with the same cluster id was heard, which is normal for a short time. */
+  /**
+   * Notes a second leader with the same cluster id. That is normal during an election, so the
+   * warning comes only if it lasts.
+   */
   void rival(Report leader, long now) {
     if (leader.id() != rivalId || now - rivalAt > timing.leave()) {
       rivalId = leader.id();
@@ -178,7 +184,10 @@ final class Notices {
     report(line, isStarting);
   }
 
-  /** A cluster that has never had a leader has no data to recover. */
+  /**
+   * Reports that a new cluster has had no leader yet. It has no data, so this does not advise a
+   * recovery.
+   */
   void noFirstLeader(List<MemberInfo> founders) {
     report(
         "the new cluster has no first leader yet: a majority of %s must run"
@@ -186,7 +195,10 @@ final class Notices {
         true);
   }
 
-  /** The instance has only just started, as the missing voters may do. */
+  /**
+   * Reports missing voters without a warning. This instance has only just started, and they may be
+   * starting too.
+   */
   void awaitsVoters(List<MemberInfo> voters, List<MemberInfo> missing) {
     report("waiting for the voters to start: " + absence(voters, missing), true);
   }
@@ -228,7 +240,10 @@ final class Notices {
         : "%s and %d more".formatted(urls.subList(0, URLS_MAX), urls.size() - URLS_MAX);
   }
 
-  /** An empty instance neither forms nor joins, since a neighbour belongs to a cluster. */
+  /**
+   * Reports that an empty instance neither forms nor joins a cluster, since a neighbour belongs to
+   * one.
+   */
   void notJoined(Report neighbour, Set<Long> liveClusters, boolean isStarting) {
     final String owner =
         "%s belongs to cluster %x".formatted(neighbour.url(), neighbour.clusterId());

@@ -1,7 +1,7 @@
 package io.cornerstone.server.autopilot;
 
 /**
- * How an instance is tied to a cluster.
+ * Says how an instance is tied to a cluster.
  *
  * <pre>
  * empty      → joining     the founders are chosen, or a leader answers through its own addresses
@@ -24,14 +24,14 @@ package io.cornerstone.server.autopilot;
 enum Phase {
   EMPTY,
   JOINING,
-  /** Without data, but it knows that the cluster exists, and so prevents a second one. */
+  /** The instance has no data. It knows that the cluster exists, and so prevents a second one. */
   STANDBY,
   CREATING,
-  /** It has started with the data of a member, which does not run yet. */
+  /** The instance has started with the data of a member, which does not run yet. */
   RETURNING,
   MEMBER,
   RECOVERING,
-  /** It keeps its data, but runs no member and follows no leader. */
+  /** The instance keeps its data, but runs no member and follows no leader. */
   STOPPED;
 
   /** Returns the phase of an instance that starts. */

@@ -8,22 +8,24 @@ import java.util.OptionalInt;
 import java.util.function.BiPredicate;
 
 /**
- * A set of voters, judged by what one failure can take from it.
+ * Judges a set of voters by how many of them one failure can take.
  *
  * <p>The better of two sets has fewer pairs of voters in one zone, then fewer pairs on one host,
  * then fewer voters in a crash loop. On loopback no host fails alone, so crash loops come first.
- * The number of pairs is a convex function of the voters in each zone and on each host. So
- * exchanges of one voter reach the best set, and stop there.
+ *
+ * <p>Counting pairs favours an even spread: three voters on one host are three pairs, two and one
+ * are one pair, and three hosts have none. So exchanges of one voter at a time reach the best set,
+ * and stop there.
  */
 record Placement(List<Seat> seats) {
-  /** From the best to the worst. */
+  /** This sorts from the best set to the worst. */
   static final Comparator<Placement> ORDER =
       Comparator.comparingLong(Placement::crashingOnLoopback)
           .thenComparingInt(one -> one.pairs(Location::sharesZone))
           .thenComparingInt(one -> one.pairs(Location::sharesHost))
           .thenComparingLong(Placement::crashing);
 
-  /** An instance that votes, or could. */
+  /** Describes an instance that votes, or could vote. */
   record Seat(long id, Location location, boolean isCrashing) {}
 
   Placement with(Seat seat) {

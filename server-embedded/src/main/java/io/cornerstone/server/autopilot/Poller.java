@@ -9,9 +9,10 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Chooses the addresses that an instance calls. With a leader, it calls that one, and now and then
- * one other. Without a leader, it calls all that it knows, or a part of them in turn if they are
- * many. At most one call to an address is in progress, besides one that waits for {@link News}.
+ * Chooses the addresses that an instance calls. An instance with a leader calls that leader, and
+ * now and then one other address, which is called a look around. An instance without a leader calls
+ * all addresses that it knows, or a part of them in turn if they are many. At most one call to an
+ * address is in progress, besides one that waits for {@link News}.
  */
 final class Poller {
   private static final int TICKS_PER_LOOK_AROUND = 5;
@@ -27,10 +28,10 @@ final class Poller {
   private final Survey survey;
   private final LeaderLink link;
   private final Map<Call, Long> sentAt = new HashMap<>(); // The calls in progress.
-  private long turn; // Differs between instances, so that they do not all call the same address.
+  private long turn; // It starts at random, so that instances call different addresses.
   private long lookedAt;
   private boolean hasSampled;
-  private String suspect = ""; // Gets the next look around.
+  private String suspect = ""; // The next look around calls this address.
 
   Poller(Surroundings around, long now) {
     this.ownRun = around.self().run();
@@ -161,7 +162,10 @@ final class Poller {
     }
   }
 
-  /** An address that has passed to another application drops out with its last member. */
+  /**
+   * Returns the seeds, and the addresses of this cluster's members and instances. An address that
+   * has passed to another application drops out once no member is registered there.
+   */
   private Set<String> known(long clusterId, long now) {
     final Set<String> urls = new TreeSet<>(survey.seeds().urls());
     link.members().forEach(member -> urls.addAll(member.peerUrls()));

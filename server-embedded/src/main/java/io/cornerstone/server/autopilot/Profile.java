@@ -1,7 +1,7 @@
 package io.cornerstone.server.autopilot;
 
 /**
- * What stays the same while the process of an instance runs.
+ * Holds the facts that stay the same while the process of an instance runs.
  *
  * @param run distinguishes the processes of one instance
  * @param url where other instances reach it

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The recovery from a lost majority, by the command or by a forced start.
+ * Recovers from a lost majority, at the request of the command or of a forced start.
  *
  * <pre>
  * idle    → waiting  it is requested; several instances may be at the same time
@@ -16,10 +16,13 @@ import java.util.Optional;
  * decided → idle     the member leads
  * </pre>
  *
- * <p>The wait also protects locks. A survivor may lack the last writes, and so not know the holder
- * of a lock. That holder has given up when its lease could not be renewed for a whole TTL. A lease
- * of hours or days more likely holds data than a lock, but only the operator knows. So the command
- * then asks for the TTL of the locks. A forced start cannot ask, and warns.
+ * <p>The wait also protects locks. A survivor may lack the last writes, and so may not know the
+ * holder of a lock. That holder has given up once its lease could not be renewed for a whole TTL,
+ * so the survivor waits for the longest TTL that it knows.
+ *
+ * <p>A lease of hours or days more likely holds data than a lock, but only the operator knows that.
+ * If there is such a lease, the command asks for the TTL of the locks. A forced start cannot ask,
+ * so it warns.
  */
 final class Recovery {
   private enum Stage {
@@ -38,7 +41,7 @@ final class Recovery {
   private boolean awaitsLeases; // One of the requests states no TTL.
   private long since; // Answers to calls from before the request do not count.
   private long waitFrom;
-  private long askedAt; // The latest request.
+  private long askedAt; // This is the time of the latest request.
   private long quietUntil; // Nothing is decided while a leader replies.
 
   Recovery(Verdicts verdicts, Surroundings around, Binding binding, Effects effects) {
@@ -83,7 +86,7 @@ final class Recovery {
     }
   }
 
-  /** The leader has replied at some moment from {@code sentAt} until {@code now}. */
+  /** Notes that a leader has replied, at some moment from {@code sentAt} until {@code now}. */
   void leaderReplied(Report leader, long sentAt, long now) {
     if (stage == Stage.DECIDED && own.phase() == Phase.MEMBER) {
       end(RecoveryResult.success("recovered the cluster from the data of " + leader.url()));
@@ -101,7 +104,7 @@ final class Recovery {
     return RecoveryResult.success("nothing to recover: " + reason);
   }
 
-  /** The end of {@link Effects#recover}. */
+  /** Handles the end of {@link Effects#recover}. */
   void done(boolean hasSucceeded) {
     own.recovered();
     if (!hasSucceeded) {
@@ -144,7 +147,10 @@ final class Recovery {
     }
   }
 
-  /** The recovered cluster would serve for a moment, meet the other one, and stop. */
+  /**
+   * Refuses while another cluster of the application serves. The recovered one would serve for a
+   * moment, meet it, and stop.
+   */
   private Optional<RecoveryResult> liveRival(Report current) {
     return verdicts.with(Verdict.ANOTHER_CLUSTER).stream()
         .flatMap(url -> around.survey().lastAnswer(url).stream())
@@ -158,7 +164,10 @@ final class Recovery {
                         + " belongs to another cluster, which serves: stop that one first"));
   }
 
-  /** Replicas that have all restarted find each other only when the name shows their addresses. */
+  /**
+   * Whether the DNS name may not show the other survivors yet. Replicas that have all restarted
+   * find each other only when the caches of the name have expired.
+   */
   private boolean hasNewName() {
     return own.state().isMember()
         && !around.link().hasHadLeader()
@@ -194,7 +203,10 @@ final class Recovery {
         : Optional.empty();
   }
 
-  /** A recovery makes all others delete their data, also those that cannot recover themselves. */
+  /**
+   * Refuses if another instance may have better data, but cannot do the recovery itself. A recovery
+   * makes all other instances delete their data.
+   */
   private static Optional<RecoveryResult> unusable(List<Report> holders, Report current) {
     for (Report other : holders) {
       if (other.isLegacy()) {
@@ -274,7 +286,10 @@ final class Recovery {
     return report.isLegacy() ? !report.members().isEmpty() : report.log().isKnown();
   }
 
-  /** Returns the instances with data, also this one. A starved one may answer rarely. */
+  /**
+   * Returns the instances with data that have answered since the request, including this one. Old
+   * answers count too, since an instance that is short of CPU may answer rarely.
+   */
   private List<Report> holders(long now) {
     return around.contacts().of(own.clusterId(), around.timing().dead(), now).stream()
         .filter(one -> one.state().isMember() && around.contacts().ranAfter(one.id(), since))

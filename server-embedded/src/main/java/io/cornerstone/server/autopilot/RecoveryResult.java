@@ -1,7 +1,7 @@
 package io.cornerstone.server.autopilot;
 
 /**
- * The end of a request to recover from a lost majority.
+ * Describes how a request to recover from a lost majority has ended.
  *
  * @param isSuccess false if the request was refused or has failed
  * @param text one line for the operator

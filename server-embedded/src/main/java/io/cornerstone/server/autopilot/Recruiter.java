@@ -14,7 +14,7 @@ final class Recruiter {
   private final Timing timing;
   private final Contacts contacts;
   private @Nullable Report candidate;
-  private long wantedSince; // The last view in which no standby was wanted, or else the first one.
+  private long wantedSince; // A standby has been wanted since the view at this time.
 
   Recruiter(Roster roster, Timing timing, Contacts contacts) {
     this.roster = roster;
@@ -67,7 +67,10 @@ final class Recruiter {
     return roster.expected() - roster.staying().size() - roster.learners().size();
   }
 
-  /** These voters may work again, so only a fit standby takes the place of one. */
+  /**
+   * Counts the voters that are outgoing only because they stall. They may work again, so only a fit
+   * standby takes the place of one.
+   */
   private long stalledOutgoingVoters() {
     return roster.voters().stream()
         .filter(voter -> roster.isOutgoing(voter) && !contacts.isLeaving(voter.id()))

@@ -4,10 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of an instance. It is the only message: a caller sends its own, and gets that of the
- * called instance.
+ * Describes the state of an instance. It is the only message between instances: a caller sends its
+ * own report, and gets that of the called instance.
  *
- * @param members as its member has applied them; empty without a member
+ * @param members the members that its own member has applied; empty without a member
  * @param request what the caller asks a vote on
  * @param reply the answer of a leader to an instance of its cluster or of none; else null
  * @param details null from an instance of 0.2.0
@@ -25,16 +25,16 @@ public record Report(
     members = List.copyOf(members);
   }
 
-  /** The state of an instance's member. The order is part of the wire format. */
+  /** Describes the state of an instance's member. The order is part of the wire format. */
   public enum Condition {
-    /** There is none, or it is starting or catching up. */
+    /** There is no member, or it is starting or catching up. */
     IDLE,
     SERVING,
-    /** It has failed, and has not found a leader since. */
+    /** The member has failed, and has not found a leader since. */
     BROKEN
   }
 
-  /** How well a process stands for its id, from worst to best. */
+  /** Ranks two processes that use one id. The later value is more likely the original. */
   enum Claim {
     RUNS_NO_MEMBER,
     RUNS_MEMBER,
@@ -42,7 +42,7 @@ public record Report(
   }
 
   /**
-   * The fields that were added in 0.3.0 and later.
+   * Holds the fields that were added in 0.3.0 and later.
    *
    * @param leaderUrl the leader that has answered it lately; empty if none has
    * @param isRecovering whether it was asked to recover from a lost majority
@@ -141,7 +141,7 @@ public record Report(
     return state.isMember() && condition != Condition.BROKEN;
   }
 
-  /** Whether its cluster is live. 0.2.0 only tells that it has had a leader. */
+  /** Whether its cluster has a leader. An instance of 0.2.0 only tells that it has had one. */
   boolean hasLeader() {
     return reply != null || (details == null ? isServing() : !details.leaderUrl().isEmpty());
   }
@@ -162,7 +162,10 @@ public record Report(
     return details != null && details.isRecovering();
   }
 
-  /** 0.2.0 does not tell, so all its calls may be. */
+  /**
+   * Whether the caller may have this address among its configured ones. An instance of 0.2.0 does
+   * not tell, so that holds for all its calls.
+   */
   boolean mayBeToSeed() {
     return details == null || details.isToSeed();
   }

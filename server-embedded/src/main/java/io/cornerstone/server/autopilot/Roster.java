@@ -10,11 +10,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The members and standbys as the leader of one term judges them.
+ * Judges the members and the standbys for the leader of one term.
  *
  * <p>A member is <em>outgoing</em> if it has announced that it leaves, if its process is gone, or
  * if it has been silent for long. The other voters are <em>staying</em>. A member is
- * <em>healthy</em> if a quorum may depend on it.
+ * <em>healthy</em> if a quorum may depend on it, and <em>reliable</em> if it is healthy and not
+ * outgoing.
  *
  * <p>A member that reports a stall counts as silent.
  */
@@ -78,7 +79,10 @@ final class Roster {
     return urls(member).stream().allMatch(url -> contacts.isAbsentFrom(member.id(), url, viewAt));
   }
 
-  /** A member has no URL if it was not heard lately, and another one has taken its address. */
+  /**
+   * Returns where a member was heard last, or else its registered URLs. Those are empty if another
+   * member has taken its address.
+   */
   private List<String> urls(MemberInfo member) {
     final Contacts.Contact contact = contacts.of(member.id());
     return contact == null ? member.peerUrls() : List.of(contact.report().url());
@@ -103,7 +107,7 @@ final class Roster {
     }
   }
 
-  /** An instance that may be about to join has called. */
+  /** Notes the call of an instance without a cluster, which may be about to join. */
   void applied(long now) {
     applicantAt = now;
   }
@@ -168,7 +172,10 @@ final class Roster {
         .toList();
   }
 
-  /** Whether an instance can take the vote of a leaver. A starved one may call rarely. */
+  /**
+   * Whether an instance can take the vote of a leaver. Older calls count too, since an instance
+   * that is short of CPU may call rarely.
+   */
   boolean hasSuccessor(long now) {
     return !unlisted(timing.leaderless(), now).isEmpty()
         || now - applicantAt <= timing.fresh()
@@ -192,7 +199,10 @@ final class Roster {
         instance.id(), instance.profile().location(), crashes.isLooping(instance.url(), viewAt));
   }
 
-  /** Whether each voter works and has answered since the last news, or has long been gone. */
+  /**
+   * Whether the leader may rest. Each voter must either work and have answered since the last
+   * change among the processes, or have been gone for long.
+   */
   boolean isSettled(long now) {
     return isInformed()
         && learners().isEmpty()
@@ -206,7 +216,10 @@ final class Roster {
                         : silence(voter) > timing.dead() && !isHeld(voter));
   }
 
-  /** Whether a vote may move without need: all voters stay, and work unless they keep crashing. */
+  /**
+   * Whether a vote may move just for a better placement. All voters must stay, and each must be
+   * healthy unless it is in a crash loop.
+   */
   boolean mayMoveVote() {
     final List<MemberInfo> voters = voters();
     return voters.size() == expected
@@ -221,8 +234,8 @@ final class Roster {
   }
 
   /**
-   * Whether a majority of the voters has answered after a moment that it stays. One that an earlier
-   * leader has let go still looks reliable for a while.
+   * Whether a majority of the voters stays, and has answered after this moment. The answer is
+   * needed because a voter that an earlier leader has let go still looks reliable for a while.
    */
   boolean hasMajorityStayedAfter(long moment) {
     return isMajority(
@@ -258,12 +271,15 @@ final class Roster {
         && contact.report().condition() == Report.Condition.IDLE;
   }
 
-  /** Whether it answers the leader and stays, but does not serve yet. */
+  /** Whether a member answers the leader and stays, but does not serve yet. */
   boolean isCatchingUp(MemberInfo member) {
     return isActive(member) && isStarting(member) && !isOutgoing(member);
   }
 
-  /** A leaver counts only while it waits for this leader: another one may have let it go. */
+  /**
+   * Whether a quorum may depend on a member. A leaver counts only while this leader makes it wait,
+   * since an earlier leader may have let it go.
+   */
   boolean isHealthy(MemberInfo member) {
     return isWorking(member)
         && contacts.fresh(member.id(), viewAt).filter(Report::isServing).isPresent()
@@ -274,7 +290,7 @@ final class Roster {
     return isHealthy(member) && !isOutgoing(member);
   }
 
-  /** Whether it leaves, and was told to wait a moment ago. */
+  /** Whether a member is leaving, and was told to wait a moment ago. */
   boolean isHeld(MemberInfo member) {
     return heldAt.containsKey(member.id());
   }

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The configured addresses, as peer URLs.
+ * Holds the configured addresses as peer URLs. Each of them is called a seed.
  *
  * @param isFixed whether all instances have this same list, so that a majority of it decides; the
  *     addresses of a name change, so all of them must agree
  */
 public record Seeds(List<String> urls, boolean isFixed) {
-  /** A name that has no address yet. */
+  /** This stands for a name that has no address yet. */
   public static final Seeds NONE = new Seeds(List.of(), false);
 
   public Seeds {

@@ -1,9 +1,10 @@
 package io.cornerstone.server.autopilot;
 
 /**
- * The stalls of an instance's own members. Each member that is removed during a stall doubles the
- * instance's probation, so votes do not circle among instances whose disks are all poor. The
- * instance keeps this record itself, since such a cluster also changes its leader.
+ * Records the stalls of an instance's own members. Each member that is removed during a stall
+ * doubles the instance's probation. So votes do not circle among instances whose disks are all
+ * poor. The instance keeps this record itself, because the leader of such a cluster changes too
+ * often to keep it.
  */
 final class Stalls {
   /** The longest probation is then about a day. */

@@ -1,6 +1,6 @@
 package io.cornerstone.server.autopilot;
 
-/** What an instance knows of the others. */
+/** Bundles what an instance knows of the others. */
 record Surroundings(
     Profile self, Timing timing, Contacts contacts, Survey survey, LeaderLink link) {
   Surroundings(Profile self, Timing timing, long now) {

@@ -11,12 +11,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the configured addresses of an instance lead to.
+ * Records what the configured addresses of an instance lead to. {@link Verdicts} judges it.
  *
- * <p>A call from another instance proves nothing, since this address may have belonged to another
- * application before. So only the answers of the seeds can lead an instance into a cluster. Callers
- * that have this instance among their own seeds are heeded where that is the careful choice: they
- * prevent a second cluster.
+ * <p>A call from another instance proves nothing, since this instance's address may have belonged
+ * to another application before. So only the answers of the seeds can lead an instance into a
+ * cluster. Callers that have this instance among their own seeds still count where that is the
+ * careful choice: if such a caller belongs to a cluster, this instance forms no second one.
  */
 final class Survey {
   /** A newcomer asks this many addresses before it joins. Only forming needs them all. */
@@ -88,7 +88,9 @@ final class Survey {
     return answer.isPresent() ? Verdict.OTHER_NAME : Verdict.UNKNOWN;
   }
 
-  /** The process at this address has another secret, or a certificate that does not fit. */
+  /**
+   * Notes that the process at this address has another secret, or a certificate that does not fit.
+   */
   void refused(String url, long now) {
     if (isSeed(url)) {
       refusals.put(url, now);
@@ -101,7 +103,10 @@ final class Survey {
     }
   }
 
-  /** An instance has another cluster name, which also holds for its siblings without a name. */
+  /**
+   * Notes an instance with another cluster name. Instances of its cluster that have no name yet
+   * then count as another application too.
+   */
   void sawOtherName(Report other, long now) {
     if (other.isBound()) {
       otherNames.put(other.clusterId(), now);
@@ -171,7 +176,10 @@ final class Survey {
         && Set.of(clusterId).containsAll(liveClusters());
   }
 
-  /** A fixed address belongs to one application, so an instance that has one trusts callers. */
+  /**
+   * Returns the instances with a cluster that the addresses lead to. If this instance is on a fixed
+   * list, its callers count too, since its address then belongs to one application.
+   */
   List<Report> reached() {
     return others(seeds().isFixed() && showsSelf()).stream().filter(Report::isBound).toList();
   }

@@ -3,10 +3,10 @@ package io.cornerstone.server.autopilot;
 import java.util.List;
 
 /**
- * Where the clients of an instance reach the voters.
+ * Says where the clients of an instance reach the voters.
  *
- * @param peerUrls of the voters that serve them on the peer port
- * @param clientUrls of the others, such as those that run 0.3.0
+ * @param peerUrls the URLs of the voters that serve clients on the peer port
+ * @param clientUrls the client URLs of the other voters, such as those that run 0.3.0
  */
 public record Targets(List<String> peerUrls, List<String> clientUrls) {
   public static final Targets NONE = new Targets(List.of(), List.of());

@@ -1,36 +1,38 @@
 package io.cornerstone.server.autopilot;
 
-/** All periods, in nanoseconds, as multiples of the election timeout. */
+/** Derives all periods from the election timeout. They are in nanoseconds. */
 public record Timing(long election) {
   /** A recovery waits out a lease of up to a minute without asking the operator. */
   static final long RECOVERY_WAIT_MAX = 60_000_000_000L;
 
-  /** Between two ticks. */
+  /** Returns the time between two ticks. */
   public long tick() {
     return election / 10;
   }
 
-  /** Between two ticks, and two calls to the leader, while nothing changes. */
+  /**
+   * Returns the time between two ticks, and between two calls to the leader, while nothing changes.
+   */
   public long rest() {
     return election;
   }
 
-  /** An instance looks for another leader after this long without a word from its own. */
+  /** An instance looks for another leader if it has heard nothing from its own for this long. */
   long overdue() {
     return election / 2;
   }
 
-  /** Between two pulses of the leader to a standby whose call it holds. */
+  /** Returns the time between two pulses of the leader to a standby whose call it holds. */
   public long pulse() {
     return overdue() / 2;
   }
 
-  /** Between two lookups of the addresses while nothing changes. */
+  /** Returns the time between two lookups of the addresses while nothing changes. */
   public long lookup() {
     return dead();
   }
 
-  /** For the answer of another instance. */
+  /** Returns how long an instance waits for the answer of another. */
   public long answer() {
     return 2 * election;
   }
@@ -40,7 +42,7 @@ public record Timing(long election) {
     return dead();
   }
 
-  /** For an attempt to form a cluster. */
+  /** Returns how long an attempt to form a cluster may take. */
   long attempt() {
     return 3 * answer();
   }
@@ -55,7 +57,7 @@ public record Timing(long election) {
     return election;
   }
 
-  /** A standby must have run for this long before a vote moves to it without need. */
+  /** A standby must have run for this long before a vote moves to it for a better placement. */
   long settled() {
     return 3 * election;
   }
@@ -85,17 +87,22 @@ public record Timing(long election) {
     return 12 * dead();
   }
 
-  /** Longer than the 30 s for which DNS and the JVM usually keep the addresses of a name. */
+  /**
+   * Returns a time that is longer than the 30 s for which DNS and the JVM usually keep the
+   * addresses of a name.
+   */
   long nameCached() {
     return 4 * dead();
   }
 
-  /** Longer than an election takes: an instance without a leader for this long is not ready. */
+  /**
+   * An instance without a leader for this long is not ready. It is longer than an election takes.
+   */
   long leaderless() {
     return 5 * election;
   }
 
-  /** The longest wait for a successor. */
+  /** A leaving voter waits at most this long for a successor. */
   public long leave() {
     return 20 * election;
   }

@@ -3,13 +3,13 @@ package io.cornerstone.server.autopilot;
 import java.util.OptionalInt;
 
 /**
- * How many more voters, or else hosts, or else zones, may fail before the cluster loses its
- * majority.
+ * Says how many more voters may fail before the cluster loses its majority. The numbers of hosts
+ * and of zones say the same for whole hosts and whole zones.
  *
  * @param zones empty if no voter has a zone, or if the leader runs 0.4.0
  */
 public record Tolerance(int voters, int hosts, OptionalInt zones) {
-  /** The instance has no leader. */
+  /** This is the value of an instance that has no leader. */
   public static final Tolerance NO_LEADER = new Tolerance(-1, -1);
 
   public Tolerance(int voters, int hosts) {
