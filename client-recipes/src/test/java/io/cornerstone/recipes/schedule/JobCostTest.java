@@ -3,14 +3,20 @@ package io.cornerstone.recipes.schedule;
 import static io.cornerstone.recipes.schedule.Stage.NIGHTLY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.observe.CallObserver;
 import io.cornerstone.client.observe.ClientObserver;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.recipes.CoordinatorOptions;
+import io.cornerstone.recipes.JobRun;
 import io.cornerstone.recipes.SimulatedEtcd;
+import io.cornerstone.recipes.coordinator.internal.schedule.Preferences;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -19,6 +25,10 @@ class JobCostTest {
   private static final int RUNNING_MAX = CoordinatorOptions.DEFAULT.runningJobsMax();
 
   private static final class Cost implements ClientObserver {
+    /** How late each job that this instance has run was started. */
+    final Map<String, Duration> delays = new HashMap<>();
+
+    final Instance instance;
     int writes;
     int reads;
     int watchers;
@@ -26,6 +36,14 @@ class JobCostTest {
     int running;
     int runningMax;
     int runs;
+
+    Cost(Instance instance) {
+      this.instance = instance;
+    }
+
+    LeaseId lease() {
+      return instance.coordinator().sessions().current().orElseThrow().leaseId();
+    }
 
     @Override
     public CallObserver callStarted(String method) {
@@ -47,7 +65,8 @@ class JobCostTest {
       watchers--;
     }
 
-    void run(Instance instance) throws InterruptedException {
+    void run(String job, JobRun run) throws InterruptedException {
+      delays.put(job, Duration.between(run.scheduledAt(), instance.now()));
       runningMax = Math.max(runningMax, ++running);
       instance.sleep(Duration.ofMillis(20));
       running--;
@@ -79,31 +98,45 @@ class JobCostTest {
           stage.jumpTo("02 01:59"); // After a jump, each instance first confirms its session.
           costs.forEach(cost -> cost.writes = cost.reads = 0);
           stage.pass(70);
-          System.out.println(
-              +jobs
-                  + " "
-                  + costs.stream().map(c -> c.runs).toList()
-                  + costs.stream().mapToInt(cost -> cost.writes).sum());
           assertThat(costs.stream().mapToInt(cost -> cost.runs).sum()).isEqualTo(jobs);
           assertThat(costs.stream().mapToInt(cost -> cost.writes).sum()).isLessThan(7 * jobs / 2);
-          // With many jobs an instance is busy for over a second, and the others take from it.
-          int shareMin = jobs <= 100 ? jobs / 5 : jobs / 10;
-          int shareMax = jobs <= 100 ? jobs / 2 : 2 * jobs / 3;
+          assertSpread(costs, jobs);
           for (Cost cost : costs) {
             assertThat(cost.reads).isLessThanOrEqualTo(2 * cost.runs); // Holds check their keys.
-            assertThat(cost.runs).isBetween(shareMin, shareMax);
             assertThat(cost.runningMax).isLessThanOrEqualTo(RUNNING_MAX);
             assertThat(cost.watchersMax).isLessThanOrEqualTo(RUNNING_MAX + 1);
           }
         });
   }
 
+  /**
+   * The hash spreads the jobs evenly, and a job moves only if its instance has not started it
+   * within a second. The numbers of runs can differ more: the simulation holds some messages up,
+   * and the others then take over from the instance that waits for them.
+   */
+  private static void assertSpread(List<Cost> costs, int jobs) {
+    List<LeaseId> leases = costs.stream().map(Cost::lease).toList();
+    int[] preferred = new int[costs.size()];
+    for (Cost cost : costs) {
+      cost.delays.forEach(
+          (job, delay) -> {
+            int index = Preferences.of(job, leases);
+            preferred[index]++;
+            if (costs.get(index) != cost) {
+              assertThat(delay).as(job).isGreaterThan(Duration.ofMillis(950));
+            }
+          });
+    }
+    assertThat(Arrays.stream(preferred)).allMatch(share -> share >= jobs / 5 && share <= jobs / 2);
+  }
+
   private static Cost start(Stage stage, String name, int jobs) {
-    Cost cost = new Cost();
     Instance instance = stage.start(name, "01 12:00");
+    Cost cost = new Cost(instance);
     var unused = instance.coordinator().client().observe(cost);
     for (int i = 0; i < jobs; i++) {
-      instance.coordinator().schedule("tenants/" + i, NIGHTLY, run -> cost.run(instance));
+      String job = "tenants/" + i;
+      instance.coordinator().schedule(job, NIGHTLY, run -> cost.run(job, run));
     }
     stage.pass(2);
     return cost;
