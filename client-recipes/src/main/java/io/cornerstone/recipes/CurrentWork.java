@@ -22,6 +22,9 @@ public final class CurrentWork {
    * <p>The resource is closed at most once, on another thread, and at once if the work was stopped
    * before. Its exception is logged. Outside any work, as in a unit test, this call does nothing.
    *
+   * <p>On a virtual thread, the interrupt waits until the resource is closed, for at most 250 ms.
+   * It would otherwise close the socket first, and a driver would then skip the cancel.
+   *
    * @return forgets the resource, as the end of the work does. Close it in a long loop
    */
   @CanIgnoreReturnValue

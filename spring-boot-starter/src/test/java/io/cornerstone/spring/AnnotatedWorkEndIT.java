@@ -61,12 +61,12 @@ class AnnotatedWorkEndIT {
       work("job");
     }
 
-    @QueueListener(value = "queue") // TIMEOUT
+    @QueueListener(value = "queue", timeout = "${limit}")
     public void queue(String item) {
       work("queue");
     }
 
-    @TimerListener(value = "timer") // TIMEOUT
+    @TimerListener(value = "timer", timeout = "${limit}")
     public void timer(String payload) {
       work("timer");
     }
@@ -137,7 +137,8 @@ class AnnotatedWorkEndIT {
   @MethodSource("cells")
   void aTimeoutFailsEachMethodThatHasOne(Way way, boolean isVirtual, TestNamespace keys) {
     String late = HoldTimeoutException.class.getSimpleName();
-    Map<String, String> expected = Map.of("job", FAILED, /*TIMEOUT*/ "lock", late, "future", late);
+    Map<String, String> expected =
+        Map.of("job", FAILED, "queue", FAILED, "timer", FAILED, "lock", late, "future", late);
     contexts(keys, new Methods(way, ConcurrentHashMap.newKeySet()), isVirtual, "200ms")
         .run(
             context -> {

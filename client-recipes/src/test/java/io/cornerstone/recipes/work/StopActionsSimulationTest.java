@@ -4,18 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Collections2;
+import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.CoordinatedAccess;
 import io.cornerstone.recipes.CoordinatedHold;
+import io.cornerstone.recipes.CoordinatedQueue;
 import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.CurrentWork;
 import io.cornerstone.recipes.HoldTimeoutException;
+import io.cornerstone.recipes.JobOptions;
+import io.cornerstone.recipes.Schedule;
+import io.cornerstone.recipes.queue.QueueOptions;
+import io.cornerstone.recipes.recovery.CapturedLog;
 import io.cornerstone.recipes.work.SimulatedWorker.Threads;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.World;
+import java.net.SocketException;
+import java.sql.SQLRecoverableException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -113,5 +122,70 @@ class StopActionsSimulationTest {
 
           assertThat(world.await(caller)).isEmpty();
         });
+  }
+
+  @Test
+  void theTaskOfAPartitionGetsNoInterruptThatWasMeantForItsHandler() {
+    run(
+        (world, app, lock) -> {
+          List<String> events = new ArrayList<>();
+          CoordinatedQueue<String> queue =
+              app.coordinator()
+                  .queue("orders", Codec.UTF8, QueueOptions.DEFAULT.withTimeout(TIMEOUT));
+          queue.put("order");
+          CoordinatedQueue.Handler<String> handler =
+              item -> {
+                events.add(item);
+                CompletableFuture<Void> statement = new CompletableFuture<>();
+                CurrentWork.onStop(
+                    () -> {
+                      statement.complete(null);
+                      app.sleep(MINUTE);
+                    });
+                app.after(events.size() == 2 ? MINUTE : Duration.ZERO).await(statement);
+              };
+          app.coordinator()
+              .partitions(
+                  "tenants",
+                  1,
+                  (partition, hold) -> {
+                    events.add("task");
+                    queue.handleInOrder(handler);
+                  });
+
+          world.advance(MINUTE);
+
+          assertThat(events).containsExactly("task", "order", "order");
+        });
+  }
+
+  @Test
+  void aWarningNamesTheRemedyWhenTheInterruptClosesAConnectionToADatabase() {
+    try (CapturedLog log = new CapturedLog()) {
+      run(
+          (world, app, lock) -> {
+            Exception closed = new SocketException("Closed by interrupt");
+            Map<String, Exception> failures =
+                Map.of("sql", new SQLRecoverableException("I/O error", closed), "http", closed);
+            for (String name : List.of("sql", "http")) {
+              app.coordinator()
+                  .schedule(
+                      name,
+                      Schedule.onDemand(),
+                      JobOptions.DEFAULT.withTimeout(TIMEOUT),
+                      run -> {
+                        assertThatThrownBy(() -> app.sleep(MINUTE));
+                        throw failures.get(name);
+                      })
+                  .runNow();
+            }
+            world.advance(TIMEOUT.multipliedBy(2));
+          });
+
+      assertThat(log.lines("CurrentWork.onStop(statement::cancel)"))
+          .singleElement()
+          .asString()
+          .contains("job sql");
+    }
   }
 }

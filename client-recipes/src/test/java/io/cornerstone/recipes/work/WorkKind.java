@@ -62,7 +62,7 @@ enum WorkKind {
 
     QueueOptions ofQueue() {
       QueueOptions options = QueueOptions.DEFAULT.withVisibilityTimeout(visibility);
-      return options; // TIMEOUT
+      return timeout.map(options::withTimeout).orElse(options);
     }
   }
 
@@ -76,7 +76,7 @@ enum WorkKind {
   }
 
   boolean hasTimeout() {
-    return isLock() || this == JOB; // TIMEOUT
+    return isLock() || this == JOB || this == ITEM || this == ITEM_IN_ORDER || this == TIMER;
   }
 
   /** Whether the work has no end of its own, so that closing interrupts it without a grace. */

@@ -329,6 +329,9 @@ public final class Task {
     }
 
     WorkEnd end(boolean wasInterrupted, @Nullable Throwable holdLoss) {
+      if (wasInterrupted && thrown != null) {
+        AbandonedStatements.check(id, thrown);
+      }
       Throwable ofTimeout = late;
       if (ofTimeout == null) {
         ofTimeout = holdLoss != null && isOverdue.getAsBoolean() ? holdLoss : null;
