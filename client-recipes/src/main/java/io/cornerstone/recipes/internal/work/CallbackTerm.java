@@ -21,7 +21,8 @@ public final class CallbackTerm {
   private volatile boolean isOpen;
 
   /**
-   * Cancelling it only asks for the end, so a release of the hold waits for the second callback.
+   * Cancelling this future only asks the term to end. So a release of the hold waits until the
+   * second callback has returned.
    */
   private final class End extends CompletableFuture<WorkEnd> implements HeldWork.QuickToCancel {
     @Override
@@ -38,15 +39,15 @@ public final class CallbackTerm {
     this.isStrict = isStrict;
   }
 
-  /** Closing the coordinator interrupts the second callback, as it interrupts other work. */
+  /** Creates a term. Closing interrupts its second callback, as it interrupts other work. */
   public static CallbackTerm of(Tasks tasks, WorkId id) {
     return new CallbackTerm(tasks, id, false);
   }
 
   /**
-   * For work that must have stopped before a successor starts. Closing does not interrupt the
-   * second callback. That callback also follows a first one that has thrown after our own
-   * interrupt.
+   * Creates a term for work that must have stopped before a successor starts. Closing does not
+   * interrupt the second callback. The second callback also runs if the first one has thrown after
+   * an interrupt of ours.
    */
   public static CallbackTerm strict(Tasks tasks, WorkId id) {
     return new CallbackTerm(tasks, id, true);
@@ -98,7 +99,7 @@ public final class CallbackTerm {
    */
   public void end() {
     mustEnd.complete(null);
-    // Only once: a second interrupt would break off the callback's cleaning up.
+    // The callback is interrupted only once, so that its cleaning up is not broken off.
     if (!opening.isOfCaller() && isInterrupted.compareAndSet(false, true)) {
       opening.stop();
     }

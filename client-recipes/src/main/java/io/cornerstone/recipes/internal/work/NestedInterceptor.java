@@ -4,7 +4,7 @@ import io.cornerstone.recipes.WorkInterceptor;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** Two interceptors as one. */
+/** Combines two interceptors into one. */
 public record NestedInterceptor(WorkInterceptor outer, WorkInterceptor inner)
     implements WorkInterceptor {
   @Override

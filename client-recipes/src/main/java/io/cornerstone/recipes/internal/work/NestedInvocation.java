@@ -3,7 +3,7 @@ package io.cornerstone.recipes.internal.work;
 import io.cornerstone.recipes.WorkInterceptor;
 import java.util.Optional;
 
-/** What the outer one of two interceptors sees: the work, wrapped in the inner one. */
+/** The outer of two interceptors gets this invocation, which wraps the work in the inner one. */
 record NestedInvocation(WorkInterceptor inner, WorkInterceptor.Invocation work)
     implements WorkInterceptor.Invocation {
   @Override

@@ -19,13 +19,13 @@ public final class PutTracer {
     this.interceptor = interceptor;
   }
 
-  /** Must come before the first queue on these sessions. */
+  /** Attaches a tracer. This call must come before the first queue is opened on these sessions. */
   @SuppressWarnings("deprecation") // Attachments are meant for the recipes.
   public static void attach(SessionKeeper sessions, WorkInterceptor interceptor) {
     var unused = sessions.attachment(PutTracer.class, () -> new PutTracer(interceptor));
   }
 
-  /** The tracer that a coordinator has attached, or one that traces nothing. */
+  /** Returns the tracer that a coordinator has attached, or one that traces nothing. */
   @SuppressWarnings("deprecation")
   public static PutTracer of(SessionKeeper sessions) {
     return sessions.attachment(
@@ -33,7 +33,8 @@ public final class PutTracer {
   }
 
   /**
-   * The span to store with an item. A broken tracer must not lose the item, so this never fails.
+   * Returns the span to store with an item. A broken tracer must not lose the item, so this never
+   * fails.
    */
   public Optional<TraceParent> onPut(String queue, CompletableFuture<?> put) {
     CompletableFuture<Void> ended = new CompletableFuture<>();

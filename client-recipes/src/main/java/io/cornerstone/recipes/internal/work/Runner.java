@@ -10,10 +10,10 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.BooleanSupplier;
 
 /**
- * How the work of one application runs.
+ * A runner has the settings with which the work of one coordinator runs.
  *
- * @param isClosing whether the shutdown has begun
- * @param patience how long work may run after it was told to stop, before its stack is logged
+ * @param isClosing tells whether the shutdown has begun
+ * @param patience is how long work may run after it was told to stop, before its stack is logged
  */
 public record Runner(
     RunningWork work,
@@ -22,7 +22,7 @@ public record Runner(
     Optional<ThreadFactory> threadFactory,
     Duration patience) {
 
-  /** For a recipe that has no coordinator. */
+  /** Creates a runner for a recipe that has no coordinator. */
   static Runner of(Client client) {
     return new Runner(
         new RunningWork(client),
@@ -32,7 +32,7 @@ public record Runner(
         client.config().callTimeout());
   }
 
-  /** A group of tasks whose threads get the context class loader of the caller. */
+  /** Creates a group of tasks whose threads get the context class loader of the caller. */
   public Tasks tasks() {
     Executor threads =
         threadFactory
@@ -41,7 +41,7 @@ public record Runner(
     return new Tasks(this, threads, true);
   }
 
-  /** A task for the calling thread. */
+  /** Creates a task that will run on the calling thread. */
   public Task task(WorkId id) {
     return task(id, Optional.empty());
   }

@@ -25,13 +25,15 @@ import java.util.stream.Stream;
 
 /** The work of the user that runs in one coordinator. Closing waits for it and interrupts it. */
 public final class RunningWork {
-  /** How often a wait looks whether a thread has died or has called {@code System.exit}. */
+  /** A wait checks at this interval whether a thread has died or has called {@code System.exit}. */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   private final Client client;
-  private final ReentrantLock lock = new ReentrantLock(); // So that no interrupt follows the end.
-  private final ListMultimap<Thread, Activity> byThread =
-      LinkedListMultimap.create(); // Under the lock.
+
+  /** This lock guards the map, so that work cannot be stopped after it has ended. */
+  private final ReentrantLock lock = new ReentrantLock();
+
+  private final ListMultimap<Thread, Activity> byThread = LinkedListMultimap.create();
   private final Set<CompletableFuture<?>> expected = ConcurrentHashMap.newKeySet();
   private final Map<CompletableFuture<?>, String> withoutThread = new ConcurrentHashMap<>();
 
@@ -64,21 +66,27 @@ public final class RunningWork {
   }
 
   /**
-   * Reports work that continues without a thread, or on changing ones, until a future completes.
+   * Makes closing wait for a future. It stands for work that has no thread, or changes its thread.
    */
   public void expect(CompletableFuture<?> end) {
     expected.add(end);
     var unused = end.whenComplete((done, failure) -> expected.remove(end));
   }
 
-  /** As {@link #expect}, for work under a lock, which keeps its session if it does not end. */
+  /**
+   * As {@link #expect}, for work under a lock. If that work does not end in time, closing leaves
+   * the session to expire, so that the lock is not released under it.
+   */
   public void beginWithoutThread(String title, CompletableFuture<?> end) {
     withoutThread.put(end, title);
     var unused = end.whenComplete((done, failure) -> withoutThread.remove(end));
     expect(end);
   }
 
-  /** Whether the calling thread runs a part of such work, whose context then has this object. */
+  /**
+   * Whether the calling thread runs a part of work that has no thread of its own. The {@link
+   * WorkContext} of such work contains this object.
+   */
   public boolean isVisitedByCaller() {
     return WorkContext.current().all(RunningWork.class).contains(this);
   }
@@ -98,7 +106,7 @@ public final class RunningWork {
         .toList();
   }
 
-  /** The locks that tasks of a pool have left behind. */
+  /** Returns the locks that tasks of a thread pool have taken and never unlocked. */
   public List<Activity> forgotten() {
     return all().stream().filter(Activity::isForgotten).toList();
   }
@@ -144,7 +152,7 @@ public final class RunningWork {
     }
   }
 
-  /** Work on one thread. An interrupt reaches all work of that thread. */
+  /** An activity is a piece of work on one thread. Several can be nested on the same thread. */
   public final class Activity {
     private final String title;
     private final Thread thread = Thread.currentThread();
@@ -158,7 +166,7 @@ public final class RunningWork {
       this.title = title;
     }
 
-    /** Keeps the closing from interrupting this work, which is itself stopping other work. */
+    /** Keeps the closing from interrupting this work, because its job is to stop other work. */
     void spare() {
       isSpared = true;
     }
@@ -174,8 +182,8 @@ public final class RunningWork {
     }
 
     /**
-     * The task that took a lock has ended without an unlock. A later task of the same thread may
-     * still unlock, so this counts only after the grace of the closing.
+     * Whether the task of a pool that took a lock has ended without an unlock. A later task of the
+     * same thread may still unlock, so this counts only after the grace of the closing.
      */
     private boolean isForgotten() {
       return wasInterrupted() && Threads.isIdleInPool(thread);
@@ -189,7 +197,10 @@ public final class RunningWork {
       return thread.equals(Thread.currentThread());
     }
 
-    /** Stops all work of the thread, unless it is the calling one, or this work has ended. */
+    /**
+     * Stops all work on the thread of this activity. The call has no effect on that thread itself,
+     * or after this activity has ended.
+     */
     public void interrupt() {
       interrupt(true);
     }
@@ -231,14 +242,14 @@ public final class RunningWork {
       return ended.isDone();
     }
 
-    /** Reports that the work has ended. Idempotent. */
+    /** Reports that the work has ended. The call can be repeated. */
     public void end() {
       locked(() -> byThread.remove(thread, this));
       interrupter.close();
       ended.complete(null);
     }
 
-    /** Work that was interrupted may have returned before it was complete. */
+    /** Whether the work was told to stop. It may then have returned before it was complete. */
     public boolean wasInterrupted() {
       return signal.isRaised();
     }

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 public final class Task {
   private static final Logger LOG = LoggerFactory.getLogger(Task.class);
 
-  /** The key in the MDC. */
+  /** The MDC has the name of the work under this key. */
   private static final String LOG_KEY = "cornerstone.work";
 
   private final Runner runner;
@@ -47,9 +47,12 @@ public final class Task {
   private final BooleanSupplier isOverdue;
   private final CompletableFuture<TimeoutException> timedOut = new CompletableFuture<>();
 
-  private long earlierStops; // Only the thread of the work uses it.
+  /** Counts the stops that came before this task, and do not apply to it. Its thread owns this. */
+  private long earlierStops;
 
-  private volatile @Nullable Activity activity; // From the start on.
+  /** This is null until the task has started on its thread. */
+  private volatile @Nullable Activity activity;
+
   private volatile @Nullable WorkMeter meter;
   private volatile boolean isStopped;
   private volatile boolean isRecipeClosing;
@@ -82,7 +85,7 @@ public final class Task {
     return id;
   }
 
-  /** Interrupts the work, or keeps it from beginning. Work that stops itself runs on. */
+  /** Interrupts the work, or keeps it from beginning. A call from the work itself has no effect. */
   public void stop() {
     if (!isOfCaller()) {
       isStopped = true;
@@ -93,7 +96,9 @@ public final class Task {
     }
   }
 
-  /** For this task, the shutdown begins now. */
+  /**
+   * Reports that the recipe is closing. This task then behaves as in a shutdown of the coordinator.
+   */
   public void onRecipeClosing() {
     isRecipeClosing = true;
   }
@@ -136,8 +141,8 @@ public final class Task {
   }
 
   /**
-   * Runs work on a thread of the application, which works under a hold already. Any interrupt cuts
-   * it off, since the application may have sent it; the flag stays set in that case.
+   * Runs work on the calling thread, which must be under a hold already. Any interrupt cuts the
+   * work off, also one that the application has sent. The flag of such an interrupt stays set.
    */
   public WorkEnd runHere(Code code) {
     return asActivity(
@@ -151,7 +156,10 @@ public final class Task {
         });
   }
 
-  /** As {@link #runHere}, for a step that work can still take when it cleans up after a stop. */
+  /**
+   * As {@link #runHere}, but ignores the stops that came before. So work that was stopped can still
+   * run this task while it cleans up.
+   */
   public WorkEnd runStepHere(Code code) {
     earlierStops = StopSignal.countRaisedHere();
     return runHere(code);
@@ -165,7 +173,10 @@ public final class Task {
     return StopSignal.countRaisedHere() > earlierStops;
   }
 
-  /** Others wait for a clean-up from its start, so it is stuck without having been interrupted. */
+  /**
+   * Runs work that cleans up after a hold. A successor waits for it from its start, so it is logged
+   * as stuck if it takes too long, even without an interrupt.
+   */
   WorkEnd runCleanUp(boolean isInterruptible, Code code) {
     return asActivity(
         () -> {
@@ -336,7 +347,8 @@ public final class Task {
       if (ofTimeout == null) {
         ofTimeout = holdLoss != null && isOverdue.getAsBoolean() ? holdLoss : null;
       } else if (thrown != null && Failures.causes(thrown).noneMatch(ofTimeout::equals)) {
-        // As a cause, an exception that only follows from the stop could end the attempts.
+        // It is not made the cause, because a permanent failure as the cause would end all
+        // attempts.
         ofTimeout.addSuppressed(thrown);
       }
       return judge(wasInterrupted).timeout(ofTimeout).holdLoss(holdLoss).decide();

@@ -14,7 +14,8 @@ import java.util.function.Supplier;
 /**
  * Starts the tasks of one recipe, each on a thread. Thread-safe.
  *
- * <p>It is an executor, so that it reaches a worker through the public API of the queue.
+ * <p>This class is an executor, so that a coordinator can pass it to a worker through the public
+ * API of the queue.
  */
 public final class Tasks implements Executor {
   private final Runner runner;
@@ -28,7 +29,7 @@ public final class Tasks implements Executor {
     this.ownsThreads = ownsThreads;
   }
 
-  /** The tasks that an executor is; for one of the user, tasks without a coordinator. */
+  /** Returns the executor itself if a coordinator has made it. Wraps an executor of the user. */
   public static Tasks around(Client client, Executor executor) {
     return executor instanceof Tasks tasks ? tasks : new Tasks(Runner.of(client), executor, false);
   }
@@ -45,13 +46,13 @@ public final class Tasks implements Executor {
   /**
    * As {@link #create(WorkId, Optional)}, for a hold that also has a time limit of its own.
    *
-   * @param isOverdue whether that limit is the reason why the hold has stopped the work
+   * @param isOverdue tells whether that limit is the reason why the hold has stopped the work
    */
   public Task create(WorkId id, Optional<Duration> timeout, BooleanSupplier isOverdue) {
     return new Task(runner, id, Task.Role.RUN, timeout, isOverdue);
   }
 
-  /** For a loop of ours, which runs the work of the user as tasks of their own. */
+  /** Creates the task for a loop of ours, which runs the work of the user as tasks of their own. */
   public Task createLoop(WorkId id) {
     return new Task(runner, id, Task.Role.LOOP, Optional.empty(), () -> false);
   }
@@ -64,16 +65,19 @@ public final class Tasks implements Executor {
     return runner.startMeter(id);
   }
 
-  /** Runs work under a hold, unless the shutdown has begun. The result completes on its thread. */
+  /**
+   * Runs work under a hold, unless the shutdown has begun. The result completes on the thread of
+   * the work.
+   */
   public CompletableFuture<WorkEnd> start(Task task, Hold hold, Task.Code code) {
     return submit(threads, ownsThreads, task, () -> task.runUnder(hold, code));
   }
 
   /**
-   * Runs work that cleans up after a hold, also during the shutdown. Nobody would repeat it, so it
-   * runs on the callback executor if it gets no thread.
+   * Runs work that cleans up after a hold, also during the shutdown. Such work is never repeated,
+   * so it runs on the callback executor if it gets no thread.
    *
-   * @param isInterruptible whether closing interrupts it at the end of the grace
+   * @param isInterruptible says whether closing interrupts it at the end of the grace
    */
   CompletableFuture<WorkEnd> startCleanUp(Task task, boolean isInterruptible, Task.Code code) {
     Supplier<WorkEnd> run = () -> task.runCleanUp(isInterruptible, code);
@@ -108,12 +112,12 @@ public final class Tasks implements Executor {
       }
       running.add(task);
       return run.get();
-    } catch (Throwable ofRunner) { // Such as an OutOfMemoryError.
+    } catch (Throwable ofRunner) { // This can be an OutOfMemoryError.
       return task.failWithoutWork(ofRunner);
     } finally {
       running.remove(task);
       if (isOwnThread) {
-        Thread.interrupted(); // It was meant for the work.
+        Thread.interrupted(); // An interrupt was meant for the work, and not for the pool.
       }
     }
   }
@@ -122,7 +126,7 @@ public final class Tasks implements Executor {
     return running.stream().anyMatch(Task::isOfCaller);
   }
 
-  /** Whether the shutdown has begun, so that no further task will. */
+  /** Whether the shutdown has begun, so that no further task starts. */
   public boolean isClosing() {
     return runner.isClosing().getAsBoolean();
   }

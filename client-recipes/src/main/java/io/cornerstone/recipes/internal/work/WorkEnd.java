@@ -5,7 +5,7 @@ import io.cornerstone.recipes.internal.context.LogContext;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import java.util.Optional;
 
-/** How a {@link Task} has ended. The recipe that has started it says what follows. */
+/** Says how a {@link Task} has ended. The recipe that has started it says what follows. */
 public sealed interface WorkEnd {
   /** The work is complete. */
   record Returned() implements WorkEnd {}
@@ -13,8 +13,10 @@ public sealed interface WorkEnd {
   /**
    * The work has thrown on a healthy instance, has exceeded a timeout, or has got no thread.
    *
-   * @param context for the log line about the failure, so that it has the trace of the work
-   * @param isTimeout whether a timeout has stopped the work; the failure then stands for that
+   * @param context is the MDC for the log line about the failure, which so gets the trace of the
+   *     work
+   * @param isTimeout is true if a timeout has stopped the work. The failure then describes that
+   *     timeout
    */
   record Failed(Throwable failure, LogContext context, boolean isTimeout) implements WorkEnd {
     public Failed(Throwable failure, LogContext context) {
@@ -25,8 +27,9 @@ public sealed interface WorkEnd {
   /**
    * The work may be incomplete, and that is not its fault.
    *
-   * @param thrown by the work
-   * @param holdLoss what the hold has thrown, if it was not certain; {@code thrown} is its cause
+   * @param thrown is the exception of the work
+   * @param holdLoss is the exception of the hold, if that was not certain. Its cause is {@code
+   *     thrown}
    */
   record CutOff(Cause cause, Optional<Throwable> thrown, Optional<Throwable> holdLoss)
       implements WorkEnd {
@@ -42,7 +45,7 @@ public sealed interface WorkEnd {
       return holdLoss.isEmpty();
     }
 
-    /** What the work has thrown, unless it has only passed on its interrupt or the loss. */
+    /** Returns what the work has thrown, unless it has only passed on its interrupt or the loss. */
     public Optional<Throwable> fault() {
       return thrown.filter(
           failure ->
@@ -53,15 +56,18 @@ public sealed interface WorkEnd {
     }
   }
 
-  /** Why work was cut off. If several apply, the first counts. */
+  /** Says why work was cut off. If several causes apply, the first counts. */
   enum Cause {
-    /** The work was not called, because one of the others had come before. */
+    /** The work was not called, because it was stopped or had no certain hold before its start. */
     NOT_BEGUN,
     /** The hold was not certain until the end, or was handed over. */
     HOLD_LOST,
     /** The work was interrupted, so it may have returned before it was complete. */
     INTERRUPTED,
-    /** The work has probably lost something that it needs, such as a pool of connections. */
+    /**
+     * The work has thrown during a shutdown. It has probably lost something that it needs, such as
+     * a pool of connections.
+     */
     THREW_AT_SHUTDOWN
   }
 }

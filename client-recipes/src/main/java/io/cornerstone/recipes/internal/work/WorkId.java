@@ -5,11 +5,11 @@ import io.cornerstone.recipes.internal.layout.RecipeKind;
 /**
  * Names a piece of work for interceptors, threads and the log.
  *
- * @param part such as the number of a partition; empty if the recipe has no parts
- * @param itemId of the item that the work handles; empty for other work
+ * @param part is, for example, the number of a partition. It is empty if the recipe has no parts
+ * @param itemId names the item that the work handles. It is empty for other work
  */
 public record WorkId(Kind kind, String name, String part, int attempt, String itemId) {
-  /** The labels are API: interceptors get them. */
+  /** The kinds of work. Their labels are API, because interceptors get them. */
   public enum Kind {
     JOB("job", RecipeKind.JOB),
     PERIODIC_JOB("periodic-job", RecipeKind.JOB),

@@ -4,7 +4,7 @@ import io.cornerstone.recipes.WorkInterceptor.Invocation;
 import io.cornerstone.recipes.internal.work.WorkId.Kind;
 import java.util.Map;
 
-/** What the adapters for tracers have in common: which work gets a span, and what that says. */
+/** Decides for all adapters of tracers which work gets a span, and what that span says. */
 public final class WorkSpans {
   public static final String KIND = "work.kind";
   public static final String NAME = "work.name";
@@ -34,7 +34,10 @@ public final class WorkSpans {
     return work.kind().equals(kind.label());
   }
 
-  /** Tracers index the names of spans, and that of a {@code once} often has an id in it. */
+  /**
+   * Returns the name of a span. It leaves out the name of a {@code once}, which often contains an
+   * id, because tracers index the names of spans.
+   */
   public static String name(Invocation work) {
     if (isOfCaller(work)) {
       return work.kind();
@@ -46,7 +49,7 @@ public final class WorkSpans {
     return "send " + queue;
   }
 
-  /** The attributes of OpenTelemetry's conventions for messaging. */
+  /** Returns the attributes of OpenTelemetry's conventions for messaging. */
   public static Map<String, String> messaging(String operation, String queue) {
     return Map.of(
         "messaging.system", "cornerstone",

@@ -19,7 +19,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members and owners as one instance knows them, and the plan that follows from them. Pure.
+ * The members and owners as one instance knows them, and the plan that follows from them. This
+ * class is pure.
  *
  * <p>There is no leader and no stored plan. A member's share depends only on the list of members,
  * so no move changes a share, and each move brings the group closer to its plan. Instances whose
@@ -28,17 +29,23 @@ import org.jspecify.annotations.Nullable;
 final class Assignment {
   private final int count;
   private final long revision;
-  private final List<Member> members; // Oldest first.
+
+  /** The oldest member is the first. */
+  private final List<Member> members;
+
   private final @Nullable Owner[] owners;
   private @Nullable Bytes foreignKey;
 
-  /** There is an owner with another count, or a claim has shown that this is outdated. */
+  /**
+   * No partition may be claimed while this is true. Either an owner has another count, or a failed
+   * claim has shown that this knowledge is outdated.
+   */
   private boolean isBlocked;
 
   /**
-   * What a member should own.
+   * A share says how many partitions a member should own, and how many it owns.
    *
-   * @param due the free partitions that it should claim now
+   * @param due has the free partitions that the member should claim now
    */
   record Share(Member member, int size, int owned, List<Integer> due) {}
 
@@ -55,7 +62,7 @@ final class Assignment {
     }
   }
 
-  /** A key among those of the owners that has another form. */
+  /** Returns a key in the range of the owners that does not have the form of an owner's key. */
   Optional<Bytes> foreignKey() {
     return Optional.ofNullable(foreignKey);
   }
@@ -79,7 +86,7 @@ final class Assignment {
         .toList();
   }
 
-  /** Adds what a response has shown, which the watcher may not have reported yet. */
+  /** Adds an owner that a response has shown. The watcher may not have reported it yet. */
   void put(Owner owner) {
     if (owner.count() == count) {
       owners[owner.partition()] = owner;
@@ -88,7 +95,7 @@ final class Assignment {
     }
   }
 
-  /** No partition is due any more, until the watcher has reported what has changed. */
+  /** Stops all claims until the watcher has reported what has changed. */
   void markOutdated() {
     isBlocked = true;
   }
@@ -99,7 +106,10 @@ final class Assignment {
     }
   }
 
-  /** The shares of the members with this count, which are empty while another count is in force. */
+  /**
+   * Returns the shares of the members with our count. Each has the size 0 while another count is in
+   * force.
+   */
   List<Share> shares() {
     Map<LeaseId, Integer> owned = new HashMap<>();
     for (Owner owner : owners) {

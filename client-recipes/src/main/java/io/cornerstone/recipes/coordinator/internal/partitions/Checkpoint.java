@@ -23,7 +23,9 @@ public final class Checkpoint {
   private final CountChange countChange;
   private final Bytes key;
   private volatile Version known;
-  private volatile boolean mayBeOutdated; // Another count had checkpoints at the claim.
+
+  /** This is true if there were checkpoints for another count when the partition was claimed. */
+  private volatile boolean mayBeOutdated;
 
   private record Version(Optional<Bytes> value, long modRevision) {
     static Version of(Optional<KeyValue> stored) {
@@ -41,8 +43,9 @@ public final class Checkpoint {
   }
 
   /**
-   * Throws if the current checkpoints have another count, and there is no conversion: neither those
-   * nor an outdated one nor a new start would be right.
+   * Returns the checkpoint. The call throws if the current checkpoints belong to another count and
+   * the user has given no conversion. No result would be right then: those checkpoints describe
+   * other partitions, an older one is outdated, and an empty one would repeat all work.
    */
   public Optional<Bytes> value(OwnedPartition hold, Optional<Conversion> conversion) {
     if (mayBeOutdated) {
@@ -110,7 +113,7 @@ public final class Checkpoint {
     requireSmall(value);
     Deadline deadline = Deadline.ofCall(client);
     do {
-      // The condition prevents that a delayed duplicate overwrites a later value.
+      // The condition keeps a delayed duplicate of this put from overwriting a later value.
       Op put =
           Op.when(Compare.modRevision(key, Relation.EQUAL, known.modRevision()))
               .then(Op.put(key, value))

@@ -32,12 +32,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads the {@link Generations} for the owners of one session, and converts the checkpoints of
- * another count. One owner does that for all that ask at the same time. Thread-safe; calls block.
+ * another count. If several owners ask at the same time, one does the work for all. This class is
+ * thread-safe, and its calls block.
  *
  * <p>A conversion writes the checkpoints of all partitions, so that a later change of the count
- * finds a whole generation. Its last transaction deletes those of other counts. Each transaction
- * needs a hold, and that no checkpoint was written since the one before. So of several instances
- * one gets each step, and any owner can continue after a crash.
+ * finds a whole generation. Its last transaction deletes the checkpoints of other counts. Each
+ * transaction succeeds only under a hold, and only if no checkpoint was written since the
+ * transaction before it. So if several instances convert, only one of them succeeds in each step.
+ * Any owner can continue after a crash.
  */
 final class CountChange {
   private static final Logger LOG = LoggerFactory.getLogger(CountChange.class);
@@ -57,7 +59,10 @@ final class CountChange {
     this.keys = store.keys();
   }
 
-  /** The generations at a time after the claim. With a conversion, no other count is current. */
+  /**
+   * Returns the generations as they were at some time after the claim of the hold. If a conversion
+   * is given, the checkpoints of another count are converted first.
+   */
   Generations settle(OwnedPartition hold, Optional<Conversion> conversion) {
     while (true) {
       CompletableFuture<Optional<Generations>> own = new CompletableFuture<>();
@@ -112,7 +117,10 @@ final class CountChange {
     return Generations.of(keys, found.get(0).kvs(), found.get(1).first(), found.revision());
   }
 
-  /** Returns early if another owner has written meanwhile. */
+  /**
+   * Converts the current checkpoints to our count. The call returns early if another owner has
+   * written meanwhile.
+   */
   private void convert(OwnedPartition hold, Conversion conversion, Generations known) {
     int count = store.count();
     Generation source = known.foreignTo(count).orElseThrow();
@@ -154,7 +162,10 @@ final class CountChange {
         known.revision());
   }
 
-  /** A conversion to empty checkpoints can end without a put, so its source must exist too. */
+  /**
+   * Returns the conditions that no other owner has written. A conversion to empty checkpoints only
+   * deletes keys, which no revision shows. So the conditions also require that the source exists.
+   */
   private Compare[] isUnchanged(Generation source, long revision) {
     return new Compare[] {
       new Compare.ModRevision(keys.checkpoints(), Relation.LESS, revision + 1),
@@ -162,7 +173,7 @@ final class CountChange {
     };
   }
 
-  /** The checkpoint of one partition. Nothing is stored. */
+  /** Converts the checkpoint of one partition, and does not store the result. */
   Optional<Bytes> convertOne(
       Conversion conversion, int partition, Generation source, long revision) {
     return apply(conversion, partition, source, valuesOf(source, revision));

@@ -16,24 +16,32 @@ import org.slf4j.LoggerFactory;
 /**
  * Removes a member that does not claim its free partitions. A dead member would otherwise leave
  * them without an owner until its session expires. The member keeps what it owns, and joins again
- * if it is alive. It is then only slow and is not removed again, so rebalancing ends. All methods
- * run in the steps of a {@link PartitionMember}.
+ * if it is alive. A member that joins again is only slow. It is not removed a second time, so that
+ * the rebalancing ends. All methods run in the steps of a {@link PartitionMember}.
  */
 final class Evictions {
   private static final Logger LOG = LoggerFactory.getLogger(Evictions.class);
 
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-  /** In an outage no member can claim, and the request should not outlast it. */
+  /**
+   * No member can claim during an outage. The short timeout keeps an eviction from taking effect
+   * after the outage has ended.
+   */
   private static final Duration REQUEST_TIMEOUT = Duration.ofMillis(500);
 
   private final PartitionStore store;
   private final SerialExecutor steps;
   private final Runnable replan;
-  private final Once evictions = new Once(10_000); // Of leases.
+
+  /** Remembers the leases of the members that were removed. */
+  private final Once evictions = new Once(10_000);
+
   private Map<Member, Stall> stalls = new HashMap<>();
 
-  /** A member that has had due partitions, and has claimed none, since the start of the timer. */
+  /**
+   * A member stalls while it has partitions to claim and claims none. The timer starts with that.
+   */
   private record Stall(Share share, Registration timer) {}
 
   Evictions(PartitionStore store, SerialExecutor steps, Runnable replan) {

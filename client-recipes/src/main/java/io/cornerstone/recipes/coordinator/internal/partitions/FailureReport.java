@@ -27,12 +27,12 @@ import org.jspecify.annotations.Nullable;
  * it. Its state belongs to the steps of the {@link PartitionMember}.
  */
 final class FailureReport {
-  /** Tasks that fail together get into one write. */
+  /** The first write waits this long, so that it has all tasks that fail together. */
   private static final Duration FIRST_DELAY = Duration.ofSeconds(1);
 
   private static final Duration INTERVAL = Duration.ofSeconds(10);
 
-  /** For newer errors of the same partitions. */
+  /** If the same partitions keep failing, their newer errors are written at this interval. */
   private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(1);
 
   private final Session session;
@@ -43,7 +43,9 @@ final class FailureReport {
   private final Map<Integer, Failing> failing = new TreeMap<>();
   private final Slot timer = new Slot();
 
-  private @Nullable PartitionFailures stored = PartitionFailures.NONE; // Null if it is not known.
+  /** The cluster has this report. It is null after a write of unknown outcome. */
+  private @Nullable PartitionFailures stored = PartitionFailures.NONE;
+
   private long storedNanos;
   private boolean isActive; // A timer or a request is pending.
   private boolean isWriting;
@@ -60,9 +62,9 @@ final class FailureReport {
   }
 
   /**
-   * Thread-safe.
+   * Notes a failure of a partition. Any thread may call this.
    *
-   * @param recovery the partition has recovered if it does not fail again for this long
+   * @param recovery is the time without a further failure after which the partition has recovered
    */
   void add(int partition, Throwable failure, Duration recovery) {
     String text = Failures.describe(failure);
@@ -136,7 +138,8 @@ final class FailureReport {
     steps.whenDone(
         client.txn().then(op).commit(),
         result -> written(report),
-        failure -> written(Failures.isDenied(failure) ? report : null)); // Repeating is no use.
+        // A write that is denied would be denied again, so it is treated as stored.
+        failure -> written(Failures.isDenied(failure) ? report : null));
   }
 
   private void written(@Nullable PartitionFailures report) {

@@ -12,19 +12,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Tells which checkpoints are current, when several counts have some. Pure.
+ * Tells which checkpoints are current, when there are checkpoints for several counts. This class is
+ * pure.
  *
  * <p>Owners with different counts never work at the same time. So the order of the saves splits the
  * checkpoints into generations of one count each, and the last generation is the current one. That
  * needs no bookkeeping, and holds for the saves of every release.
  *
- * <p>The one exception is a conversion that has not ended: its writes are the newest, but are not
- * complete. Its key names the generation that is still current, until any other count saves.
+ * <p>The one exception is a conversion that has not ended. Its writes are the newest, but they are
+ * not complete. The key of the conversion therefore names the generation that is still current.
+ * That holds until an owner with any other count saves a checkpoint.
  *
- * @param revision at which the checkpoints were read
- * @param current empty if there are no checkpoints
- * @param earlier the generation before the current one
- * @param unfinished a conversion that can be continued, since nothing was saved after it
+ * @param revision is the revision at which the checkpoints were read
+ * @param current is empty if there are no checkpoints
+ * @param earlier is the generation before the current one
+ * @param unfinished is a conversion that can be continued, since nothing was saved after it
  */
 record Generations(
     long revision,
@@ -33,14 +35,16 @@ record Generations(
     Optional<CheckpointConversion> unfinished) {
 
   /**
-   * @param since the checkpoints of its count that were saved up to this revision are outdated
-   * @param partitions those that have a checkpoint in it
+   * A generation has the checkpoints that owners with one count have saved in a row.
+   *
+   * @param since is the revision before the generation. Checkpoints up to it are outdated
+   * @param partitions are those that have a checkpoint in this generation
    */
   record Generation(int count, long since, Set<Integer> partitions) {}
 
   /**
-   * @param stored the keys of all checkpoints
-   * @param conversion the key of the conversion, with its value
+   * @param stored has the keys of all checkpoints
+   * @param conversion is the key of the conversion, with its value
    */
   static Generations of(
       PartitionKeys keys, List<KeyValue> stored, Optional<KeyValue> conversion, long revision) {
@@ -95,7 +99,7 @@ record Generations(
         : Optional.of(new Generation(count, since, partitions));
   }
 
-  /** The current generation, if it has another count than this one. */
+  /** Returns the current generation, if it has another count than this one. */
   Optional<Generation> foreignTo(int count) {
     return current.filter(generation -> generation.count() != count);
   }

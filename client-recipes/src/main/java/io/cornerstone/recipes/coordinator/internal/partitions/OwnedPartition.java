@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The hold of one partition. Unlike a lock it has no watcher and sends no deletion: its {@link
- * Ownership} does both for all partitions together. Thread-safe.
+ * The hold of one partition. Unlike a lock, it has no watcher and does not delete its key. Its
+ * {@link Ownership} does both for all partitions together. Thread-safe.
  *
  * <pre>
  * HELD             a hand-over or a release           RELEASING
@@ -106,12 +106,18 @@ public final class OwnedPartition extends AbstractHold {
     return isReleasedByUser;
   }
 
-  /** Whether work that starts now would not be interrupted for lack of renewals. */
+  /**
+   * Whether work may start now. While the renewals of the session fail, it would soon be
+   * interrupted.
+   */
   boolean isSafe() {
     return isHeld() && session.state() instanceof LeaseState.Active;
   }
 
-  /** Completes when the hold is ending and its work has ended, or has had its time. */
+  /**
+   * Completes after the hand-over or the loss, when the work has ended or has used up the time that
+   * it gets to stop.
+   */
   CompletableFuture<Void> stopped() {
     return stopped;
   }
@@ -124,7 +130,7 @@ public final class OwnedPartition extends AbstractHold {
     }
   }
 
-  /** The key is gone: deleted by its {@link Ownership}, or lost for a cause. */
+  /** Reports that the key is gone. The cause is empty if its {@link Ownership} has deleted it. */
   void end(Optional<LossCause> loss) {
     meter.ended(loss);
     if (loss.isPresent() && state.getAndSet(State.LOST) == State.HELD) {
@@ -136,7 +142,10 @@ public final class OwnedPartition extends AbstractHold {
             gone.complete(loss.isEmpty() ? ReleaseOutcome.RELEASED : ReleaseOutcome.ALREADY_LOST));
   }
 
-  /** As a callback, since a stop spares the work of the calling thread, which can be any. */
+  /**
+   * Stops the work from a callback. A stop spares the work of the calling thread, and a step can
+   * run on any thread, also on that of the work.
+   */
   private void stopWork() {
     environment.execute(
         () -> {
@@ -205,7 +214,10 @@ public final class OwnedPartition extends AbstractHold {
     return lossListeners.add(requireNonNull(listener, "listener"));
   }
 
-  /** No process asks for a partition: its owner sees that it has too many. */
+  /**
+   * The listener is never called, because no process asks for a partition. An owner sees by itself
+   * that it has too many.
+   */
   @Override
   public Registration onReleaseRequested(Consumer<? super ReleaseRequest> listener) {
     requireNonNull(listener, "listener");

@@ -13,7 +13,7 @@ public final class Owners {
   private Owners() {}
 
   /**
-   * The instance that owns a partition.
+   * Returns the instance that owns a partition.
    *
    * @param partitionFor gives the partition for the count, which all owners have in common
    */

@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
  * in batches and with one request at a time. All methods run in the steps of its {@link
  * PartitionMember}.
  *
- * <p>A key is deleted only when its work has stopped, and claimed only when it is missing. That is
- * all that safety needs: a wrong or outdated plan can only cause further moves.
+ * <p>A key is deleted only when its work has stopped, and claimed only when it is missing. Safety
+ * needs nothing else, so a wrong or outdated plan can only cause further moves.
  */
 final class Ownership {
   private static final Logger LOG = LoggerFactory.getLogger(Ownership.class);
@@ -41,22 +41,28 @@ final class Ownership {
   private final PartitionStore store;
   private final SerialExecutor steps;
   private final Parent parent;
-  private final Map<Integer, OwnedPartition> owned = new TreeMap<>(); // Until the key is gone.
+
+  /** A partition stays in this map until its key is gone, also while its work stops. */
+  private final Map<Integer, OwnedPartition> owned = new TreeMap<>();
+
   private final FailureReport failures;
   private final CountChange countChange;
   private final Slot pause = new Slot();
 
-  private boolean isBusy; // With a request, or with the pause after a refusal.
-  private long releasedRevision; // Older knowledge may still show keys that were released.
+  /** This is true during a request, and during the pause after a refusal. */
+  private boolean isBusy;
+
+  /** This is the revision of the last release. Older knowledge may still show the released keys. */
+  private long releasedRevision;
 
   /** The member that the session belongs to. */
   interface Parent {
-    /** The latest knowledge. */
+    /** Returns the latest knowledge of members and owners. */
     Assignment assignment();
 
     void onClaimed(OwnedPartition partition);
 
-    /** Something has changed, so there may be more to do. */
+    /** Reports that something has changed, so there may be more to do. */
     void replan();
   }
 
@@ -78,7 +84,10 @@ final class Ownership {
     return !isBusy && owned.isEmpty() && strays().findAny().isEmpty();
   }
 
-  /** Finds the partitions that are lost, and adds those that are newer than the knowledge. */
+  /**
+   * Ends each partition that new knowledge shows as lost. A partition that was claimed after the
+   * revision of that knowledge is added to it instead.
+   */
   void compareWith(Assignment next) {
     for (OwnedPartition partition : List.copyOf(owned.values())) {
       if (partition.fencingToken() > next.revision()) {
@@ -91,7 +100,10 @@ final class Ownership {
     }
   }
 
-  /** Begins the hand-over of all partitions beyond a number. Those held longest stay. */
+  /**
+   * Begins the hand-over of all partitions beyond a number. The partitions that were claimed first
+   * stay.
+   */
   void keepAtMost(int share) {
     owned.values().stream()
         .filter(partition -> !partition.isEnding())
@@ -138,7 +150,10 @@ final class Ownership {
     }
   }
 
-  /** The session has ended, and the keys go with its lease; or all of them have been released. */
+  /**
+   * Ends all partitions without a request. Either the session has ended, and its lease takes the
+   * keys with it, or all keys have been released already.
+   */
   void end() {
     pause.close();
     failures.close();
@@ -146,7 +161,7 @@ final class Ownership {
     owned.clear();
   }
 
-  /** The keys of this session that a delayed duplicate of a claim has created. */
+  /** Returns the keys of this session that a delayed duplicate of a claim has created. */
   private Stream<Owner> strays() {
     Assignment known = parent.assignment();
     return known.revision() < releasedRevision

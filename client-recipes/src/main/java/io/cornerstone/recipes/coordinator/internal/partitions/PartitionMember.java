@@ -46,7 +46,8 @@ import org.slf4j.LoggerFactory;
  * <p>While DRAINING, the instance keeps the partitions whose work still runs, but has no member
  * key. The others then share all partitions among themselves, and claim each one that becomes free.
  *
- * <p>A claim needs the member key. So that read shows every key that the session will ever have.
+ * <p>A claim succeeds only while the member key exists. So the read at the end of LEAVING shows
+ * every key that the session will ever have.
  */
 public final class PartitionMember {
   private static final Logger LOG = LoggerFactory.getLogger(PartitionMember.class);
@@ -63,7 +64,9 @@ public final class PartitionMember {
   private final Slot sessionEnd = new Slot();
   private final CompletableFuture<Void> left = new CompletableFuture<>();
 
-  /** The last hold of each partition, in any session, until its work has stopped. */
+  /**
+   * Has the last hold of each partition until its work has stopped, also if its session has ended.
+   */
   private final Map<Integer, OwnedPartition> working = new ConcurrentHashMap<>();
 
   private State state = State.MEMBER;
@@ -71,7 +74,10 @@ public final class PartitionMember {
   private @Nullable KeptKey memberKey;
   private @Nullable Ownership ownership;
   private boolean isPlanDue;
-  private String disagreement = ""; // The last one that was logged.
+
+  /** Describes the last disagreement about the count that was logged. */
+  private String disagreement = "";
+
   private volatile int activeCount;
   private volatile boolean isClosed;
   private CompletableFuture<Void> predecessorLeft = CompletableFuture.completedFuture(null);
@@ -84,7 +90,7 @@ public final class PartitionMember {
     LEFT
   }
 
-  /** Sends nothing yet. */
+  /** Creates a member, which sends no request until it is started. */
   public PartitionMember(Context context, String name, int count, PartitionWork work) {
     this.context = context;
     this.store =
@@ -102,10 +108,10 @@ public final class PartitionMember {
   }
 
   /**
-   * Joins in the background. The result leaves.
+   * Joins in the background. Closing the result makes the member leave.
    *
-   * @param members of the coordinator, by name. Its session can be only one member of a name, so
-   *     this one waits for an earlier one that is still leaving.
+   * @param members are the members of the coordinator, by name. A session can be a member of a name
+   *     only once, so this member waits for an earlier one that is still leaving
    */
   public Registration start(Map<String, PartitionMember> members) {
     context.lifecycle().requireOpen();
@@ -303,7 +309,9 @@ public final class PartitionMember {
 
   private final class Events implements RangeFollower.Listener, Ownership.Parent {
     private boolean isForeignKeyLogged;
-    private long revision; // Of the follower, whose calls come one after the other.
+
+    /** The follower owns this revision. Its calls come one after the other. */
+    private long revision;
 
     @Override
     public void onRevision(long revision) {
@@ -343,7 +351,10 @@ public final class PartitionMember {
       return assignment;
     }
 
-    /** The work waits for that of a lost session, so one partition never has two in a process. */
+    /**
+     * Starts the work of a partition. If the work from a lost session still runs for it, the new
+     * work waits, so that one process never runs a partition twice at the same time.
+     */
     @Override
     public void onClaimed(OwnedPartition partition) {
       OwnedPartition before = working.put(partition.partition(), partition);
@@ -362,7 +373,7 @@ public final class PartitionMember {
       }
     }
 
-    /** Many changes in a row cause one plan. */
+    /** Requests a new plan. Many changes in a row cause only one. */
     @Override
     public void replan() {
       if (!isPlanDue) {

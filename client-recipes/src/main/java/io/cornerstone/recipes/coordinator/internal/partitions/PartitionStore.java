@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 /**
  * The transactions that change owners and members. Each can be repeated.
  *
- * @param handOverTimeout how long work may take to stop, before its key is deleted anyway
+ * @param handOverTimeout is how long work may take to stop, before its key is deleted anyway
  */
 record PartitionStore(
     Client client, String name, PartitionKeys keys, int count, Duration handOverTimeout) {
@@ -36,12 +36,12 @@ record PartitionStore(
    */
   static final int BATCH_MAX = 100;
 
-  /** The owner of a partition after a claim, and the checkpoint at that moment. */
+  /** Has the owner of a partition after a claim, and the checkpoint at that moment. */
   record Claimed(Owner owner, Optional<KeyValue> checkpoint, boolean hasOtherCheckpoints) {}
 
   /**
-   * Takes those partitions that are free. It has no effect once the member has left, so also not if
-   * it arrives late.
+   * Takes those partitions that are free. The transaction has no effect once the member has left,
+   * so a request that arrives late does no harm.
    */
   Txn claim(Member member, List<Integer> partitions) {
     Bytes value = PartitionKeys.ownerValue(member.instance());
@@ -98,12 +98,14 @@ record PartitionStore(
         .then(Op.delete(member.key()));
   }
 
-  /** There is no checkpoint of another count. */
+  /** Returns the conditions that there is no checkpoint of another count. */
   private List<Compare> hasOnlyOwnCheckpoints() {
     return areEmpty(keys.checkpointsWithOtherCount(count));
   }
 
-  /** No other count has saved a checkpoint at this revision or later. */
+  /**
+   * Returns the conditions that no other count has saved a checkpoint at this revision or later.
+   */
   List<Compare> otherCheckpointsAreBefore(long revision) {
     return keys.checkpointsWithOtherCount(count).stream()
         .<Compare>map(range -> new Compare.ModRevision(range, Relation.LESS, revision))

@@ -28,15 +28,22 @@ public final class PartitionWork {
   private static final Duration PAUSE_FIRST = Duration.ofSeconds(1);
   private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
 
-  /** A run that fails later than this has worked in between. */
+  /** A run that lasts longer than this before it fails is taken to have worked for a while. */
   private static final Duration SLOW_FAILURE_MAX = Duration.ofMinutes(5);
 
   private final String name;
   private final Environment environment;
   private final Function<Runs, CompletableFuture<WorkEnd>> run;
-  private final Tasks tasks; // Unlimited: a stop that waited for a thread would come too late.
 
-  /** Of the partitions that the user has released, which usually come back at once. */
+  /**
+   * The number of threads has no limit, because a stop that waited for a thread would be too late.
+   */
+  private final Tasks tasks;
+
+  /**
+   * Keeps the back-off of each partition that the user has released. Such a partition usually comes
+   * back at once, and must not restart in a tight loop.
+   */
   private final Map<Integer, Backoff> pausesAfterRelease = new ConcurrentHashMap<>();
 
   /** Code of the user. */
@@ -52,12 +59,12 @@ public final class PartitionWork {
     this.tasks = context.runner().tasks();
   }
 
-  /** A run is a task on a thread of its own. */
+  /** Creates work in which each run is a task on a thread of its own. */
   public static PartitionWork ofTask(Context context, String name, Code task) {
     return new PartitionWork(context, name, runs -> runs.start(task));
   }
 
-  /** A run lasts from one callback to the other. */
+  /** Creates work in which each run lasts from one callback to the other. */
   public static PartitionWork ofCallbacks(
       Context context, String name, Code onAssigned, Code onRevoked) {
     return new PartitionWork(context, name, runs -> runs.startTerm(onAssigned, onRevoked));
@@ -90,7 +97,7 @@ public final class PartitionWork {
     }
   }
 
-  /** The runs for one hold. They follow one another. */
+  /** Starts the runs under one hold, one after the other. */
   private final class Runs {
     private final OwnedPartition partition;
     private final Backoff pauses;
@@ -129,13 +136,16 @@ public final class PartitionWork {
                   });
     }
 
-    /** The next run must outlast this one, or a task that fails slowly would seem to recover. */
+    /**
+     * Reports a failure. The partition has recovered only when its next run has lasted longer than
+     * this one. A task that fails slowly would otherwise seem to recover each time.
+     */
     private void report(Throwable failure, Duration lasted, Duration pause) {
       Duration trial = lasted.compareTo(SLOW_FAILURE_MAX) < 0 ? lasted.plus(PAUSE_MAX) : PAUSE_MAX;
       partition.reportFailure(failure, pause.plus(trial));
     }
 
-    /** The code is interrupted when the hold ends or becomes uncertain. */
+    /** Starts a task, which is interrupted when the hold ends or becomes uncertain. */
     CompletableFuture<WorkEnd> start(Code code) {
       return tasks.start(tasks.create(id()), partition, () -> code.run(partition));
     }

@@ -16,8 +16,9 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * Runs steps at times of the wall clock, with one timer. Timers follow the monotonic clock, so it
- * also looks each second whether the wall clock has jumped. Only steps may call it.
+ * Runs steps at times of the wall clock, with one timer. A timer follows the monotonic clock, so
+ * this class also checks each second whether the wall clock has jumped. Only the steps of the
+ * scheduler may call it.
  */
 final class Alarms implements Registration {
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
@@ -37,7 +38,10 @@ final class Alarms implements Registration {
     this.steps = steps;
   }
 
-  /** The step also runs, too early, when the clock is set back. */
+  /**
+   * Runs a step at a time. If the clock is set back, the step runs at once, so that its owner can
+   * plan again.
+   */
   Registration at(Instant time, Runnable step) {
     Alarm alarm = new Alarm(time, count++, step);
     alarms.add(alarm);

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The next state of a job, and the lines of history that are written with it. Pure. */
+/**
+ * A change has the next state of a job, and the lines of history that are written with that state.
+ * This class is pure.
+ */
 record Change(JobState state, List<HistoryLine> lines) {
   static Change from(JobState state) {
     return new Change(state, List.of());
@@ -23,7 +26,10 @@ record Change(JobState state, List<HistoryLine> lines) {
     return new Change(state.with(position), lines);
   }
 
-  /** Keeps the position for instances that will not trust the next one. */
+  /**
+   * Stores the present position as the replaced one. An instance falls back to it if the next
+   * position is far ahead of its clock.
+   */
   Change keepPosition() {
     return new Change(state.withReplaced(Optional.of(state.position())), lines);
   }
@@ -47,7 +53,10 @@ record Change(JobState state, List<HistoryLine> lines) {
             Optional.empty()));
   }
 
-  /** Takes back an attempt whose work has not started. It does not count, and has no line. */
+  /**
+   * Takes back an attempt whose work has not started. The attempt does not count, and gets no line
+   * in the history.
+   */
   Change withdraw(Instant now) {
     Attempt unused = attempt();
     return with(unused.waiting(unused.number() - 1, unused.cutOffs(), now));
@@ -83,7 +92,10 @@ record Change(JobState state, List<HistoryLine> lines) {
     return new Change(recorded.state.with(Optional.empty()), recorded.lines);
   }
 
-  /** Ends the attempts at the current due time. One that has no outcome yet is cut off. */
+  /**
+   * Ends the attempts at the current due time. An attempt that has no outcome yet is recorded as
+   * cut off.
+   */
   Change stop(Instant now) {
     Change ended =
         isRunning() ? end(Outcome.CUT_OFF, HistoryLine.STOPPED, JobOptions.DEFAULT, now) : this;

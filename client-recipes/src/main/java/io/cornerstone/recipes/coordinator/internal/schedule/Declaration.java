@@ -8,8 +8,9 @@ import java.util.Optional;
 /**
  * Says that an instance has a job in its code. It lasts as long as the session of that instance.
  *
- * @param since from when the instance could run the job, by its own clock
- * @param firstRevision when an earlier session declared the job; 0 in the first session
+ * @param since is the time from which the instance could run the job, by its own clock
+ * @param firstRevision is the revision at which an earlier session of this instance declared the
+ *     job. It is 0 in the first session
  */
 record Declaration(
     String application, String instance, String schedule, Instant since, long firstRevision) {

@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the {@link Declaration}s of one instance in the cluster. It writes them in batches, one
- * request at a time, and again for each session. Only steps may call it.
+ * request at a time, and again for each session. Only the steps of the scheduler may call it.
  */
 final class Declarations {
-  /** Half of the operations that a server allows in a transaction by default. */
+  /** A batch has half of the operations that a server allows in a transaction by default. */
   private static final int BATCH_MAX = 64;
 
   private final SerialExecutor steps;
@@ -40,10 +40,15 @@ final class Declarations {
   private final Backoff refusals;
   private final Map<String, Declaration> wanted = new LinkedHashMap<>();
   private final Map<String, Long> firstRevisions = new HashMap<>();
-  private final Set<String> unwritten = new LinkedHashSet<>(); // To put or to delete.
+
+  /** The keys of these jobs must still be put or deleted. */
+  private final Set<String> unwritten = new LinkedHashSet<>();
+
   private final List<CompletableFuture<Void>> waiting = new ArrayList<>();
   private @Nullable Session session;
-  private boolean isWriting; // Also during the pause after a refusal.
+
+  /** This is true during a request, and during the pause after a refusal. */
+  private boolean isWriting;
 
   Declarations(Environment environment, SerialExecutor steps, Consumer<Throwable> onRefused) {
     this.steps = steps;
@@ -56,7 +61,10 @@ final class Declarations {
     write(name);
   }
 
-  /** Completes when the key is gone, or when the cluster cannot be told now. */
+  /**
+   * Removes a declaration. The result completes when the key is gone, or as soon as the deletion
+   * cannot be sent, because there is no session or the cluster refuses it.
+   */
   CompletableFuture<Void> remove(String name) {
     CompletableFuture<Void> removed = new CompletableFuture<>();
     if (wanted.remove(name) != null) {

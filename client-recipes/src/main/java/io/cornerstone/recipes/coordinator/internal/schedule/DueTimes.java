@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The rules for due times that jobs and timers share. Pure. */
+/** Jobs and timers share these rules for due times. This class is pure. */
 public final class DueTimes {
   /** A stored time that is further ahead than this comes from a wrong clock. */
   public static final Duration SKEW_MAX = Duration.ofMinutes(15);
@@ -13,7 +13,10 @@ public final class DueTimes {
   /** A zone that changes its rules moves its times by at most this much. */
   public static final Duration ZONE_SHIFT_MAX = Duration.ofDays(1);
 
-  /** A start of {@code Instant.now()} has passed when it is stored, and must still be due. */
+  /**
+   * A user can pass {@code Instant.now()} as the start of a schedule. That time has passed when it
+   * is stored, so a start that is younger than this is still due.
+   */
   private static final Duration START_AGE_MAX = Duration.ofMinutes(1);
 
   private DueTimes() {}
@@ -22,7 +25,7 @@ public final class DueTimes {
     return stored.isAfter(now.plus(SKEW_MAX));
   }
 
-  /** The first due time of a job or a timer that is new. */
+  /** Returns the first due time of a job or a timer that is new. */
   public static Optional<Instant> first(Schedule schedule, Instant now) {
     String text = schedule.toString();
     return ScheduleText.onlyTime(text)
@@ -31,10 +34,12 @@ public final class DueTimes {
   }
 
   /**
-   * The latest due time that a run for a stored time counts for. That is usually the time itself.
+   * Returns the latest due time that is covered by the run for a stored time. That is usually the
+   * stored time itself.
    *
-   * <p>A time that was computed under other rules of the zone may be no due time here. It then
-   * stands for the nearest one. If that is still to come, it must not get a second run.
+   * <p>Another JVM may have computed the stored time with other rules for the zone. Suppose that it
+   * has stored 01:00 UTC, and the same run is due at 02:00 UTC by our rules. The run at 01:00 then
+   * covers 02:00, which must not get a second run.
    */
   public static Instant lastCovered(Schedule schedule, Instant stored) {
     if (ScheduleText.zone(schedule.toString()).getRules().isFixedOffset()) {

@@ -15,7 +15,7 @@ import java.util.Optional;
  * A stored line of a job's history.
  *
  * @param number counts the lines of the job from 0
- * @param missedUntil for missed times, the last of them
+ * @param missedUntil is the last of the missed times, if the line records such times
  */
 public record HistoryLine(
     long number,
@@ -29,15 +29,21 @@ public record HistoryLine(
     String detail,
     Optional<Instant> missedUntil)
     implements JobRecord {
-  /** The detail of a run that was stopped. Its outcome is one that 0.3.0 knows. */
+  /**
+   * A run that was stopped has this detail. Its outcome is {@code CUT_OFF}, because 0.3.0 could not
+   * read a new outcome.
+   */
   public static final String STOPPED = "stopped on request";
 
-  /** Ends the detail of a run that was given up. Its end is then the time of that. */
+  /**
+   * The detail of a run that was given up ends with this text. The end time of its line is then the
+   * time when it was given up.
+   */
   private static final String GIVEN_UP = "; given up while its work still ran";
 
-  /** The readable lines of a job among some keys, newest first. */
+  /** Returns the readable lines of a job among some keys, newest first. */
   public static List<HistoryLine> of(JobKeys job, Collection<KeyValue> keys) {
-    // A state that was deleted by hand counts from 0 again, so the revision comes first.
+    // A state that was deleted by hand counts from 0 again, so the lines are sorted by revision.
     record Stored(long revision, HistoryLine line) {}
     return keys.stream()
         .filter(kv -> job.history().contains(kv.key()) && job.owns(kv.key()))
@@ -75,7 +81,7 @@ public record HistoryLine(
     return outcome != Outcome.FAILED && detail.endsWith(GIVEN_UP);
   }
 
-  /** Work that has called {@code complete} stays a success. */
+  /** Marks the run as given up. A run that has called {@code complete} stays a success. */
   HistoryLine givenUp(Instant now) {
     return outcome == Outcome.SUCCEEDED ? this : with(now, detail + GIVEN_UP);
   }

@@ -33,12 +33,13 @@ import org.jspecify.annotations.Nullable;
  * One job on one instance. It follows the keys of the job, and writes what the {@link Planner}
  * decides. The steps of the scheduler own its state.
  *
- * <p>A claim changes the job's state and creates the key of a hold in one transaction. It is only
- * sent if the keys show no hold, and only succeeds if the state is still the one that they show.
- * Each claim changes the state, so no other hold can have begun meanwhile.
+ * <p>A claim changes the job's state and creates the key of a hold in one transaction. The instance
+ * sends a claim only if its copy of the keys shows no hold. The claim succeeds only if the state is
+ * still that of the copy. Each claim changes the state, so no other hold can have begun meanwhile.
  *
- * <p>Only instances with the schedule of the latest {@link Declaration} act. So one schedule is in
- * effect during a deployment, and the old one returns if the new instances go.
+ * <p>An instance acts only if it has the schedule of the latest {@link Declaration}. So one
+ * schedule is in effect during a deployment, and the old schedule applies again if the new
+ * instances stop.
  *
  * <pre>
  * IDLE       a run is due, and another instance is preferred   DEFERRING
@@ -53,7 +54,10 @@ import org.jspecify.annotations.Nullable;
 final class Job {
   private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofSeconds(10);
 
-  /** One run that hangs must not stop the job, and many must not take all threads. */
+  /**
+   * An instance stops running a job when this many of its runs hang. One such run must not stop the
+   * job, but many must not use up the threads.
+   */
   private static final int HANGING_MAX = 2;
 
   private static final int SPELLINGS_MAX = 16;
@@ -74,7 +78,8 @@ final class Job {
   private final Planner planner;
 
   /**
-   * Whether the texts of other instances mean this schedule; parsing them for each plan is slow.
+   * Caches whether the schedule text of another instance means our schedule. Parsing those texts
+   * for each plan would be slow.
    */
   private final Map<String, Boolean> spellings = new HashMap<>();
 
@@ -89,9 +94,18 @@ final class Job {
 
   private State state = State.IDLE;
   private LiveKeys live = LiveKeys.NONE;
-  private boolean isLiveOutdated; // A write was sent, so the watch has more to report.
-  private int hanging; // Runs that were given up or have lost the job, and have not returned.
-  private @Nullable CompletableFuture<Void> undeclared; // Set by the stop.
+
+  /** This is true from the start of a write until the watch reports a change. */
+  private boolean isLiveOutdated;
+
+  /**
+   * Counts the runs that were given up or have lost their hold, and whose work has not returned.
+   */
+  private int hanging;
+
+  /** The stop sets this future. It completes when the declaration is removed. */
+  private @Nullable CompletableFuture<Void> undeclared;
+
   private volatile @Nullable RunningJob run;
 
   Job(Scheduler.Shared shared, JobKeys keys, Planner planner, JobRun.Work work) {
@@ -116,12 +130,12 @@ final class Job {
     return declaration;
   }
 
-  /** Completes when the job has a state, or is stopped. For any thread. */
+  /** Completes when the job has a state, or is stopped. Any thread may call this. */
   CompletableFuture<Void> stored() {
     return stored;
   }
 
-  /** Completes after {@link #stop}, when no run is left. For any thread. */
+  /** Completes after {@link #stop}, when no run is left. Any thread may call this. */
   CompletableFuture<Void> stopped() {
     return stopped.copy();
   }
@@ -131,7 +145,10 @@ final class Job {
     return current != null && current.isOnThisThread();
   }
 
-  /** A job on demand is never late, so its value must not fire an alert. */
+  /**
+   * Returns the age of the last success. A job on demand is never late, so it reports zero, which
+   * fires no alert.
+   */
   Duration sinceSuccess() {
     return planner.schedule().equals(Schedule.onDemand())
         ? Duration.ZERO
@@ -165,11 +182,11 @@ final class Job {
   }
 
   /**
-   * Starts no further run. Idempotent.
+   * Stops the job, so that it starts no further run. The call can be repeated.
    *
-   * @param removal of the declaration; present in the first call
-   * @param grace after which the current run is interrupted; empty if that run itself closes the
-   *     job
+   * @param removal completes when the declaration is removed. Only the first call has it
+   * @param grace is the time after which the current run is interrupted. It is empty if that run
+   *     itself closes the job
    */
   void stop(Optional<CompletableFuture<Void>> removal, Optional<Duration> grace) {
     boolean isFirst = undeclared == null;
@@ -235,7 +252,10 @@ final class Job {
             now));
   }
 
-  /** The current session, once the keys show its declaration: they are then recent enough. */
+  /**
+   * Returns the current session, but only once the keys show its declaration. That proves that our
+   * copy of the keys is recent enough to act on.
+   */
   private Optional<Session> session() {
     return shared
         .context()
@@ -277,7 +297,10 @@ final class Job {
     return !problem.isEmpty();
   }
 
-  /** A repeat prefers the latest instance, which a rolling deployment will not stop again. */
+  /**
+   * Waits for this instance's turn to claim a run. The repeat of a cut-off run prefers the instance
+   * that started last, because a rolling deployment will not stop that one.
+   */
   private void defer(Change claim) {
     List<LeaseId> latestFirst =
         live.instances().stream()
@@ -363,7 +386,7 @@ final class Job {
     steps.whenDone(started.released(), () -> onReleased(started));
   }
 
-  /** A run counts against the limit as long as it has its thread. */
+  /** A run counts against the limit of running jobs until its work has returned. */
   private void onReleased(RunningJob released) {
     run = null;
     if (released.returned().isDone()) {
@@ -381,7 +404,10 @@ final class Job {
         });
   }
 
-  /** The write may not have happened, and then the watch reports nothing. */
+  /**
+   * Plans again after a pause. A write that has failed may have had no effect, and the watch then
+   * reports nothing that would wake the job.
+   */
   private void pauseAfter(Throwable failure) {
     if (session().filter(Session::isAlive).isPresent() && !Failures.isClientClosed(failure)) {
       shared.onRefused().accept(failure);

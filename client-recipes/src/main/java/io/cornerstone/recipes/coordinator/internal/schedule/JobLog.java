@@ -7,7 +7,9 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs when a job runs next, and why it does not run. Only steps may call it. */
+/**
+ * Logs when a job runs next, and why it does not run. Only the steps of the scheduler may call it.
+ */
 final class JobLog {
   private static final Logger LOG = LoggerFactory.getLogger(JobLog.class);
 
@@ -74,7 +76,8 @@ final class JobLog {
   }
 
   /**
-   * @param problem why this instance does not run the job; empty if it does
+   * Logs why this instance does not run the job, if that reason is new. The text is empty if there
+   * is no problem.
    */
   void onProblem(String problem) {
     if (!problem.isEmpty() && !problem.equals(lastProblem)) {

@@ -8,13 +8,13 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The stored state of a job. Each write compares the state that it replaces, which is why a due
- * time is claimed once and an attempt gets one outcome.
+ * The stored state of a job. Each write compares the state that it replaces. So only one instance
+ * claims a due time, and an attempt gets only one outcome.
  *
- * @param replaced an earlier position that a wrong clock may have overwritten; see {@link
+ * @param replaced is an earlier position that a wrong clock may have overwritten; see {@link
  *     TrustedTimes}
- * @param attempt present from the claim of a due time until its last attempt has an outcome
- * @param lines the number of the next line of the history
+ * @param attempt is present from the claim of a due time until its last attempt has an outcome
+ * @param lines is the number of the next line of the history
  */
 public record JobState(
     Position position,
@@ -27,18 +27,21 @@ public record JobState(
   private static final String REPLACED = "replaced.";
 
   /**
-   * How far a job has come in its schedule.
+   * A position says how far a job has come in its schedule.
    *
-   * @param last the latest due time that was claimed or recorded as missed
-   * @param isNew there is no such time, and {@code last} is when the job was scheduled
+   * @param last is the latest due time that was claimed or recorded as missed
+   * @param isNew is true if there is no such time yet. Then {@code last} is the time when the job
+   *     was scheduled
    */
   public record Position(String schedule, Instant last, boolean isNew, Optional<Instant> next) {}
 
   /**
    * The latest attempt at a due time.
    *
-   * @param cutOffs how many attempts were cut off; the others that have ended have failed
-   * @param retryAt when the next attempt is due; empty while this one has no outcome
+   * @param cutOffs counts the attempts that were cut off. All other attempts that have ended have
+   *     failed
+   * @param retryAt is the time when the next attempt is due. It is empty while this one has no
+   *     outcome
    */
   public record Attempt(
       Instant scheduledAt,
@@ -104,7 +107,7 @@ public record JobState(
                 outcomeOf(fields.text("outcome"))));
   }
 
-  /** Empty also for an outcome of a later version. */
+  /** The result is also empty for an outcome that only a later version knows. */
   private static Optional<Outcome> outcomeOf(String name) {
     return Arrays.stream(Outcome.values()).filter(one -> one.name().equals(name)).findAny();
   }

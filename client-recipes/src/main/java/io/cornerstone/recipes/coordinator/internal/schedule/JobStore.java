@@ -31,36 +31,36 @@ public final class JobStore {
     this.keys = keys;
   }
 
-  /** Empty if there is no such job. */
+  /** Reads the job. The result is empty if there is no such job. */
   public CompletableFuture<Optional<JobView>> view() {
     return client.kv().get(keys.live()).thenApply(found -> JobView.of(keys, found.kvs()));
   }
 
-  /** Newest first. */
+  /** Reads the history, with the newest line first. */
   public CompletableFuture<List<HistoryLine>> history() {
     return client.kv().get(keys.history()).thenApply(found -> HistoryLine.of(keys, found.kvs()));
   }
 
-  /** False if there is no such job. */
+  /** Requests a run. The result is false if there is no such job. */
   public CompletableFuture<Boolean> runNow() {
     return ifExists(Op.put(keys.requested(), Bytes.EMPTY));
   }
 
-  /** False if there is no such job. */
+  /** Pauses the job. The result is false if there is no such job. */
   public CompletableFuture<Boolean> pause() {
     return ifExists(Op.put(keys.paused(), Bytes.EMPTY));
   }
 
-  /** False if there is no such job. */
+  /** Ends a pause. The result is false if there is no such job. */
   public CompletableFuture<Boolean> resume() {
     return ifExists(Op.delete(keys.paused()));
   }
 
   /**
    * Records a run as stopped, and tells its instance to interrupt it. One transaction does both, so
-   * the run is not repeated even if that instance dies. False if the run has ended.
+   * the run is not repeated even if that instance dies. The result is false if the run has ended.
    *
-   * @param run its {@link JobView#runToken}
+   * @param run is its {@link JobView#runToken}
    */
   public CompletableFuture<Boolean> stop(long run) {
     return live()
@@ -71,7 +71,7 @@ public final class JobStore {
               }
               KeyValue hold = live.hold().get();
               List<Op> writes = new ArrayList<>();
-              // To name the lease, the caller would need the rights to all keys of that session.
+              // A put that names the lease would need the rights to all keys of that session.
               writes.add(Op.put(hold.key(), hold.value(), PutOptions.DEFAULT.withIgnoreLease()));
               live.state()
                   .map(state -> Change.from(state).stop(JobClock.now(client)))
@@ -90,9 +90,10 @@ public final class JobStore {
   }
 
   /**
-   * Deletes the hold of a run that is stuck. False if the run has ended, or is not stuck.
+   * Deletes the hold of a run that is stuck. The result is false if the run has ended, or is not
+   * stuck.
    *
-   * @param run its {@link JobView#runToken}
+   * @param run is its {@link JobView#runToken}
    */
   public CompletableFuture<Boolean> giveUp(long run) {
     return live()
@@ -123,7 +124,7 @@ public final class JobStore {
         .thenAccept(result -> {});
   }
 
-  /** The write that changes the line of a run; none if there is no such line. */
+  /** Returns the write that changes the line of a run, or no write if there is no such line. */
   private CompletableFuture<List<Op>> rewrite(long number, UnaryOperator<HistoryLine> change) {
     Bytes key = keys.line(number);
     return client
@@ -145,7 +146,9 @@ public final class JobStore {
     return Compare.createRevision(hold.key(), Relation.EQUAL, hold.createRevision());
   }
 
-  /** Deletes all keys of the job. False while an instance has or runs it. */
+  /**
+   * Deletes all keys of the job. The result is false while an instance declares or runs the job.
+   */
   public CompletableFuture<Boolean> delete() {
     return client
         .txn()

@@ -12,9 +12,10 @@ import java.util.Optional;
 /**
  * A job as users and tools see it.
  *
- * @param runToken names the current run for {@link JobStore#stop}; 0 without one
- * @param attempt without a time for a retry and without {@code runningOn}, it was cut off
- * @param lastOutcome of the last run; never {@code MISSED}
+ * @param runToken names the current run for {@link JobStore#stop}. It is 0 if there is no run
+ * @param attempt is the latest attempt at a due time that is not finished. If it has no time for a
+ *     retry, and {@code runningOn} is empty, it was cut off
+ * @param lastOutcome is the outcome of the last run, so it is never {@code MISSED}
  */
 public record JobView(
     String schedule,
@@ -39,9 +40,10 @@ public record JobView(
               Optional.empty()));
 
   /**
-   * Empty if the job has no state. For a state that cannot be read, the schedule says so.
+   * Returns the view of a job, or nothing if the job has no state. If the state cannot be read, the
+   * text of the schedule says so.
    *
-   * @param keys read in full; those of other jobs are ignored
+   * @param keys must have their values. The keys of other jobs are ignored
    */
   public static Optional<JobView> of(JobKeys job, Collection<KeyValue> keys) {
     LiveKeys live = LiveKeys.among(job, keys);
@@ -67,7 +69,7 @@ public record JobView(
                         .toList()));
   }
 
-  /** False if the state is damaged or from a later version, so that its times mean nothing. */
+  /** Returns false if the state is damaged or from a later version. Its times then mean nothing. */
   public boolean isReadable() {
     return !schedule.equals(UNREADABLE.position().schedule());
   }

@@ -16,8 +16,8 @@ import java.util.Optional;
 /**
  * The keys of one job at one revision, without its history.
  *
- * @param state empty if {@code stateKey} is missing or unreadable
- * @param instances the latest declaration first
+ * @param state is empty if {@code stateKey} is missing or unreadable
+ * @param instances has the latest declaration first
  */
 record LiveKeys(
     Optional<KeyValue> stateKey,
@@ -29,8 +29,8 @@ record LiveKeys(
   static final LiveKeys NONE = of(JobKeys.named(""), List.of());
 
   /**
-   * @param revision of the first declaration; a new session does not make an instance younger,
-   *     except after a restore that has lowered the revisions
+   * @param revision is that of the instance's first declaration, so a new session does not make the
+   *     instance seem younger. The exception is a restore that has lowered the revisions
    */
   record Instance(LeaseId lease, Declaration declared, long revision) {
     static Optional<Instance> of(KeyValue kv) {
@@ -46,9 +46,7 @@ record LiveKeys(
     }
   }
 
-  /**
-   * @param keys of this job alone
-   */
+  /** Reads the keys of a job. The collection must have no keys of other jobs. */
   static LiveKeys of(JobKeys job, Collection<KeyValue> keys) {
     Optional<KeyValue> stateKey = find(keys, job.state());
     return new LiveKeys(
@@ -72,12 +70,12 @@ record LiveKeys(
     return hold.map(kv -> kv.value().utf8());
   }
 
-  /** The fencing token of the current run; 0 without one. */
+  /** Returns the fencing token of the current run, or 0 if there is no run. */
   long runToken() {
     return hold.map(KeyValue::createRevision).orElse(0L);
   }
 
-  /** A stop writes the key of the hold a second time. */
+  /** An operator requests a stop by writing the key of the hold a second time. */
   boolean isStopRequested() {
     return hold.filter(kv -> kv.version() > 1).isPresent();
   }
@@ -92,12 +90,15 @@ record LiveKeys(
                 .equals(Optional.of(Outcome.TIMED_OUT)));
   }
 
-  /** 0 without a state. */
+  /** Returns the revision of the last change of the state, or 0 if there is no state. */
   long stateRevision() {
     return stateKey.map(KeyValue::modRevision).orElse(0L);
   }
 
-  /** That the keys which a plan depends on are unchanged. Revisions can repeat after a restore. */
+  /**
+   * Returns the conditions that the keys which a plan depends on are unchanged. They also compare
+   * the value of the state, because revisions can repeat after a restore.
+   */
   List<Compare> unchanged(JobKeys job) {
     List<Compare> conditions = new ArrayList<>();
     conditions.add(Compare.modRevision(job.state(), Relation.EQUAL, stateRevision()));
@@ -112,7 +113,7 @@ record LiveKeys(
     return keys.stream().filter(kv -> kv.key().equals(key)).findAny();
   }
 
-  /** A copy of a key that has lost its lease would never go, so it does not count. */
+  /** Ignores keys without a lease, such as copies made by a tool. They would never be deleted. */
   private static List<KeyValue> leased(Collection<KeyValue> keys, Bytes prefix) {
     return keys.stream().filter(kv -> kv.key().startsWith(prefix) && !kv.lease().isNone()).toList();
   }

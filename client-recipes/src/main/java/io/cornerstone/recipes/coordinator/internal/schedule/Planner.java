@@ -20,10 +20,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Decides what an instance does next with a job that no instance is running. Pure.
+ * Decides what an instance does next with a job that no instance is running. This class is pure.
  *
- * <p>In this order: it records an attempt that has lost its instance, replaces another schedule,
- * and then starts a repeat or retry, a requested run, or a due time.
+ * <p>The planner first records an attempt that has lost its instance. It then replaces a stored
+ * schedule that differs from its own. Finally it starts the first of these that exists: a repeat or
+ * a retry, a requested run, or the run for a due time.
  */
 record Planner(Schedule schedule, JobOptions options, String instance) {
   /**
@@ -37,7 +38,7 @@ record Planner(Schedule schedule, JobOptions options, String instance) {
       Availability availability,
       Instant now) {}
 
-  /** Due times before {@code since} could not start when they were due, for this reason. */
+  /** No instance could start the runs that were due before {@code since}. The reason says why. */
   record Availability(Instant since, String reason) {
     static final Availability ALWAYS = new Availability(Instant.EPOCH, "");
   }
@@ -50,13 +51,14 @@ record Planner(Schedule schedule, JobOptions options, String instance) {
   /** If the change {@linkplain Change#isRunning begins an attempt}, this instance runs it. */
   record Write(Change change, boolean takesRequest) implements Plan {}
 
-  /** The position of a job that has no missed times. */
+  /** Returns the position of a job that has no missed times. */
   Position startAt(Instant now) {
     return new Position(schedule.toString(), now, true, DueTimes.first(schedule, now));
   }
 
   Plan plan(Situation job) {
-    // Once the job has gone on without a position from the future, that must not skip a run later.
+    // A replaced position that is far in the future comes from a wrong clock. It is dropped here,
+    // because it would otherwise make the job skip a run when that time comes.
     Optional<Position> replaced =
         job.state().replaced().filter(old -> !isFarAhead(old.last(), job.now()));
     Change stored = Change.from(job.state().withReplaced(replaced));
@@ -99,7 +101,8 @@ record Planner(Schedule schedule, JobOptions options, String instance) {
     if (next.isEmpty() || next.get().isAfter(now)) {
       return new Wait(next);
     }
-    // Of the times that have come, the latest ones run. One more ends the line for the others.
+    // Only the latest of the due times run. The time just before them is read too, because it is
+    // the last one in the line that records the missed times.
     int runs = Math.max(1, options.catchUp());
     List<Instant> times = latestTimes(next.get(), now, runs + 1);
     Instant latest = times.get(times.size() - 1);
@@ -126,9 +129,12 @@ record Planner(Schedule schedule, JobOptions options, String instance) {
     return (mayBeWrongClock ? job.keepPosition() : job).miss(first, last, reason, instance, now);
   }
 
-  /** Keeps the stored spelling: an instance of 0.3.0 would take another one for a change. */
+  /**
+   * Returns the position after a due time. It keeps the stored spelling of the schedule, because an
+   * instance of 0.3.0 would take another spelling for a new schedule.
+   */
   private Position after(Instant due, Change job, Situation situation) {
-    // A time that a replaced schedule has left does not come from other rules of the zone.
+    // A time from a replaced schedule need not match ours, and that says nothing about the zone.
     boolean isInherited =
         !ScheduleText.isSame(situation.position().schedule(), schedule.toString());
     Instant covered = isInherited ? due : DueTimes.lastCovered(schedule, due);
@@ -136,8 +142,8 @@ record Planner(Schedule schedule, JobOptions options, String instance) {
   }
 
   /**
-   * At most {@code count} of the latest times among {@code first} and the due times in (first,
-   * now], oldest first. Looks back twice as far in each round, so a long outage costs little.
+   * Returns the latest {@code count} due times from {@code first} until now, oldest first. There
+   * may be fewer. The search looks back twice as far in each round, so a long outage costs little.
    */
   private List<Instant> latestTimes(Instant first, Instant now, int count) {
     for (Duration window = Duration.ofMillis(128); ; window = window.multipliedBy(2)) {
@@ -158,10 +164,10 @@ record Planner(Schedule schedule, JobOptions options, String instance) {
   }
 
   /**
-   * Replaces another schedule. An old and a new time stand for the same run if they are closer than
-   * half the interval of either schedule. So a nightly job that moves by an hour runs once in the
-   * night of the deployment, also if that happens between the two times: if the new time has
-   * passed, the old one is kept for that night.
+   * Replaces a stored schedule that differs from ours. An old and a new time stand for the same run
+   * if they are closer than half the interval of either schedule. So a nightly job that moves by an
+   * hour runs once in the night of the deployment. Suppose that it moves from 03:00 to 02:00, and
+   * is deployed at 02:30. The new time has passed, so the job runs at 03:00 once more.
    */
   private Change adoptSchedule(Change job, Instant now) {
     Position old = job.state().position();
@@ -190,7 +196,7 @@ record Planner(Schedule schedule, JobOptions options, String instance) {
     }
     Optional<Instant> overdue = old.next().filter(pending -> !pending.isAfter(now));
     if (overdue.isPresent() && !isWithin(next, overdue.get().plus(reach))) {
-      next = overdue; // No new time stands for it.
+      next = overdue; // No time of the new schedule stands for the overdue run.
     }
     Change moved = job.moveTo(new Position(schedule.toString(), old.last(), old.isNew(), next));
     if (upcoming.isEmpty() || isWithin(next, upcoming.get())) {
@@ -204,7 +210,9 @@ record Planner(Schedule schedule, JobOptions options, String instance) {
     return time.isPresent() && !time.get().isAfter(limit);
   }
 
-  /** The shortest distance among the next three due times; zero if there is none. */
+  /**
+   * Returns the shortest distance between the next three due times, or zero if there are not two.
+   */
   Duration interval(Instant now) {
     List<Instant> times =
         Stream.iterate(schedule.next(now), Optional::isPresent, due -> due.flatMap(schedule::next))

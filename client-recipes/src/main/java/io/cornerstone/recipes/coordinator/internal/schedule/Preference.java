@@ -11,7 +11,8 @@ import java.util.List;
 
 /**
  * Spreads jobs over instances. The preferred instance claims a run at once, and the others a little
- * later, in case it is dead or busy. Only cost and balance depend on it, not safety. Pure.
+ * later, in case it is dead or busy. Only cost and balance depend on this order, and safety does
+ * not. This class is pure.
  */
 final class Preference {
   private static final Duration STEP_MAX = Duration.ofSeconds(1);
@@ -19,7 +20,10 @@ final class Preference {
 
   private Preference() {}
 
-  /** Rendezvous hashing: when an instance comes or goes, only its own share of the jobs moves. */
+  /**
+   * Orders the instances by rendezvous hashing. When an instance comes or goes, only its own share
+   * of the jobs moves.
+   */
   static List<LeaseId> byHash(String job, List<LeaseId> instances) {
     return instances.stream()
         .sorted(
@@ -29,7 +33,10 @@ final class Preference {
         .toList();
   }
 
-  /** Shorter than the interval of the job, so that a dead instance makes it miss no time. */
+  /**
+   * Returns how long the instance with a rank waits. The delay is shorter than the interval of the
+   * job, so the job misses no due time when its preferred instance is dead.
+   */
   static Duration delay(int rank, Duration interval) {
     return min(STEP_MAX, interval.dividedBy(STEPS_MAX + 1)).multipliedBy(Math.min(rank, STEPS_MAX));
   }

@@ -7,7 +7,10 @@ import io.cornerstone.recipes.internal.contention.OwnedKey;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** The hold of a run. The work cannot release it: others would take the run for cut off. */
+/**
+ * The hold of a run. The work cannot release it, because other instances would then record the run
+ * as cut off.
+ */
 final class RunHold extends OwnedKey {
   private volatile boolean isEnding;
 

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /**
  * Reads, shows and compares the texts of schedules, as jobs and timers store them. The stored text
- * itself never changes. Pure.
+ * itself never changes. This class is pure.
  *
  * <pre>
  * at INSTANT
@@ -67,7 +67,7 @@ public final class ScheduleText {
 
   private ScheduleText() {}
 
-  /** Empty for a form or a zone that is unknown here. */
+  /** The result is empty if this release does not know the form, or this JVM the zone. */
   private static Optional<Form> formOf(String text) {
     try {
       if (text.startsWith(AT)) {
@@ -105,12 +105,12 @@ public final class ScheduleText {
     }
   }
 
-  /** The time of a {@link Schedule#at}; empty for a recurring schedule. */
+  /** Returns the time of a {@link Schedule#at}, or nothing for a recurring schedule. */
   public static Optional<Instant> onlyTime(String text) {
     return as(At.class, text).map(At::time);
   }
 
-  /** The start of a period; empty for all schedules without one. */
+  /** Returns the start of a period, or nothing if the schedule has no start. */
   static Optional<Instant> start(String text) {
     return as(Every.class, text).flatMap(Every::start);
   }
@@ -123,7 +123,10 @@ public final class ScheduleText {
         && start(before).flatMap(old -> start(after).filter(old::isBefore)).isPresent();
   }
 
-  /** Such as {@code every 5 min} or {@code 0 2 * * * (UTC)}. An unknown form stays as it is. */
+  /**
+   * Returns a text for people, such as {@code every 5 min} or {@code 0 2 * * * (UTC)}. An unknown
+   * form stays as it is.
+   */
   public static String display(String stored) {
     return as(Every.class, stored)
         .map(
@@ -135,7 +138,8 @@ public final class ScheduleText {
   }
 
   /**
-   * The zone of a cron expression. UTC for other schedules, and for a zone that is unknown here.
+   * Returns the zone of a cron expression. The result is UTC for other schedules, and for a zone
+   * that this JVM does not know.
    */
   public static ZoneId zone(String stored) {
     return as(Expression.class, stored).map(Expression::zone).orElse(ZoneOffset.UTC);
@@ -147,7 +151,10 @@ public final class ScheduleText {
         || cronOf(one).flatMap(cron -> cronOf(other).filter(cron::hasSameTimes)).isPresent();
   }
 
-  /** Empty for other schedules, and for a form or a zone that is unknown here. */
+  /**
+   * Returns the cron expression. The result is empty for other schedules, and for an unknown form
+   * or zone.
+   */
   private static Optional<Cron> cronOf(String stored) {
     try {
       return as(Expression.class, stored).map(Expression::cron);

@@ -59,15 +59,23 @@ public final class Scheduler {
   private final SerialExecutor steps;
   private final Declarations declarations;
   private final Slot ticks = new Slot();
-  private final Map<String, Job> names = new ConcurrentHashMap<>(); // For the user's threads.
+
+  /** The threads of the user read this map. All fields below it belong to the steps. */
+  private final Map<String, Job> names = new ConcurrentHashMap<>();
 
   private final Map<String, Job> jobs = new LinkedHashMap<>();
-  private final Table<String, Bytes, KeyValue> keysByJob = HashBasedTable.create(); // Of all jobs.
+
+  /** This table also has the keys of the jobs that only other instances declare. */
+  private final Table<String, Bytes, KeyValue> keysByJob = HashBasedTable.create();
+
   private boolean isStarted;
-  private int crowdedTicks; // In a row, with due jobs that wait for the limit.
+
+  /** Counts the ticks in a row at which due jobs have waited for the limit of running jobs. */
+  private int crowdedTicks;
+
   private @Nullable Deadline nextRefusalLog;
 
-  /** What the jobs of a scheduler have in common. */
+  /** All jobs of a scheduler share these objects. */
   record Shared(
       Context context,
       SerialExecutor steps,

@@ -15,13 +15,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The times of one job as this instance takes them. Usually they are the stored ones. It ignores
- * those that are {@linkplain DueTimes#isFarAhead far ahead} of its clock, also if it has noted them
- * itself before its clock was corrected.
+ * Decides which of the stored times of one job this instance believes. Usually it believes all of
+ * them. It ignores the times that are {@linkplain DueTimes#isFarAhead far ahead} of its clock, even
+ * if it has stored them itself before its clock was corrected.
  *
- * <p>It cannot know whose clock is wrong, so it does not write a correction: the other instance
- * would undo that, without end. Each continues from its own position, and writes that with its next
- * run. The position that it replaces is kept in the state, for the others.
+ * <p>The instance cannot know whose clock is wrong, so it writes no correction. Two instances would
+ * otherwise undo each other's corrections for ever. Each instance continues from its own position,
+ * and writes that position with its next run. The state keeps the replaced position for the other
+ * instances.
  */
 final class TrustedTimes {
   private static final Logger LOG = LoggerFactory.getLogger(TrustedTimes.class);
@@ -32,7 +33,10 @@ final class TrustedTimes {
   private final Instant scheduledAt;
   private Optional<Position> furthest = Optional.empty();
   private Instant success;
-  private Availability free = Availability.ALWAYS; // Since the last run, pause or reset.
+
+  /** The job has been free to start since the end of its last run, pause or reset. */
+  private Availability free = Availability.ALWAYS;
+
   private Instant lastWarning = Instant.MIN;
 
   TrustedTimes(String name, Planner planner, Instant scheduledAt) {
@@ -43,7 +47,8 @@ final class TrustedTimes {
   }
 
   void onChange(LiveKeys before, LiveKeys after, Instant now) {
-    boolean isReset = after.stateRevision() < before.stateRevision(); // Deleted, or restored.
+    // The revision goes back when the state is deleted, or when the cluster is restored.
+    boolean isReset = after.stateRevision() < before.stateRevision();
     if (isReset) {
       furthest = Optional.empty();
     }
@@ -57,12 +62,12 @@ final class TrustedTimes {
     after.state().ifPresent(state -> position(state, now));
   }
 
-  /** Where the job starts if it has no state. */
+  /** Returns the position at which the job starts if it has no state. */
   Position firstPosition() {
     return planner.startAt(max(scheduledAt, free.since()));
   }
 
-  /** The furthest position that is not far ahead. */
+  /** Returns the latest known position that is not far ahead of this instance's clock. */
   @CanIgnoreReturnValue
   Position position(JobState state, Instant now) {
     Position stored = state.position();
@@ -70,7 +75,7 @@ final class TrustedTimes {
     if (!isTrusted) {
       warn(stored, now);
     }
-    // A position that a future clock has left must not hold the job up when its time comes near.
+    // A replaced position in the future comes from a fast clock, and must not delay the job.
     Optional<Position> replaced = state.replaced().filter(old -> !old.last().isAfter(now));
     Position chosen =
         Stream.of(Optional.of(stored), replaced, furthest)
@@ -83,7 +88,7 @@ final class TrustedTimes {
     return chosen;
   }
 
-  /** Since when an instance could have started a due time. */
+  /** Returns the time since which some instance could have started a due run. */
   Availability availability(LiveKeys live, Instant now) {
     Optional<Availability> declared =
         live.instances().stream()
@@ -96,7 +101,10 @@ final class TrustedTimes {
         .orElse(Availability.ALWAYS);
   }
 
-  /** For a job that has never succeeded, the time since it was first scheduled. */
+  /**
+   * Returns the age of the last success. For a job that has never succeeded, that is the time since
+   * it was first scheduled.
+   */
   Duration sinceSuccess(LiveKeys live, Instant now) {
     success =
         live.state()
