@@ -57,7 +57,7 @@ public final class Inspector {
   }
 
   /**
-   * @param clock decides whether a job is overdue, and how many permits a limiter has
+   * @param clock decides whether work is overdue, and how many permits a limiter has
    */
   public Inspector(Client client, InstantSource clock) {
     this.clock = clock;
@@ -126,7 +126,7 @@ public final class Inspector {
 
   private CompletableFuture<Optional<Recipe>> read(RecipeId id) {
     return switch (id.shape()) {
-      case QUEUE -> Queues.read(client, id);
+      case QUEUE -> Queues.read(client, id, clock.instant());
       case TIMERS -> TimerList.read(client, id, clock.instant());
       case JOB -> Jobs.read(client, id, clock.instant(), false);
       case PARTITIONS -> SharedWork.partitions(client, id);

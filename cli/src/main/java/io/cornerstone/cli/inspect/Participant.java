@@ -54,6 +54,11 @@ public record Participant(
     return Optional.of(key.value().utf8()).filter(name -> mode.equals(INSTANCE) && !name.isEmpty());
   }
 
+  /** The id of the item that it has taken, in a queue or in timers. */
+  public Optional<String> itemId() {
+    return mode.equals("item") ? Optional.of(key.value().utf8()) : Optional.empty();
+  }
+
   /** What it does there. */
   public enum Role {
     HOLDER,

@@ -13,6 +13,8 @@ import io.cornerstone.recipes.internal.layout.Note;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.layout.QueueKeys.ItemPart;
 import io.cornerstone.recipes.internal.layout.QueueKeys.SessionPart;
+import io.cornerstone.recipes.internal.layout.StuckRun;
+import io.cornerstone.recipes.internal.meters.DueItems;
 import io.cornerstone.recipes.internal.meters.FrontItems;
 import io.cornerstone.recipes.internal.meters.ItemCount;
 import java.time.Instant;
@@ -31,10 +33,28 @@ final class Queues {
   /** So many delayed items are searched for one that has failed. */
   private static final int DELAYED_READ_MAX = 50;
 
-  private Queues() {}
+  private final Client client;
+  private final RecipeId id;
+  private final QueueKeys layout;
+  private final Reads.Keys keys;
+  private final Instant now;
+  private final List<Participant> participants;
+  private final List<String> taken;
+
+  private record Counts(long ready, long delayed, long dead) {}
+
+  private Queues(Client client, RecipeId id, Reads.Keys keys, Instant now) {
+    this.client = client;
+    this.id = id;
+    this.layout = new QueueKeys(id.name());
+    this.keys = keys;
+    this.now = now;
+    this.participants = participants(id, keys.all());
+    this.taken = participants.stream().flatMap(one -> one.itemId().stream()).toList();
+  }
 
   /** Empty if it has neither items nor sessions. */
-  static CompletableFuture<Optional<Recipe>> read(Client client, RecipeId id) {
+  static CompletableFuture<Optional<Recipe>> read(Client client, RecipeId id, Instant now) {
     QueueKeys layout = new QueueKeys(id.name());
     List<KeyRange> sessions =
         Stream.of(SessionPart.values()).map(part -> KeyRange.prefix(layout.folder(part))).toList();
@@ -42,18 +62,24 @@ final class Queues {
     for (KeyRange part : sessions) { // Those of a group with a name such as "kafka/consumers".
       notes.add(KeyRange.prefix(withoutSlash(part.key().utf8()) + Note.INFIX));
     }
-    return Reads.withOptional(client, sessions, notes, 0)
-        .thenCompose(keys -> withItems(client, id, keys));
+    List<KeyRange> needed = Stream.concat(sessions.stream(), Stream.of(layout.allStuck())).toList();
+    return Reads.withOptional(client, needed, notes, 0)
+        .thenCompose(keys -> new Queues(client, id, keys, now).withItems());
   }
 
-  private record Counts(long ready, long delayed, long dead) {}
+  /** Returns the id of the queue with a name, if it exists. That does not depend on the time. */
+  static CompletableFuture<Optional<RecipeId>> find(Client client, String name) {
+    return read(client, new RecipeId(RecipeId.Shape.QUEUE, name), Instant.EPOCH)
+        .thenApply(queue -> queue.map(Recipe::id));
+  }
 
-  private static CompletableFuture<Optional<Recipe>> withItems(
-      Client client, RecipeId id, Reads.Keys keys) {
-    QueueKeys layout = new QueueKeys(id.name());
+  private CompletableFuture<Optional<Recipe>> withItems() {
     long revision = keys.revision();
-    GetOptions first = GetOptions.DEFAULT.withRevision(revision).withLimit(DELAYED_READ_MAX);
-    List<Op> reads = new ArrayList<>(List.of(Op.get(layout.usualItems(ItemPart.LATER), first)));
+    KeyRange delayed = layout.usualItems(ItemPart.LATER);
+    List<Op> reads = new ArrayList<>();
+    reads.add(
+        Op.get(delayed, GetOptions.DEFAULT.withRevision(revision).withLimit(DELAYED_READ_MAX)));
+    reads.add(DueItems.read(layout, delayed.key(), now, revision));
     ItemCount ready = ItemCount.addTo(reads, client, layout, ItemPart.READY, revision);
     ItemCount later = ItemCount.addTo(reads, client, layout, ItemPart.LATER, revision);
     ItemCount dead = ItemCount.addTo(reads, client, layout, ItemPart.DEAD, revision);
@@ -63,26 +89,23 @@ final class Queues {
         .commit()
         .thenCompose(
             found -> {
-              var oldest =
-                  new FrontItems(client, layout, Set.of(), revision)
-                      .read(layout.allReady().key())
-                      .thenApply(front -> front.stream().findFirst().map(FrontItems.Item::entry));
+              var inReady = ready.in(found);
+              var inLater = later.in(found);
+              var inDead = dead.in(found);
+              var front =
+                  new FrontItems(client, layout, Set.copyOf(taken), revision)
+                      .read(layout.allReady().key());
+              var nextRuns = RunningTimers.nextRuns(client, layout, taken, revision);
               var retry = nextRetry(client, layout, found.get(0).kvs());
-              return ready
-                  .in(found)
-                  .thenCompose(
-                      all ->
-                          later
-                              .in(found)
-                              .thenCombine(
-                                  dead.in(found),
-                                  (delayed, letters) -> new Counts(all, delayed, letters)))
-                  .thenCompose(
-                      counts ->
-                          oldest.thenCombine(
-                              retry,
-                              (item, next) ->
-                                  describe(id, keys, counts, item.flatMap(Queues::item), next)));
+              return CompletableFuture.allOf(inReady, inLater, inDead, front, nextRuns, retry)
+                  .thenApply(
+                      done ->
+                          describe(
+                              new Counts(inReady.join(), inLater.join(), inDead.join()),
+                              DueItems.of(layout, found.get(1)),
+                              front.join(),
+                              nextRuns.join(),
+                              retry.join()));
             });
   }
 
@@ -118,29 +141,32 @@ final class Queues {
         : Optional.empty();
   }
 
-  private static Optional<Recipe> describe(
-      RecipeId id,
-      Reads.Keys keys,
+  private Optional<Recipe> describe(
       Counts counts,
-      Optional<Recipe.Item> oldest,
+      DueItems due,
+      List<FrontItems.Item> front,
+      Map<String, Instant> nextRuns,
       Optional<Recipe.Retry> nextRetry) {
-    List<Participant> participants = participants(id, keys.all());
-    long ready = counts.ready();
-    long delayed = counts.delayed();
-    long dead = counts.dead();
-    if (participants.isEmpty() && ready + delayed + dead == 0) {
+    List<StuckRun> stuck =
+        keys.all().values().stream()
+            .filter(kv -> layout.allStuck().contains(kv.key()))
+            .flatMap(kv -> StuckRun.decode(kv.value()).stream())
+            .toList();
+    if (participants.isEmpty() && counts.ready() + counts.delayed() + counts.dead() == 0) {
       return Optional.empty();
     }
-    long inFlight = participants.stream().filter(one -> one.role() == Role.HOLDER).count();
+    Progress.Facts facts =
+        new Progress.Facts(layout.isOfTimers(), participants, front, due.since(), stuck, nextRuns);
     return Optional.of(
         new Recipe.Queue(
             id,
-            Math.max(0, ready - inFlight),
-            inFlight,
-            delayed,
-            dead,
-            oldest,
+            Math.max(0, counts.ready() - taken.size()) + due.count(),
+            taken.size(),
+            counts.delayed() - due.count(),
+            counts.dead(),
+            front.stream().findFirst().flatMap(oldest -> item(oldest.entry())),
             nextRetry,
+            Progress.of(facts, now),
             participants,
             keys.isComplete(),
             keys.revision()));

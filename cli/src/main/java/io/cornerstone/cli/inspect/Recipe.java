@@ -36,6 +36,11 @@ public sealed interface Recipe {
     return false;
   }
 
+  /** How late the work of a queue or of timers is. Other recipes have no such work. */
+  default Progress progress() {
+    return Progress.NONE;
+  }
+
   /** Those that hold the lock or a permit, lead, or have taken an item. */
   default List<Participant> holders() {
     return participants().stream().filter(one -> one.role() == Participant.Role.HOLDER).toList();
@@ -63,7 +68,7 @@ public sealed interface Recipe {
   /**
    * A work queue.
    *
-   * @param waiting items that can be taken
+   * @param waiting items that can be taken, including the delayed ones that are due
    * @param oldest of the items that wait or are in flight
    * @param nextRetry the first of the delayed items that has failed
    */
@@ -75,6 +80,7 @@ public sealed interface Recipe {
       long dead,
       Optional<Item> oldest,
       Optional<Retry> nextRetry,
+      Progress progress,
       List<Participant> participants,
       boolean isComplete,
       long revision)
@@ -86,7 +92,7 @@ public sealed interface Recipe {
 
     @Override
     public boolean needsAttention() {
-      return dead > 0 || lacksConsumer();
+      return dead > 0 || lacksConsumer() || !progress.problems().isEmpty();
     }
 
     /** Whether items wait, and no process takes any or waits for one. */
@@ -110,6 +116,7 @@ public sealed interface Recipe {
       long due,
       long dead,
       Optional<Instant> next,
+      Progress progress,
       List<Participant> participants,
       long revision)
       implements Recipe {
@@ -124,7 +131,7 @@ public sealed interface Recipe {
 
     @Override
     public boolean needsAttention() {
-      return dead > 0 || (due > 0 && lacksHandler());
+      return dead > 0 || (due > 0 && lacksHandler()) || !progress.problems().isEmpty();
     }
   }
 

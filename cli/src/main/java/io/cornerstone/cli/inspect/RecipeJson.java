@@ -9,6 +9,7 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.recipes.internal.layout.Identity;
 import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
+import io.cornerstone.recipes.internal.layout.TimerKeys;
 import io.cornerstone.recipes.queue.ItemFailure;
 import java.time.Instant;
 import java.util.List;
@@ -62,11 +63,34 @@ public final class RecipeJson {
       queue.oldest().ifPresent(item -> json.add("oldest", item(item)));
     }
     WorkJson.addTo(json, recipe);
+    Progress progress = recipe.progress();
+    addTime(json, "waitingSince", progress.waitingSince());
+    if (!progress.problems().isEmpty()) {
+      json.add("problems", array(progress.problems(), RecipeJson::problem));
+    }
     List<Participant> all = recipe.participants();
     json.addProperty("holderCount", recipe.holders().size());
     json.addProperty("waiterCount", recipe.waiters().size());
     json.addProperty("participantCount", all.size());
-    json.add("participants", array(all.stream().limit(participantsMax).toList(), RecipeJson::of));
+    List<Participant> first = all.stream().limit(participantsMax).toList();
+    json.add("participants", array(first, one -> participant(one, progress)));
+    return json;
+  }
+
+  private static JsonObject participant(Participant one, Progress progress) {
+    JsonObject json = of(one);
+    addTime(json, "itemDueAt", progress.dueAt(one));
+    return json;
+  }
+
+  private static JsonObject problem(WorkProblem problem) {
+    JsonObject json = new JsonObject();
+    json.addProperty("state", Phrases.of(problem.kind()));
+    addTime(json, "since", problem.since());
+    json.add("items", array(problem.items(), JsonPrimitive::new));
+    json.add("instances", array(problem.instances(), JsonPrimitive::new));
+    json.addProperty("brief", problem.brief());
+    json.addProperty("explanation", problem.explanation());
     return json;
   }
 
@@ -97,9 +121,8 @@ public final class RecipeJson {
     addTime(json, "requestedAt", one.requestedAt());
     addTime(json, "heldSince", one.heldSince());
     addTime(json, "heldAtLeastSince", one.heldAtLeastSince());
-    if (one.mode().equals("item")) {
-      addTime(json, "itemPutAt", ItemIds.putTime(one.key().value().utf8()));
-    }
+    addTime(json, "itemPutAt", one.itemId().flatMap(ItemIds::putTime));
+    addText(json, "timer", one.itemId().flatMap(TimerKeys::keyOf).orElse(""));
     one.releaseRequest()
         .ifPresent(
             request -> {

@@ -41,10 +41,7 @@ public final class TimerList implements Letters {
     }
     TimerList timers = new TimerList(client, name);
     return timers.exist()
-            && await(
-                    Queues.read(client, new RecipeId(RecipeId.Shape.QUEUE, name))
-                        .exceptionally(TimerList::noneIfDenied))
-                .isEmpty()
+            && await(Queues.find(client, name).exceptionally(TimerList::noneIfDenied)).isEmpty()
         ? Optional.of(timers)
         : Optional.empty();
   }
@@ -75,17 +72,15 @@ public final class TimerList implements Letters {
   static CompletableFuture<Optional<Recipe>> read(Client client, RecipeId id, Instant now) {
     TimerKeys keys = new TimerKeys(id.name());
     KeyRange later = keys.queue().usualItems(ItemPart.LATER);
-    KeyRange due = KeyRange.between(later.key(), keys.queue().later(now.toEpochMilli() + 1, ""));
     return client
         .txn()
         .then(
             Op.get(KeyRange.prefix(keys.state("")), COUNT),
-            Op.get(KeyRange.prefix(keys.failed("")), COUNT),
-            Op.get(due, COUNT),
+            Op.get(keys.allFailed(), COUNT),
             Op.get(later, GetOptions.DEFAULT.withLimit(1)))
         .commit()
         .thenCombine(
-            Queues.read(client, new RecipeId(RecipeId.Shape.QUEUE, keys.queueName())),
+            Queues.read(client, new RecipeId(RecipeId.Shape.QUEUE, keys.queueName()), now),
             (found, queue) ->
                 found.get(0).count() == 0 && queue.isEmpty()
                     ? Optional.empty()
@@ -96,13 +91,14 @@ public final class TimerList implements Letters {
     return new Recipe.Timers(
         id,
         found.get(0).count(),
-        found.get(2).count() + queue.map(Recipe.Queue::waiting).orElse(0L),
+        queue.map(Recipe.Queue::waiting).orElse(0L),
         found.get(1).count(),
         found
-            .get(3)
+            .get(2)
             .first()
             .filter(new TimerKeys(id.name()).queue()::isItem)
             .map(kv -> Instant.ofEpochMilli(QueueKeys.dueMillis(kv.key()))),
+        queue.map(Recipe::progress).orElse(Progress.NONE),
         queue.map(Recipe::participants).orElse(List.of()),
         found.revision());
   }

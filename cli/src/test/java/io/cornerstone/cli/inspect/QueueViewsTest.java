@@ -51,7 +51,8 @@ class QueueViewsTest {
   private static boolean lacksConsumer(long waiting, String mode) {
     List<Participant> one = List.of(Samples.participant(1, Participant.Role.MEMBER, mode));
     RecipeId id = new RecipeId(RecipeId.Shape.QUEUE, "q");
-    return new Recipe.Queue(id, waiting, 0, 0, 1, Optional.empty(), Optional.empty(), one, true, 1)
+    return new Recipe.Queue(
+            id, waiting, 0, 0, 1, Optional.empty(), Optional.empty(), Progress.NONE, one, true, 1)
         .lacksConsumer();
   }
 

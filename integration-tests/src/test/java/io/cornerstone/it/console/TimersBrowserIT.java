@@ -7,6 +7,7 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.CoordinatedQueue;
 import io.cornerstone.recipes.CoordinatedTimers;
 import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.TimerStatus;
 import io.cornerstone.recipes.queue.ItemOptions;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -92,6 +94,42 @@ class TimersBrowserIT {
       confirm("Cancel timer");
       browser.awaitText("main", "No timer was found");
       assertThat(timers.list("", "", 9)).extracting(TimerStatus::key).containsExactly("order-8");
+    }
+  }
+
+  @Test
+  void aHungHandlerIsNamedWithItsBacklog() throws Exception {
+    CompletableFuture<Boolean> end = new CompletableFuture<>();
+    Instant hourAgo = Instant.now().minus(Duration.ofHours(1));
+    try (Coordinator coordinator =
+        Coordinator.of(client, CoordinatorOptions.DEFAULT.withInstanceName("billing-2"))) {
+      CoordinatedTimers<String> timers = coordinator.timers("dunning", Codec.UTF8);
+      try {
+        timers.set("invoice-17", Schedule.at(hourAgo.minusSeconds(300)), "call the bank");
+        timers.onDue(1, timer -> end.join());
+        browser.open(console.url(), "timer?name=dunning");
+        browser.awaitText("main", "Busy");
+        for (int i = 18; i < 38; i++) {
+          timers.set("invoice-" + i, Schedule.at(hourAgo.plusSeconds(60L * (i - 18))), "remind");
+        }
+        browser.awaitText(
+            "main",
+            "Overdue for 1 h",
+            "handlers on billing-2 are busy",
+            "at least",
+            "Running on billing-2",
+            "invoice-37");
+        browser.screenshot("timers-hung");
+        browser.click("Overview");
+        browser.awaitText("main", "Timers with problems", "Overdue for 1 h", "busy: billing-2");
+        browser.screenshot("overview-hung");
+
+        browser.click("dunning");
+      } finally {
+        end.complete(true);
+      }
+      browser.awaitText("main", "No timer was found");
+      browser.await("the end of the problem", () -> !browser.text("main").contains("Overdue"));
     }
   }
 

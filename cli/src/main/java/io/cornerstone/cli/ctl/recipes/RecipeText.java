@@ -3,9 +3,11 @@ package io.cornerstone.cli.ctl.recipes;
 import io.cornerstone.cli.ctl.text.Printable;
 import io.cornerstone.cli.inspect.DeadItem;
 import io.cornerstone.cli.inspect.Participant;
+import io.cornerstone.cli.inspect.Phrases;
 import io.cornerstone.cli.inspect.QueueRates;
 import io.cornerstone.cli.inspect.Recipe;
 import io.cornerstone.cli.inspect.SessionView;
+import io.cornerstone.cli.inspect.WorkProblem;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.recipes.internal.layout.Identity;
 import io.cornerstone.recipes.internal.layout.KeyParts;
@@ -36,7 +38,8 @@ public final class RecipeText {
   /** One row for each recipe. */
   public String list(List<Recipe> recipes) {
     Rows rows = new Rows("NAME", "KIND", "STATE");
-    recipes.forEach(recipe -> rows.add(recipe.id().name(), kind(recipe.kinds()), state(recipe)));
+    recipes.forEach(
+        recipe -> rows.add(recipe.id().name(), kind(recipe.kinds()), stateWithProblems(recipe)));
     return rows.text(hasBorders);
   }
 
@@ -55,6 +58,18 @@ public final class RecipeText {
 
   private String state(Recipe recipe) {
     return work.state(recipe).orElseGet(() -> stateOfHolders(recipe));
+  }
+
+  private String stateWithProblems(Recipe recipe) {
+    return recipe.progress().problems().stream()
+        .map(problem -> "; " + headline(problem) + " (" + problem.brief() + ")")
+        .collect(Collectors.joining("", state(recipe), ""));
+  }
+
+  /** Such as {@code overdue for 1h5m}. */
+  private String headline(WorkProblem problem) {
+    return Phrases.of(problem.kind())
+        + problem.since().map(time -> " " + times.lasting(time)).orElse("");
   }
 
   private String stateOfHolders(Recipe recipe) {
@@ -141,6 +156,10 @@ public final class RecipeText {
     if (own.isPresent()) {
       return text + own.get();
     }
+    for (WorkProblem problem : recipe.progress().problems()) {
+      text.append(Printable.of("Problem: " + headline(problem) + ". " + problem.explanation()))
+          .append('\n');
+    }
     if (recipe.kinds().size() > 1) {
       text.append("Its keys do not tell its kind: ")
           .append(
@@ -158,6 +177,10 @@ public final class RecipeText {
     if (!recipe.isComplete()) {
       text.append("It has more keys than were read, so rows can be missing, the holder's too.\n");
     }
+    return text + participants(recipe);
+  }
+
+  private String participants(Recipe recipe) {
     Rows rows =
         new Rows(
             "ROLE",
@@ -167,6 +190,7 @@ public final class RecipeText {
             "REQUESTED",
             "HELD SINCE",
             "VALUE",
+            "DUE",
             "ASKED TO RELEASE");
     for (Participant one : recipe.participants()) {
       rows.add(
@@ -181,9 +205,10 @@ public final class RecipeText {
               .map(time -> "at least " + times.ago(time))
               .orElse(times.ago(one.heldSince())),
           ownValue(one),
+          times.ago(recipe.progress().dueAt(one)),
           asked(one));
     }
-    return text + rows.text(hasBorders);
+    return rows.text(hasBorders);
   }
 
   private String retry(Recipe.Retry retry) {

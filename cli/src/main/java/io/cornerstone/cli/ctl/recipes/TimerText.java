@@ -24,7 +24,11 @@ public final class TimerText {
   String state(Recipe.Timers timers) {
     return "%d set, %d due, %d running, %d dead"
             .formatted(timers.count(), timers.due(), timers.holders().size(), timers.dead())
-        + timers.next().map(at -> "; next " + times.due(at)).orElse("")
+        + timers
+            .next()
+            .filter(times.now()::isBefore)
+            .map(at -> "; next " + times.due(at))
+            .orElse("")
         + (timers.lacksHandler() ? "; no handler" : "");
   }
 

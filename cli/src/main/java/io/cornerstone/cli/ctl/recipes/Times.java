@@ -21,6 +21,11 @@ record Times(Instant now) {
     return of(time.isAfter(now) ? Duration.ZERO : Duration.between(time, now)) + " ago";
   }
 
+  /** Such as {@code for 5m3s}, for a state that has begun at a time. */
+  String lasting(Instant since) {
+    return "for " + of(since.isAfter(now) ? Duration.ZERO : Duration.between(since, now));
+  }
+
   /** For a time at which something should happen. */
   String due(Instant time) {
     return time.isAfter(now)

@@ -5,7 +5,8 @@ import { address, get, post } from '../lib/api.js';
 import { duration, number, rate, size } from '../lib/format.js';
 import { ask, badge, button, card, head, notice, pager, table, tile } from '../lib/parts.js';
 import { plot } from '../lib/plot.js';
-import { asKey, keysLink, short, since, stateBadge, who } from './recipe-parts.js';
+import { Handlers, problemNotices } from './handlers.js';
+import { asKey, keysLink, short, since } from './recipe-parts.js';
 
 /** @typedef {import('./recipe-parts.js').Item & {payload?: string, payloadHex?: string, payloadBytes: number, cause: string, lastFailure?: Failure}} Letter */
 /** @typedef {{error: string, time: string, worker?: string, delivery: number}} Failure */
@@ -26,15 +27,15 @@ export function queuePage(context) {
   let letters;
   /** @type {import('../lib/plot.js').Point[]} */
   let depths = [];
+  const handlers = new Handlers();
+
+  const processes = () => card('Producers and consumers', '', handlers.render('Item', 'No process uses this queue now.', context.now()));
 
   const summary = () => h('div.summary', {}, plot('Waiting items', '', depths, context.now()), h('div.tiles', {},
-    tile('Oldest item', queue.oldest ? since(queue.oldest.putAt, context.now()) : 'None', 'waiting or in progress'),
+    tile('Longest wait', queue.waiting ? since(queue.waitingSince, context.now()) : 'None', 'of an item that is due'),
     tile('In progress', number(queue.inFlight ?? 0), 'taken by a consumer'),
     tile('Delayed', number(queue.delayed ?? 0), h('a', { href: address('delayed', { name }) }, 'due at a later time')),
     tile('Dead letters', h(queue.dead ? 'span.bad' : 'span', {}, number(queue.dead ?? 0)), 'no longer delivered')));
-
-  const rates = () => h('div.tiles', {}, /** @type {const} */ ([['Put', 'put'], ['Done', 'done'], ['New dead letters', 'dead']]).map(([label, field]) =>
-    tile(label, queue.rates ? `${rate(queue.rates[field])} / s` : '–', queue.rates && `in the last ${duration(queue.rates.windowMillis)}`)));
 
   const deadLetters = () => table(letters.items, ({ id }) => id, [
     { title: 'Payload', cell: (letter) => [h('span.mono', {}, short(payloadOf(letter))), h('small', {}, size(letter.payloadBytes))] },
@@ -58,24 +59,27 @@ export function queuePage(context) {
     async load() {
       [{ recipe: queue = {} }, letters] = await Promise.all([get('recipe', { name, shape: 'queue' }), get('dead-letters', place)]);
       depths = [...depths.slice(-DEPTHS_MAX), { time: context.now(), value: queue.waiting ?? 0 }];
+      handlers.update(queue, context.now());
     },
     render: () => [
       head(name, [h('a', { href: address('queues') }, 'Queues'), ' › ', badge(queue.name ? 'Queue' : 'Not in use')], keysLink(name)),
       queue.lacksConsumer && notice('warn', h('strong', {}, 'This queue has items and no consumer. '),
         'Start a process that takes from it, and check that it uses the same name and key prefix.'),
+      problemNotices(queue, context.now()),
       summary(),
-      rates(),
+      rates(queue),
+      queue.problems && processes(),
       queue.nextRetry && nextRetry(queue.nextRetry, context.now()),
       card('Dead letters', context.allowsWrites && (queue.dead ?? 0) > 1 && button('Retry all', () => retryAll(name, queue.dead ?? 0)),
         deadLetters(), pager('queue', place, letters.next, `${letters.items.length} on this page`)),
-      card('Producers and consumers', '', table(queue.participants ?? [], ({ key, token }) => `${token} ${key}`, [
-        { title: 'Process', cell: who },
-        { title: 'Role', cell: (one) => stateBadge(one, 'queue') },
-        { title: 'Item', cell: ({ mode, value, itemPutAt }) => mode === 'item' && h('span', { title: value }, itemPutAt ? ['put ', since(itemPutAt, context.now(), ' ago')] : 'put at an unknown time') },
-      ], 'No process uses this queue now.')),
+      !queue.problems && processes(),
     ],
   };
 }
+
+/** @param {Partial<import('./recipe-parts.js').Recipe>} queue */
+const rates = (queue) => h('div.tiles', {}, /** @type {const} */ ([['Put', 'put'], ['Done', 'done'], ['New dead letters', 'dead']]).map(([label, field]) =>
+  tile(label, queue.rates ? `${rate(queue.rates[field])} / s` : '–', queue.rates && `in the last ${duration(queue.rates.windowMillis)}`)));
 
 /**
  * @param {Failure} failure
@@ -87,7 +91,7 @@ const failedAt = ({ time, worker }, now) => [since(time, now, ' ago'), worker &&
  * @param {{dueAt: string, lastFailure: Failure}} retry
  * @param {number} now
  */
-const nextRetry = ({ dueAt, lastFailure }, now) => card('Next retry', `in ${duration(Date.parse(dueAt) - now)}`,
+const nextRetry = ({ dueAt, lastFailure }, now) => card('Next retry', Date.parse(dueAt) > now ? `in ${duration(Date.parse(dueAt) - now)}` : 'due now',
   h('p.pad.muted', {}, `Delivery ${lastFailure.delivery} of a delayed item failed `, failedAt(lastFailure, now), ':'),
   h('pre.value', {}, lastFailure.error));
 

@@ -4,6 +4,7 @@ import { h } from '../lib/dom.js';
 import { address, get } from '../lib/api.js';
 import { count, fineDuration, number, rate } from '../lib/format.js';
 import { badge, card, empty, head, muted, pager, searchField, table } from '../lib/parts.js';
+import { problemBadges } from './handlers.js';
 import { jobColumns } from './job.js';
 import { PARTITION_COLUMNS } from './partitions.js';
 import { asKey, kindBadge, recipeLink, short, since, valueOf, whoLink } from './recipe-parts.js';
@@ -98,12 +99,12 @@ export const FAMILIES = {
     kinds: ['queue'],
     columns: (/** @type {number} */ now) => /** @type {Column[]} */ ([
       NAME,
-      { title: 'Waiting', cell: ({ waiting = 0, lacksConsumer }) => [number(waiting), ' ', lacksConsumer && badge('No consumer', 'warn')] },
+      { title: 'Waiting', cell: (queue) => [number(queue.waiting ?? 0), ' ', queue.lacksConsumer && badge('No consumer', 'warn'), problemBadges(queue, now)] },
       { title: 'In / out per second', hint: 'Put and done, in the last minute', cell: ({ rates }) => (rates ? `${rate(rates.put)} / ${rate(rates.done)}` : muted('measuring')) },
       { title: 'In progress', cell: ({ inFlight = 0 }) => number(inFlight) },
       { title: 'Delayed', cell: ({ delayed = 0 }) => number(delayed) },
       { title: 'Dead letters', cell: ({ dead = 0 }) => (dead > 0 ? badge(number(dead), 'bad') : '0') },
-      { title: 'Oldest item', isRight: true, cell: ({ oldest }) => (oldest ? since(oldest.putAt, now, ' old') : muted('none')) },
+      { title: 'Longest wait', isRight: true, cell: ({ waiting, waitingSince }) => (waiting ? since(waitingSince, now) : muted('none')) },
     ]),
   },
   partitions: {

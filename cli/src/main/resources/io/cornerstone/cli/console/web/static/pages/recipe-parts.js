@@ -26,6 +26,8 @@ import { badge, muted } from '../lib/parts.js';
  * @property {string} [heldSince]
  * @property {string} [heldAtLeastSince]
  * @property {string} [itemPutAt]
+ * @property {string} [itemDueAt]
+ * @property {string} [timer]
  * @property {{reason: string, graceMillis: number, forced: boolean}} [releaseRequest]
  */
 
@@ -34,6 +36,7 @@ import { badge, muted } from '../lib/parts.js';
  *   complete: boolean, needsAttention: boolean, permits?: number,
  *   holderCount: number, waiterCount: number, participantCount: number, participants: Participant[],
  *   waiting?: number, inFlight?: number, delayed?: number, dead?: number, oldest?: Item,
+ *   waitingSince?: string, problems?: import('./handlers.js').Problem[],
  *   nextRetry?: {dueAt: string, lastFailure: import('./queue.js').Failure},
  *   lacksConsumer?: boolean, rates?: {put: number, done: number, dead: number, windowMillis: number},
  *   keys: string, job?: import('./job.js').Job, partitions?: import('./partitions.js').Partitions,

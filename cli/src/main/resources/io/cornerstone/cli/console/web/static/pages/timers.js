@@ -4,7 +4,8 @@ import { h } from '../lib/dom.js';
 import { address, get, post } from '../lib/api.js';
 import { dateAndTime, duration, number } from '../lib/format.js';
 import { ask, badge, button, card, head, muted, notice, pager, searchField, table, tile } from '../lib/parts.js';
-import { asKey, firstLine, keysLink, recipeLink, short, stateBadge, who } from './recipe-parts.js';
+import { Handlers, problemBadges, problemNotices } from './handlers.js';
+import { asKey, firstLine, keysLink, nameOf, recipeLink, short, since } from './recipe-parts.js';
 
 /** @typedef {{count: number, due: number, dead: number, lacksHandler: boolean, nextAt?: string}} Timers */
 /** @typedef {{payload?: string, payloadHex?: string, lastFailure?: import('./queue.js').Failure}} Content */
@@ -29,13 +30,6 @@ const contentView = (content) => [
   content.lastFailure && [h('p', {}, `Attempt ${content.lastFailure.delivery} failed on ${dateAndTime(content.lastFailure.time)}:`), h('pre.value', {}, content.lastFailure.error)],
 ];
 
-/**
- * A process has several keys. One of a run says the most about it.
- *
- * @param {import('./recipe-parts.js').Participant[]} all
- */
-const onePerSession = (all) => [...new Map([...all, ...all.filter(({ mode }) => mode === 'item')].map((one) => [one.session, one])).values()];
-
 /** @type {import('../lib/parts.js').Column<Content>} */
 const PAYLOAD = { title: 'Payload', cell: (content) => h('span.mono', {}, short(payloadOf(content))) };
 
@@ -46,11 +40,21 @@ const PAYLOAD = { title: 'Payload', cell: (content) => h('span.mono', {}, short(
 export const timerColumns = (now) => [
   { title: 'Name', cell: recipeLink },
   { title: 'Timers', cell: ({ timers }) => number(timers?.count ?? 0) },
-  { title: 'Due', cell: ({ timers }) => [number(timers?.due ?? 0), ' ', timers?.lacksHandler && badge('No handler', 'warn')] },
+  { title: 'Due', cell: (recipe) => [number(recipe.timers?.due ?? 0), ' ', recipe.timers?.lacksHandler && badge('No handler', 'warn'), problemBadges(recipe, now)] },
   { title: 'Running', cell: ({ holderCount }) => number(holderCount) },
   { title: 'Dead letters', cell: ({ timers }) => (timers?.dead ? badge(number(timers.dead), 'bad') : '0') },
   { title: 'Next', isRight: true, cell: ({ timers }) => due(timers?.nextAt, now) },
 ];
+
+/**
+ * @param {Partial<import('./recipe-parts.js').Recipe>} recipe
+ * @param {number} now
+ */
+const tiles = (recipe, now) => h('div.tiles', {},
+  tile('Set', number(recipe.timers?.count ?? 0), recipe.timers?.due ? 'including those that are due' : ['next: ', due(recipe.timers?.nextAt, now)]),
+  tile('Due', number(recipe.timers?.due ?? 0), 'waiting for a handler', recipe.waitingSince && [', the first for ', since(recipe.waitingSince, now)]),
+  tile('Running', number(recipe.holderCount ?? 0), 'taken by a handler'),
+  tile('Dead letters', h(recipe.timers?.dead ? 'span.bad' : 'span', {}, number(recipe.timers?.dead ?? 0)), 'failed for good'));
 
 /**
  * @param {import('../lib/live.js').Context} context
@@ -63,6 +67,9 @@ export function timerPage(context) {
   let recipe;
   /** @type {{items: Timer[], next?: string}} */
   let page;
+  const handlers = new Handlers();
+
+  const processes = () => card('Handlers', '', handlers.render('Timer', 'No process handles these timers now.', context.now()));
 
   /**
    * @param {string} label
@@ -70,9 +77,12 @@ export function timerPage(context) {
    */
   const tab = (label, failed) => h('a', { href: address('timer', { name, key: place.key, failed }), 'aria-current': Boolean(failed) === Boolean(place.failed) }, label);
 
+  /** @param {string} key */
+  const runningOn = (key) => (recipe.participants ?? []).filter(({ timer }) => timer === key).map((one) => [' ', badge(`Running on ${nameOf(one)}`, 'accent')]);
+
   const timers = () => table(page.items, ({ key }) => key, [
     { title: 'Key', cell: ({ key, schedule }) => [h('span.name', {}, key), h('small', {}, schedule)] },
-    { title: 'Next run', cell: ({ nextRun, retryAt }) => [due(nextRun, context.now()), retryAt && h('small', {}, 'retry ', due(retryAt, context.now()))] },
+    { title: 'Next run', cell: ({ key, nextRun, retryAt }) => [due(nextRun, context.now()), runningOn(key), retryAt && h('small', {}, 'retry ', due(retryAt, context.now()))] },
     PAYLOAD,
     { title: 'Failure', cell: ({ deadLetter, lastFailure }) => [deadLetter && [badge('Dead letter', 'bad'), ` of ${dateAndTime(deadLetter)}`], lastFailure && h('small', {}, firstLine(lastFailure.error))] },
     {
@@ -92,23 +102,19 @@ export function timerPage(context) {
     intervalMillis: 2000, // Timers become due without a change of keys.
     async load() {
       [{ recipe = {} }, page] = await Promise.all([get('recipe', { name, shape: 'timers' }), get('timers', place)]);
+      handlers.update(recipe, context.now());
     },
     render: () => [
       head(name, [h('a', { href: address('timers') }, 'Timers'), ' › ', badge(recipe.name ? 'Timers' : 'Not in use')], keysLink(name)),
       recipe.timers?.lacksHandler && notice('warn', h('strong', {}, 'No instance handles these timers. '),
         'Start one that calls onDue, and check that it uses the same name and key prefix.'),
-      h('div.tiles', {},
-        tile('Set', number(recipe.timers?.count ?? 0), 'next: ', due(recipe.timers?.nextAt, context.now())),
-        tile('Due', number(recipe.timers?.due ?? 0), 'waiting for a handler'),
-        tile('Running', number(recipe.holderCount ?? 0), 'taken by a handler'),
-        tile('Dead letters', h(recipe.timers?.dead ? 'span.bad' : 'span', {}, number(recipe.timers?.dead ?? 0)), 'failed for good')),
+      problemNotices(recipe, context.now()),
+      tiles(recipe, context.now()),
+      recipe.problems && processes(),
       card('Timers', [h('span.tabs', {}, tab('All', ''), tab('With dead letters', '1')),
         searchField('Key starts with…', place.key, (key) => address('timer', { name, key, failed: place.failed }))],
       timers(), pager('timer', place, page.next, `${page.items.length} on this page`)),
-      card('Handlers', '', table(onePerSession(recipe.participants ?? []), ({ key, token }) => `${token} ${key}`, [
-        { title: 'Process', cell: who },
-        { title: 'Role', cell: (one) => stateBadge(one, 'queue') },
-      ], 'No process handles these timers now.')),
+      !recipe.problems && processes(),
     ],
   };
 }

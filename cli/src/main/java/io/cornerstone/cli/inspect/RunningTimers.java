@@ -1,0 +1,66 @@
+package io.cornerstone.cli.inspect;
+
+import io.cornerstone.client.Client;
+import io.cornerstone.client.kv.GetOptions;
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleText;
+import io.cornerstone.recipes.coordinator.internal.timers.TimerState;
+import io.cornerstone.recipes.internal.layout.QueueKeys;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Reads which due times wait for the end of a run, since a timer has one run at a time. */
+final class RunningTimers {
+  private static final int READS_MAX = 16;
+
+  private RunningTimers() {}
+
+  /**
+   * Returns the due time that follows each run, by the id of its item; empty for an ordinary queue.
+   *
+   * @param taken the ids of the taken items, with the oldest delivery first
+   */
+  static CompletableFuture<Map<String, Instant>> nextRuns(
+      Client client, QueueKeys layout, List<String> taken, long revision) {
+    List<String> ids = taken.stream().limit(READS_MAX).toList();
+    if (!layout.isOfTimers() || ids.isEmpty()) {
+      return CompletableFuture.completedFuture(Map.of());
+    }
+    GetOptions then = GetOptions.DEFAULT.withRevision(revision);
+    return client
+        .txn()
+        .then(ids.stream().map(id -> Op.get(layout.content(id), then)).toList())
+        .commit()
+        .thenApply(
+            found -> {
+              Map<String, Instant> times = new HashMap<>();
+              for (int i = 0; i < ids.size(); i++) {
+                String id = ids.get(i);
+                found
+                    .get(i)
+                    .first()
+                    .flatMap(kv -> TimerState.decode(kv.value()))
+                    .flatMap(RunningTimers::nextRun)
+                    .ifPresent(time -> times.put(id, time));
+              }
+              return times;
+            });
+  }
+
+  private static Optional<Instant> nextRun(TimerState state) {
+    if (state.item().filter(TimerState.Item::isOutdated).isPresent()) {
+      return state.runAt(); // The timer was set or cancelled during the run.
+    } else if (state.replay().isPresent()) {
+      return state.due();
+    }
+    try {
+      return state.due().flatMap(ScheduleText.parse(state.schedule())::next);
+    } catch (IllegalArgumentException unknownSchedule) {
+      return Optional.empty();
+    }
+  }
+}
