@@ -7,6 +7,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.observe.QueueDepth;
 import io.cornerstone.client.observe.RecipeObserver;
@@ -14,6 +15,7 @@ import io.cornerstone.recipes.CoordinatedQueue;
 import io.cornerstone.recipes.CoordinatedTimers;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Schedule;
+import io.cornerstone.recipes.internal.layout.Note;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.testkit.simulation.SimulatedProcess;
 import io.cornerstone.testkit.simulation.Simulation;
@@ -97,6 +99,20 @@ class DepthSimulationTest {
           app.expectAfter(ofMinutes(2), new QueueCounts(70, 1, 1, 0), ofMinutes(3));
           timers.set("past", app.in(ofHours(-1)), "");
           app.expectAfter(ofSeconds(1), new QueueCounts(71, 1, 1, 0), ofHours(1));
+        });
+  }
+
+  @Test
+  void anInstanceWhoseHandlersAllHangGoesOnMeasuringAndKeepsItsName() {
+    simulate(
+        app -> {
+          CoordinatedQueue<String> queue = app.coordinator.queue("q", Codec.UTF8);
+          queue.put("hangs");
+          var unused = queue.onItem(1, payload -> app.hang());
+
+          app.expectAfter(ofMinutes(25), new QueueCounts(0, 1, 0, 0), ofMinutes(25));
+          KeyRange notes = KeyRange.prefix("q" + Note.INFIX);
+          assertThat(app.world.await(app.coordinator.client().kv().get(notes)).kvs()).hasSize(1);
         });
   }
 
