@@ -84,6 +84,13 @@
           <artifactId>testcontainers</artifactId>
           <scope>test</scope>
         </dependency>
+        <!-- It gives the meters the names that the alerting rules use. -->
+        <dependency>
+          <groupId>io.micrometer</groupId>
+          <artifactId>micrometer-registry-prometheus</artifactId>
+          <version>${micrometer.version}</version>
+          <scope>test</scope>
+        </dependency>
         <!-- The rules for publishers. JUnit runs them; of TestNG they need only the assertions. -->
         <dependency>
           <groupId>org.reactivestreams</groupId>
