@@ -288,6 +288,17 @@ class FailedItemsTest {
   }
 
   @Test
+  void theEndOfTheBackOffIsAnOptionalLineOfTheLastError() {
+    ItemFailure failure = new ItemFailure("x", Instant.ofEpochMilli(5), "shop-1", 2);
+    Bytes stored = Bytes.of("time=5\nworker=shop-1\ndelivery=2\ndue=900\nerror=x");
+
+    assertThat(FailureFormat.encode(failure, 900)).isEqualTo(stored);
+    assertThat(FailureFormat.decode(stored)).contains(failure);
+    assertThat(FailureFormat.dueAgainAt(stored)).contains(Instant.ofEpochMilli(900));
+    assertThat(FailureFormat.dueAgainAt(FailureFormat.encode(failure))).contains(failure.time());
+  }
+
+  @Test
   void unknownFieldsAreSkippedAndForeignValuesAreNoErrors() {
     assertThat(FailureFormat.decode(Bytes.of("time=5\nzone=a\ndelivery=2\nerror=x\n error=y")))
         .contains(new ItemFailure("x\nerror=y", Instant.ofEpochMilli(5), "", 2));
