@@ -1,9 +1,12 @@
 package io.cornerstone.recipes.queue;
 
 import com.google.common.collect.Lists;
+import io.cornerstone.client.Bytes;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.recipes.ReleaseOutcome;
+import io.cornerstone.recipes.internal.contention.ContenderKey;
+import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.queue.TakenItem.Ending;
 import io.cornerstone.recipes.session.Session;
@@ -62,5 +65,18 @@ final class AckBatches {
                     ending.item().ended(ending, outcome, answer -> part.apply(answer, index));
                   }
                 });
+  }
+
+  /**
+   * Confirms an acknowledgement whose response was lost and whose item is gone. If the lease still
+   * exists, no other process can have removed the item. A write with the lease proves that, since
+   * it follows every revocation in the log. The session notices a revocation only at its next
+   * renewal, and a lagging leader can report a time to live after one.
+   */
+  static CompletableFuture<TxnResult> proveLease(Session session, QueueKeys layout) {
+    ContenderKey proof = new ContenderKey(session, layout.consumers(), Bytes.EMPTY);
+    return proof
+        .enter(List.of(), failure -> session.state().isFinal())
+        .whenComplete((written, failure) -> proof.abandon());
   }
 }

@@ -4,6 +4,7 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.keys.KeyOrder;
@@ -189,13 +190,17 @@ final class Backlog {
             Instant.ofEpochMilli(nowMillis),
             DeliveryCount.UNKNOWN_WORKER,
             (int) count.deliveries());
+    Bytes error = layout.lastError(id);
+    Op store = Op.put(error, FailureFormat.encode(death));
+    List<Op> writes =
+        switch (count.unreported()) {
+          case 0 -> List.of();
+          // A single death is mostly not the fault of the item, so an earlier error says more.
+          case 1 -> List.of(Op.when(Compare.missing(error)).then(store));
+          default -> List.of(store);
+        };
     return new Move(
-        entry,
-        layout.dead(id),
-        DeliveryCount.reported(count.deliveries()).encode(),
-        count.unreported() == 0
-            ? List.of()
-            : List.of(Op.put(layout.lastError(id), FailureFormat.encode(death))));
+        entry, layout.dead(id), DeliveryCount.reported(count.deliveries()).encode(), writes);
   }
 
   /** What a consumer waits for if there is no free item. */

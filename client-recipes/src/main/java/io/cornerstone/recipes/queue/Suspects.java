@@ -1,17 +1,22 @@
 package io.cornerstone.recipes.queue;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.work.WorkerTakes;
 import io.cornerstone.recipes.session.SessionKeeper;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,16 +26,20 @@ import org.slf4j.LoggerFactory;
  * keeper share one object, since they die together. Thread-safe.
  *
  * <p>A worker needs a <i>seat</i> to take such an item. A {@linkplain DeliveryCount#isSuspect
- * suspect} gets a seat only if there is no other one, and no further seat is given until its
- * delivery has ended. Items without a death need no seat, so the workers go on with new items. If a
- * suspect kills one of those, that item needs a seat from then on, and never meets the suspect
- * again.
+ * suspect} gets a seat only if there is no other one, and no further seat is given while it has
+ * that seat. Items without a death need no seat, so the workers go on with new items. If a suspect
+ * kills one of those, that item needs a seat from then on, and never meets the suspect again.
  *
  * <p>An item without a seat is not claimed, because a claim counts as a delivery. It stays free for
  * the other instances.
+ *
+ * <p>A delivery keeps its seat for a limited time. Otherwise one handler that hangs, or that waits
+ * for an item without a seat, would stop items of all other queues for ever.
  */
 final class Suspects {
   private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
+
+  private static final Duration SEAT_TIME_MAX = Duration.ofMinutes(5);
 
   @GuardedBy("this")
   private final Set<Runnable> waiting = new LinkedHashSet<>();
@@ -85,17 +94,42 @@ final class Suspects {
     return true;
   }
 
-  private void leave() {
+  /** Frees a seat, and returns whether that has ended the wait of other items. */
+  @CanIgnoreReturnValue
+  private boolean leave() {
     List<Runnable> woken;
     synchronized (this) {
       if (--seats > 0) {
-        return;
+        return false;
       }
       hasSuspect = false;
       woken = List.copyOf(waiting);
       waiting.clear();
     }
     woken.forEach(Runnable::run);
+    return !woken.isEmpty();
+  }
+
+  /** Returns a seat that is freed when it is closed, or else when its time is over. */
+  private Registration limited(Bytes item, Environment environment) {
+    AtomicBoolean isKept = new AtomicBoolean(true);
+    Registration timer =
+        environment.after(
+            SEAT_TIME_MAX,
+            () -> {
+              if (isKept.getAndSet(false) && leave()) {
+                LOG.warn(
+                    "an item has run for {} since it returned from a death; the other such items no longer wait for it: key={}",
+                    Durations.text(SEAT_TIME_MAX),
+                    item.utf8());
+              }
+            });
+    return () -> {
+      timer.close();
+      if (isKept.getAndSet(false)) {
+        leave();
+      }
+    };
   }
 
   /** The seats for the candidates of one claim. Belongs to the executor of that claim. */
@@ -123,7 +157,7 @@ final class Suspects {
       if (seated.isEmpty() || !seated.remove(entry.key())) {
         return;
       }
-      delivery.keepUntilEnd(Suspects.this::leave);
+      delivery.keepSeat(limited(entry.key(), Environment.of(delivery.client())));
       if (isSuspect(entry, worker)) {
         LOG.warn(
             "an item is suspected of ending its process, and is kept apart from the other items"

@@ -27,10 +27,10 @@ import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Outcome;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
+import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.work.QueueHold;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -59,6 +59,7 @@ final class TakenItem<T> extends AbstractHold implements Delivery<T>, QueueHold 
   private final @Nullable Bytes body;
   private final Visibility visibility;
   private final WorkGroup work;
+  private final Slot seat = new Slot();
   private final CompletableFuture<Void> finished = new CompletableFuture<>();
 
   private final SerialExecutor steps;
@@ -119,6 +120,12 @@ final class TakenItem<T> extends AbstractHold implements Delivery<T>, QueueHold 
   /** Closes a resource when the delivery or its session has ended. */
   void keepUntilEnd(Registration resource) {
     var unused = finished.thenRun(resource::close);
+  }
+
+  /** Keeps the seat that {@link Suspects} has given to this item, at most until the end. */
+  void keepSeat(Registration given) {
+    seat.put(given);
+    keepUntilEnd(seat);
   }
 
   /** Starts the visibility timeout, if there is one. */
@@ -360,8 +367,8 @@ final class TakenItem<T> extends AbstractHold implements Delivery<T>, QueueHold 
   }
 
   @Override
-  public Registration markAsStuck(Instant timedOutAt, int attempt) {
-    return StuckMark.write(spec.layout(), session, this, timedOutAt, attempt);
+  public void endSeparation() {
+    seat.close();
   }
 
   @Override
@@ -459,17 +466,9 @@ final class TakenItem<T> extends AbstractHold implements Delivery<T>, QueueHold 
     }
   }
 
-  /**
-   * If the lease still exists, no other process can have removed the item. A write with the lease
-   * proves that, since it follows every revocation in the log. The session notices a revocation
-   * only at its next renewal, and a lagging leader can report a time to live after one.
-   */
   private void confirmAck(IndeterminateException doubt, Settlement next) {
-    ContenderKey proof = new ContenderKey(session, spec.layout().consumers(), Bytes.EMPTY);
     steps.whenDone(
-        proof
-            .enter(List.of(), failure -> session.state().isFinal())
-            .whenComplete((written, failure) -> proof.abandon()),
+        AckBatches.proveLease(session, spec.layout()),
         written -> settled(next, ReleaseOutcome.RELEASED),
         failure -> reopen(next, doubt));
   }

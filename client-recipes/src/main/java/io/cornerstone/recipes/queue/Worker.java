@@ -82,7 +82,8 @@ public final class Worker<T> implements AutoCloseable {
     WorkerTakes takes = new WorkerTakes(attempts, false);
     HungHandlers hung =
         new HungHandlers(
-            client,
+            queue.sessions(),
+            queue.spec().layout(),
             concurrency,
             timeout.isPresent(),
             () -> queue.counts().thenApply(QueueCounts::waiting));

@@ -181,6 +181,68 @@ class BadItemSimulationTest {
   }
 
   @Test
+  void aSuspectThatHangsHoldsUpTheOthersOnlyForSomeMinutes() {
+    Simulation.run(
+        1,
+        world -> {
+          Service service = new Service(world, HandlerKind.QUEUE, 10);
+          service.add("a", "hangs");
+          service.add("b", "slow");
+          service.crashWhileBusy(1, "a", "b");
+          service.crashWhileBusy(1, "a", "b");
+          Instance instance = service.start(1, "a");
+          world.advance(ofSeconds(5));
+          try (CapturedLog log = new CapturedLog()) {
+            service.handle(instance, 1, "b");
+            world.advance(ofMinutes(4));
+            assertThat(service.running).containsExactly("hangs");
+
+            world.advance(ofSeconds(80));
+            assertThat(service.done).containsExactly("slow");
+            assertThat(log.lines("no longer wait for it"))
+                .singleElement()
+                .asString()
+                .contains("a/ready/");
+          }
+        });
+  }
+
+  @Test
+  void aSuspectInOrderThatFailsWithoutADeathHoldsUpNoOtherQueue() {
+    Simulation.run(
+        1,
+        world -> {
+          Service service = new Service(world, HandlerKind.IN_ORDER, 10);
+          service.add("a", "fails");
+          service.add("b", "slow");
+          service.crashWhileBusy(1, "a", "b");
+          service.crashWhileBusy(1, "a", "b");
+          Instance instance = service.start(1, "a");
+          world.advance(ofSeconds(5));
+          service.handle(instance, 1, "b");
+          world.advance(Service.WORK.multipliedBy(2));
+
+          assertThat(service.done).containsExactly("slow");
+        });
+  }
+
+  @Test
+  void aSingleDeathDoesNotReplaceTheErrorOfAnEarlierDelivery() {
+    Simulation.run(
+        1,
+        world -> {
+          Service service = new Service(world, HandlerKind.QUEUE, 2);
+          service.add("a", "slow");
+          world.await(world.await(service.queue("a").take()).fail(new Exception("no mail server")));
+          service.crashWhileBusy(1, "a");
+          service.start(1, "a");
+          world.advance(ofSeconds(5));
+
+          assertThat(service.deadLetters("a").get("slow").error()).contains("no mail server");
+        });
+  }
+
+  @Test
   void itemsThatWereGivenBackAreNoSuspects() {
     Simulation.run(
         1,
@@ -291,6 +353,11 @@ class BadItemSimulationTest {
     Instance start(int concurrency, String... names) {
       Instance instance =
           Instance.start(world, cluster, "shop-" + ++starts).setClock(now().toString());
+      handle(instance, concurrency, names);
+      return instance;
+    }
+
+    void handle(Instance instance, int concurrency, String... names) {
       for (String name : names) {
         kind.handle(
             instance.coordinator(),
@@ -303,12 +370,14 @@ class BadItemSimulationTest {
                 instance.sleep(ofSeconds(1));
                 isDoomed = true;
               }
-              instance.sleep(WORK);
+              instance.sleep(item.equals("hangs") ? Duration.ofDays(1) : WORK);
               running.remove(item);
+              if (item.equals("fails")) {
+                throw new IllegalStateException("expected by the test");
+              }
               done.add(item);
             });
       }
-      return instance;
     }
 
     @CanIgnoreReturnValue

@@ -99,6 +99,32 @@ class HungHandlerSimulationTest {
   }
 
   @ParameterizedTest
+  @EnumSource
+  void aStuckHandlerStillShowsAfterTheLossOfItsSession(HandlerKind kind) {
+    Shop.run(
+        kind,
+        shop -> {
+          shop.add("hangs");
+          Instance a = shop.start("a");
+          shop.handle(
+              a,
+              LIMITED,
+              1,
+              item -> a.sleepUninterruptibly(ofSeconds(shop.starts.size() == 1 ? 40 : 0)));
+          shop.pass(5);
+          shop.loseSession(a);
+          shop.pass(20);
+          assertThat(shop.stuck()).singleElement().returns("a", StuckRun::worker);
+
+          shop.pass(20);
+          assertThat(shop.stuck()).isEmpty();
+          shop.loseSession(a);
+          shop.pass(15);
+          assertThat(shop.stuck()).isEmpty();
+        });
+  }
+
+  @ParameterizedTest
   @CsvSource({"QUEUE,1", "QUEUE,4", "TIMERS,1", "TIMERS,4", "IN_ORDER,1"})
   void manyTimeoutsLeaveTheFullConcurrency(HandlerKind kind, int concurrency) {
     Shop.run(
@@ -165,6 +191,7 @@ class HungHandlerSimulationTest {
           shop.add("hangs");
           shop.pass(5);
           assertThat(deliveries).containsExactly(1, 2);
+          assertThat(shop.stuck()).singleElement().returns(1, StuckRun::delivery);
 
           shop.pass(10);
           assertThat(deliveries).hasSize(2);

@@ -17,7 +17,8 @@ import java.util.function.LongPredicate;
  */
 public record DeliveryCount(long deliveries, int unreported) {
   /** The error of an item whose last delivery has not reported its end. */
-  public static final String DEATH = "the instance that handled it has died or lost its session";
+  public static final String DEATH =
+      "no end was reported; most likely the instance that handled it has died or lost its session";
 
   /** The worker of that error. Its name has gone with its session. */
   public static final String UNKNOWN_WORKER = "unknown";

@@ -1,13 +1,17 @@
 package io.cornerstone.recipes.internal.work;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.JobClock;
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.recipes.internal.layout.QueueKeys;
+import io.cornerstone.recipes.internal.layout.StuckRun;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
 import io.cornerstone.recipes.internal.plumbing.Slot;
+import io.cornerstone.recipes.session.SessionKeeper;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -41,6 +45,8 @@ public final class HungHandlers implements Registration {
 
   private static final Duration WARNING_PAUSE = Duration.ofMinutes(10);
 
+  private final SessionKeeper sessions;
+  private final QueueKeys layout;
   private final Client client;
   private final Environment environment;
   private final int concurrency;
@@ -83,11 +89,14 @@ public final class HungHandlers implements Registration {
    * @param countWaiting reads how many items are due and not taken
    */
   public HungHandlers(
-      Client client,
+      SessionKeeper sessions,
+      QueueKeys layout,
       int concurrency,
       boolean hasTimeout,
       Supplier<CompletableFuture<Long>> countWaiting) {
-    this.client = client;
+    this.sessions = sessions;
+    this.layout = layout;
+    this.client = sessions.client();
     this.environment = Environment.of(client);
     this.concurrency = concurrency;
     this.hasTimeout = hasTimeout;
@@ -130,7 +139,7 @@ public final class HungHandlers implements Registration {
     };
   }
 
-  private static void markIfStuck(Task task, QueueHold item, Instant timedOutAt, Slot mark) {
+  private void markIfStuck(Task task, QueueHold item, Instant timedOutAt, Slot mark) {
     Optional<Throwable> stack = task.stack();
     if (stack.isPresent()) {
       LOG.warn(
@@ -138,7 +147,11 @@ public final class HungHandlers implements Registration {
           task.id(),
           describe(item),
           stack.get());
-      mark.put(item.markAsStuck(timedOutAt, task.id().attempt()));
+      String id = item.itemId();
+      Bytes key = layout.stuck(id, item.fencingToken());
+      int attempt = task.id().attempt();
+      mark.put(
+          StuckMark.keep(sessions, key, worker -> new StuckRun(id, worker, timedOutAt, attempt)));
     }
   }
 

@@ -1,10 +1,8 @@
 package io.cornerstone.recipes.internal.work;
 
 import io.cornerstone.client.Bytes;
-import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.layout.DeliveryCount;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -28,8 +26,8 @@ public interface QueueHold extends Hold {
    */
   CompletableFuture<?> undo();
 
-  /** Shows in the cluster that the handler runs after its timeout, until the result is closed. */
-  Registration markAsStuck(Instant timedOutAt, int attempt);
+  /** Lets other items whose process has died run beside this one, although it is still taken. */
+  void endSeparation();
 
   /**
    * Announces that the caller will delete the key of this delivery in a transaction of its own.

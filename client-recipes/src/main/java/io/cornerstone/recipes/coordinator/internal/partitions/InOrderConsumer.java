@@ -75,7 +75,8 @@ public final class InOrderConsumer<T> {
     WorkQueue<T> queue = new WorkQueue<>(context.sessions(), name, takes.attachTo(codec), options);
     try (HungHandlers hung =
         new HungHandlers(
-            context.client(),
+            context.sessions(),
+            new QueueKeys(name),
             1,
             options.timeout().isPresent(),
             () -> queue.counts().thenApply(QueueCounts::waiting))) {
@@ -129,6 +130,7 @@ public final class InOrderConsumer<T> {
       if (!(attempt(item, attempt, hung) instanceof WorkEnd.Failed failed)) {
         return Optional.empty();
       }
+      ((QueueHold) item).endSeparation(); // The process has survived an attempt.
       Throwable cause = failed.failure();
       boolean isFinal = attempts.isLast(attempt, cause);
       log(item, attempt, isFinal, failed);

@@ -75,7 +75,8 @@ public final class TimerWorker {
     this.clocks = new ClockMarks(context.sessions(), keys, options.backoffMax());
     HungHandlers hung =
         new HungHandlers(
-            context.client(),
+            context.sessions(),
+            keys.queue(),
             concurrency,
             options.timeout().isPresent(),
             () -> queue.counts().thenApply(QueueCounts::waiting));
