@@ -19,6 +19,7 @@ class MutationSimulationTest extends PlantedBugs {
 
   @Override
   protected List<String> jvmOptions() {
-    return List.of("-Dcornerstone.long=true");
+    // The whole exploration would take ten minutes for each bug.
+    return List.of("-Dcornerstone.long=true", "-Dcornerstone.stride=61");
   }
 }
