@@ -139,11 +139,17 @@ final class Affiliation {
    * another process.
    *
    * @param isListed whether the leader still has a member with this id
+   * @param mayHaveOtherWrites whether the member may hold writes that the leader lacks
    */
-  void removed(boolean isListed) {
+  void removed(boolean isListed, boolean mayHaveOtherWrites) {
     if (state.isMember() && isListed) {
       effects.inform("member %x runs elsewhere; its data here is set aside".formatted(id()));
       becomeStandby(true); // The process that has its id may run on an older copy.
+    } else if (state.isMember() && mayHaveOtherWrites && !effects.isDataTemporary()) {
+      effects.warn(
+          ("member %x was removed, and the cluster was recovered or has resumed without it; its data is set aside, since it may hold writes that the cluster lacks")
+              .formatted(id()));
+      becomeStandby(true);
     } else {
       effects.inform(
           "the instance is a standby now, and the data of its member %x is deleted"

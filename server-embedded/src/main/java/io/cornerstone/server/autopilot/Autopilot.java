@@ -175,7 +175,10 @@ public final class Autopilot {
         reply != null && planner != null && (!caller.state().isMember() || planner.isAtRest(now));
     final Report answer =
         report(PaxosRequest.NONE, reply, false, mayRest ? news.number() : News.NONE, now);
-    return isLeading(now) ? answer.with(rivalry.answerTo(caller, now)) : answer;
+    // No cluster may stop for this one while its leader is shutting down.
+    final boolean mayWin = isLeading(now) && !departure.hasBegun();
+    return answer.with(
+        mayWin ? rivalry.answerTo(caller, now) : isLeading(now) ? rivalry.bid() : null);
   }
 
   /**
@@ -411,7 +414,8 @@ public final class Autopilot {
     if (standing == Standing.REMOVED) {
       // Only a leader may say this. As long as there is none, an election may need this vote.
       stalls.memberRemoved(now);
-      own.removed(MemberInfo.contains(leader.members(), own.id()));
+      own.removed(
+          MemberInfo.contains(leader.members(), own.id()), seniority.isOfAnotherLineage(leader));
     } else if (MemberInfo.contains(leader.members(), own.id())) {
       binding.resume(now);
       if (!departure.hasBegun() || own.isFounder()) {

@@ -31,6 +31,9 @@ public interface Effects {
   /** Stores the lineage of a cluster for {@link Stored#lineage}. Does not wait for the disk. */
   void saveLineage(long clusterId, Lineage lineage);
 
+  /** Returns whether the data of the member ends with this process. */
+  boolean isDataTemporary();
+
   /** Returns the time of the wall clock. */
   long wallMillis();
 

@@ -59,8 +59,11 @@ final class LeaderReplies {
   }
 
   private Standing standing(Report asker, long now) {
-    if (roster.view().removed().contains(asker.id()) || isForgotten(asker, now)) {
+    if (roster.view().removed().contains(asker.id())) {
       return Standing.REMOVED;
+    }
+    if (isForgotten(asker, now)) {
+      return mayBeFromBeforeRecovery(asker) ? Standing.REMOVED : Standing.STRANGER;
     }
     if (asker.isLeaving()) {
       final boolean isHeld = mustWait(asker.id(), now);
@@ -88,6 +91,15 @@ final class LeaderReplies {
     return asker.state().isMember()
         && !isListed(asker.id())
         && roster.viewAt() - unlistedSince.computeIfAbsent(asker.id(), id -> now) > timing.dead();
+  }
+
+  /** An instance of an earlier release does not tell, and would not understand another answer. */
+  private boolean mayBeFromBeforeRecovery(Report asker) {
+    final Contacts.Contact self = contacts.of(roster.self());
+    final Rank own = self == null ? null : self.report().rank();
+    final Rank other = asker.rank();
+    return other == null
+        || (own != null && own.lineage().recoveredAt() > other.lineage().recoveredAt());
   }
 
   private boolean isListed(long id) {

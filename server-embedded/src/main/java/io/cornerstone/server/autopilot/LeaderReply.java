@@ -47,6 +47,11 @@ public record LeaderReply(
     /** The instance wants to leave, and may go now, since waiting would gain nothing. */
     DISMISSED,
     /** The instance's id was removed from the cluster, or belongs to another process. */
-    REMOVED
+    REMOVED,
+    /**
+     * The cluster has never heard of the instance's member, and no recovery explains that. So the
+     * member belongs to another history, which may be the better one. Added in 0.5.0.
+     */
+    STRANGER
   }
 }

@@ -125,7 +125,7 @@ final class Notices {
   }
 
   static String servedBeside(long own, Report leader, long ownRevision, long leaderRevision) {
-    return "this member of cluster %x has served beside the cluster of %s, which goes on; %s"
+    return "this member of cluster %x may hold writes that are lacking in the cluster of %s, which goes on; %s"
         .formatted(own, leader.url(), tokens(ownRevision, leaderRevision));
   }
 
@@ -142,12 +142,18 @@ final class Notices {
 
   /** This instance has stopped, or has started on data that was stopped. */
   void stopped(String reason, boolean hasData) {
-    final String remedy =
-        hasData
-            ? "its data is kept; to join the other cluster, restart it with an empty data directory;"
-                + " to use this data instead, stop the other cluster, delete the file"
-                + " \"instance.stopped\" in the data directories of this one, and restart its instances"
-            : "it has no data; restart it to join the other cluster";
+    final String remedy;
+    if (!hasData) {
+      remedy = "it has no data; restart it to join the other cluster";
+    } else if (effects.isDataTemporary()) {
+      remedy =
+          "its data is temporary, and ends with this process; restart it to join the other cluster";
+    } else {
+      remedy =
+          "its data is kept; to join the other cluster, move the data directory away and restart it;"
+              + " to use this data instead, stop the other cluster, delete the file"
+              + " \"instance.stopped\" in the data directories of this one, and restart its instances";
+    }
     report(
         "two clusters have met: %s; this instance is not ready, and %s".formatted(reason, remedy));
   }
@@ -269,8 +275,9 @@ final class Notices {
   void heldBack(long own) {
     report(
         ("the data directory belongs to cluster %x, but the addresses have led to another one, so"
-                + " the member does not start: remove the directories of the older cluster and"
-                + " restart this instance, or %s")
+                + " the member does not start: to join that one, move this directory away and restart;"
+                + " to use this data, stop that one, move its directories away, and restart;"
+                + " for two applications, %s")
             .formatted(own, NAMES));
   }
 

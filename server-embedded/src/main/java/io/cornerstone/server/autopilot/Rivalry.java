@@ -150,11 +150,11 @@ final class Rivalry {
     final boolean isListed = MemberInfo.contains(leader.members(), own.id());
     if (!own.state().isMember() || (isListed && standing != Standing.REMOVED)) {
       seniority.follows(leader, now);
-    } else if (standing == Standing.REMOVED && !isListed) {
+    } else if (!isListed && (standing == Standing.REMOVED || standing == Standing.STRANGER)) {
       if (leader.rank() != null && leader.bid() == null) {
         return false; // A new leader does not know its lineage for a moment.
       }
-      if (seniority.hasServedBeside(leader)) {
+      if (standing == Standing.STRANGER || seniority.hasServedBeside(leader)) {
         halt.keepDataFrom(leader, revision, now);
         return false;
       }

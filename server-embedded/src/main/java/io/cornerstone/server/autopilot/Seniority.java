@@ -152,6 +152,19 @@ final class Seniority {
             || lineage.hasResumedBeside(Objects.requireNonNull(leader.rank()).lineage()));
   }
 
+  /**
+   * Whether a recovery or a break separates this instance's member from the leader. The member may
+   * then hold writes that the leader lacks, even if nothing shows that it has served beside it.
+   */
+  boolean isOfAnotherLineage(Report leader) {
+    final Rank rank = leader.rank();
+    if (rank == null || rank.lineage().equals(lineage)) {
+      return false;
+    }
+    // Data that an earlier release has written has no lineage.
+    return !lineage.equals(Lineage.UNKNOWN) || rank.lineage().recoveredAt() != 0;
+  }
+
   /** This instance's member has become the only voter. */
   void recovered() {
     hasServed = false;

@@ -406,7 +406,12 @@ public final class AutopilotLoop {
       keeper.recover(
           memberId,
           origins.revision(),
-          isDone -> thread.execute(() -> autopilot.recovered(isDone)));
+          isDone ->
+              thread.execute(
+                  () -> {
+                    autopilot.recovered(isDone);
+                    keeper.run(); // This comes after the write of the new lineage.
+                  }));
     }
 
     @Override
@@ -447,6 +452,11 @@ public final class AutopilotLoop {
     @Override
     public void saveLineage(long clusterId, Lineage lineage) {
       keeper.write(() -> ranks.saveLineage(clusterId, lineage));
+    }
+
+    @Override
+    public boolean isDataTemporary() {
+      return files.temporary() != null;
     }
 
     @Override

@@ -269,7 +269,7 @@ public record InstanceFiles(
     disk.rename(dataDir.resolve("member"), kept.resolve("member"));
     disk.syncDirectory(kept);
     log.warn(
-        "the data of a member that runs elsewhere is kept in {}; delete it unless it is the newer",
+        "the data of the former member is kept in {}; delete it unless you need its writes",
         walDir == null ? kept : kept + " and " + walDir.resolve(KEPT));
   }
 

@@ -226,7 +226,10 @@ final class MemberKeeper {
     }
   }
 
-  /** Stops the member, makes it the only one at this revision or above, and starts it again. */
+  /**
+   * Stops the member, and makes it the only one at this revision or above. {@link #run} must
+   * follow.
+   */
   void recover(long memberId, long revision, Consumer<Boolean> then) {
     final MemberInfo survivor =
         new MemberInfo(memberId, self.name(), List.of(self.url()), List.of(), false);
@@ -243,7 +246,6 @@ final class MemberKeeper {
             report("cannot recover the data of the member", e);
           }
           then.accept(isDone);
-          startIfWanted();
         });
   }
 

@@ -118,7 +118,7 @@ final class Exploration {
   }
 
   private void checkStep() {
-    for (int i = 0; i < each(Content.COPY).size() && start.isCurrentRunning(); i++) {
+    for (int i = 0; i < each(Content.COPY).size(); i++) {
       final ModelHost copy = each(Content.COPY).get(i);
       final ModelHost original = each(Content.CURRENT).get(i);
       check(
@@ -179,9 +179,12 @@ final class Exploration {
   private void checkEnd() {
     final List<ModelHost> serving = site.serving();
     if (start.names() == Names.NAME_ONE_WAY) {
-      check(serving.size() < 2 || count(host -> !host.warnings.isEmpty()) > 0, "nobody warns");
+      check(serving.size() < 2 || serving.stream().allMatch(Exploration::warns), "no warning");
     } else {
       check(serving.size() < 2, "two clusters go on serving");
+      check(
+          count(host -> host.isReady() && host.data != null && !isServed(host.history())) == 0,
+          "an instance of a cluster that does not serve is ready");
     }
     if (isUndisturbed()) {
       check(
@@ -189,11 +192,21 @@ final class Exploration {
           "the cluster that has served all the time has stopped");
     }
     check(!serving.isEmpty() || !mustServe(), "no cluster serves, although one safely could");
-    for (String history : served) {
-      check(
-          count(host -> host.history().equals(history)) > 0 || history.equals(Content.COPY.name()),
-          "the writes of a cluster that has served are deleted");
+    for (ModelHost host : hosts.values()) {
+      for (String history : host.deleted) {
+        check(
+            isServed(history) || !(history.equals(CURRENT) || served.contains(history)),
+            "confirmed writes are deleted");
+      }
     }
+  }
+
+  private boolean isServed(String history) {
+    return site.serving().stream().anyMatch(leader -> leader.history().equals(history));
+  }
+
+  private static boolean warns(ModelHost leader) {
+    return leader.warnings.stream().anyMatch(line -> line.startsWith("two clusters have met"));
   }
 
   /** With data of two clusters, each may hold the other back. The operator must then choose. */

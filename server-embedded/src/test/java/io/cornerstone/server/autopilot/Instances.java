@@ -180,6 +180,11 @@ abstract class Instances {
     public void saveLineage(long clusterId, Lineage lineage) {}
 
     @Override
+    public boolean isDataTemporary() {
+      return false;
+    }
+
+    @Override
     public long wallMillis() {
       return now;
     }

@@ -16,6 +16,10 @@ final class ModelHost implements Effects {
   /** The histories of the data that it has deleted. */
   final List<String> deleted = new ArrayList<>();
 
+  /** The histories of the data that it has set aside. */
+  final List<String> setAside = new ArrayList<>();
+
+  boolean isTemporary;
   InstanceState state;
   @Nullable ModelMember data;
   Lineage lineage = Lineage.UNKNOWN;
@@ -196,14 +200,19 @@ final class ModelHost implements Effects {
   }
 
   @Override
+  public boolean isDataTemporary() {
+    return isTemporary;
+  }
+
+  @Override
   public long wallMillis() {
     return ModelSite.EPOCH + site.now + clockAhead;
   }
 
   @Override
   public void discard(InstanceState next, boolean keepsData) {
-    if (data != null && !keepsData) {
-      deleted.add(data.history);
+    if (data != null) {
+      (keepsData ? setAside : deleted).add(data.history);
     }
     state = next;
     data = null;

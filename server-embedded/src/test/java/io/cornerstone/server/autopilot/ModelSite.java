@@ -43,8 +43,8 @@ final class ModelSite {
   /** Returns the link from the first address to the second. */
   BiFunction<String, String, Link> links = (from, to) -> Link.WORKS;
 
-  /** Gets the two addresses of each call. */
-  BiConsumer<String, String> onCall = (from, to) -> {};
+  /** Gets the address and the report of each call. */
+  BiConsumer<String, Report> onCall = (to, question) -> {};
 
   /** Runs after each step. */
   Runnable check = () -> {};
@@ -117,7 +117,7 @@ final class ModelSite {
   }
 
   void call(ModelHost from, String to, Report question) {
-    onCall.accept(from.url, to);
+    onCall.accept(to, question);
     final Call call = new Call(from, from.autopilot(), to, question);
     after(latency, call::arrive);
   }

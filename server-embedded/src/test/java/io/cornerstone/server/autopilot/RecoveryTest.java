@@ -259,10 +259,33 @@ class RecoveryTest extends Instances {
 
   @Test
   void aMemberThatTheRecoveredClusterNeverKnewIsRenewed() {
-    leader("a", 7);
+    final Instance recovered = leader("a", 7);
+    pass(1);
+    recovered.autopilot.recovered(true);
     final Instance unknown = survivor("b", 2, members(), LOG);
     pass(12);
-    assertThat(unknown.actions).contains("discard").doesNotContain("keep");
+    assertThat(unknown.actions).contains("keep", "discard");
+  }
+
+  /** A leader that has lost its quorum answers for a while, also to its successor. */
+  @Test
+  void twoTermsOfOneClusterAreNotTwoClusters() {
+    for (int delay = 0; delay < 24; delay++) {
+      reachable.clear();
+      final Instance former = member("a", 7, 1);
+      final Instance next = member("b", 7, 2);
+      final List<Instance> both = List.of(former, next);
+      for (int i = 0; i < 2; i++) { // With one voter, each knows its rank at once.
+        final List<MemberInfo> alone = List.of(members().get(i));
+        both.get(i).leads(new LeaderView(i + 1, 1, alone, members(), Set.of(), Map.of()));
+        both.get(i).dropsCalls = true;
+        pass(i == 0 ? 1 : delay);
+      }
+      former.losesItsQuorum();
+      both.forEach(instance -> instance.dropsCalls = false);
+      pass(3);
+      assertThat(both).noneMatch(instance -> instance.actions.contains("stop"));
+    }
   }
 
   @Test

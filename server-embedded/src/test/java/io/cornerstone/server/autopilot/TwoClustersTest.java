@@ -3,6 +3,7 @@ package io.cornerstone.server.autopilot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.server.autopilot.ModelSite.Link;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -164,7 +165,7 @@ class TwoClustersTest {
     show(site.hosts().subList(0, 3), List.of());
     show(site.hosts().subList(3, 6), List.of());
     site.pass(30);
-    site.onCall = (from, to) -> assertThat(to).startsWith(from.substring(0, 1));
+    site.onCall = (to, question) -> assertThat(to).startsWith(question.url().substring(0, 1));
     site.pass(30);
   }
 
@@ -343,7 +344,7 @@ class TwoClustersTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void oldVotersKeepTheirDataOnlyIfTheyHaveServedAgain(boolean serveAgain) {
+  void oldVotersStopOnlyIfTheyHaveServedAgain(boolean serveAgain) {
     final List<ModelHost> hosts = form("a");
     final List<ModelHost> lost = hosts.subList(0, 2);
     lost.forEach(ModelHost::kill);
@@ -360,8 +361,95 @@ class TwoClustersTest {
     if (serveAgain) {
       assertGoesOn(hosts.subList(2, 3), lost);
     } else {
-      assertThat(lost).as(site.trace()).allMatch(host -> host.isReady() && !host.deleted.isEmpty());
+      assertThat(lost)
+          .as(site.trace())
+          .allMatch(host -> host.isReady() && !host.setAside.isEmpty());
     }
+  }
+
+  @Test
+  void aMajorityThatHasRunBesideARecoveryKeepsItsWritesAcrossARestart() {
+    final List<ModelHost> hosts = form("a");
+    cut((from, to) -> from.equals("a3") || to.equals("a3"));
+    recover(hosts.get(2));
+    site.links = (from, to) -> Link.WORKS;
+    hosts.subList(0, 2).forEach(ModelHost::start);
+    site.pass(20);
+    assertThat(hosts.subList(0, 2))
+        .allMatch(host -> host.deleted.isEmpty() && host.setAside.size() == 1)
+        .allMatch(host -> host.warnings.stream().anyMatch(line -> line.contains("set aside")));
+  }
+
+  @Test
+  void votersThatARestoredBackupHasNeverHeardOfStopWithTheirData() {
+    final List<ModelHost> first = form("a");
+    final List<ModelHost> backups = new ArrayList<>();
+    for (ModelHost voter : first.subList(0, 2)) {
+      final ModelMember data = Objects.requireNonNull(voter.data);
+      final ModelHost backup = site.add("b" + voter.url, new Seeds(List.of("ba1", "ba2"), false));
+      backup.lineage = voter.lineage;
+      backups.add(backup.with(new ModelMember(data.clusterId, data.id, "backup", data.members)));
+    }
+    final List<ModelHost> live = start("n", "shop");
+    show(live, first);
+    live.forEach(ModelHost::start);
+    for (ModelHost voter : first) {
+      site.pass(10);
+      voter.kill();
+    }
+    site.pass(10);
+    live.forEach(ModelHost::kill);
+    backups.forEach(ModelHost::start);
+    site.pass(20);
+
+    showAll();
+    live.forEach(ModelHost::start);
+    site.pass(40);
+    assertGoesOn(backups, live);
+  }
+
+  @Test
+  void aVoterThatWasReplacedInAnUnbrokenClusterDeletesItsData() {
+    final List<ModelHost> hosts = form("a");
+    site.add("n", hosts.get(0).seeds).start();
+    hosts.get(0).kill();
+    site.pass(20);
+    hosts.get(0).start();
+    site.pass(5);
+    assertThat(hosts.get(0).deleted).hasSize(1);
+    assertThat(hosts.get(0).isReady()).isTrue();
+  }
+
+  @Test
+  void noClusterStopsForALeaderThatIsShuttingDown() {
+    final List<ModelHost> old = form("a");
+    final List<ModelHost> young = form("b");
+    final ModelHost winner = leader(old);
+    site.onCall =
+        (to, question) -> {
+          final Rank.Bid bid = question.bid();
+          if (bid != null && bid.step() == Rank.Step.OFFER) {
+            old.forEach(host -> host.autopilot().leave(site.now));
+          }
+        };
+    showAll();
+    site.pass(30);
+    assertThat(winner.autopilot().hasLeft()).isTrue();
+    assertThat(young).as(site.trace()).allMatch(ModelHost::isReady);
+  }
+
+  @Test
+  void theLogDoesNotPromiseThatTemporaryDataIsKept() {
+    form("a");
+    final List<ModelHost> young = form("b");
+    young.forEach(host -> host.isTemporary = true);
+    showAll();
+    site.pass(25);
+    assertThat(young.get(0).warnings)
+        .singleElement()
+        .asString()
+        .contains("its data is temporary")
+        .doesNotContain("instance.stopped");
   }
 
   @Test

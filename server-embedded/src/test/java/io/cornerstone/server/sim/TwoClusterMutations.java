@@ -69,7 +69,7 @@ final class TwoClusterMutations {
               "false"),
           ServerBug.ofScripted(
               "two terms of one cluster count as two clusters",
-              ServerBug.MEETINGS,
+              ServerBug.RECOVERY,
               "autopilot/Meetings.java",
               "VIEWS_FOR_PROOF = 2",
               "VIEWS_FOR_PROOF = 0"),
@@ -85,6 +85,12 @@ final class TwoClusterMutations {
               "autopilot/Halt.java",
               "&& rank.reign() == seniority.reign()",
               ""),
+          ServerBug.ofScripted(
+              "a cluster stops for one that is shutting down",
+              ServerBug.MEETINGS,
+              "autopilot/Autopilot.java",
+              "isLeading(now) && !departure.hasBegun()",
+              "isLeading(now)"),
           ServerBug.ofScripted(
               "a dead learner is promoted",
               ServerBug.PLANNER,
