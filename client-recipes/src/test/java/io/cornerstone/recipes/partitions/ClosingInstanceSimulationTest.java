@@ -3,11 +3,15 @@ package io.cornerstone.recipes.partitions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.observe.RecipeObserver;
+import io.cornerstone.recipes.CoordinatedHold;
+import io.cornerstone.recipes.LeaderTask;
 import io.cornerstone.testkit.simulation.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** An instance that has announced its shutdown keeps the work that it has, and gets no more. */
@@ -133,6 +137,77 @@ class ClosingInstanceSimulationTest {
           world.advance(SECOND.multipliedBy(5));
 
           assertThat(fleet.workOf(b)).isEqualTo(2);
+        });
+  }
+
+  @Test
+  void aPartitionThatPausesAfterFailuresMovesAtOnce() {
+    Simulation.run(
+        1,
+        world -> {
+          Fleet fleet = new Fleet(world, 1);
+          App sick = fleet.newApp();
+          CompletableFuture<Void> sixthFailure = new CompletableFuture<>();
+          AtomicInteger failures = new AtomicInteger();
+          sick.coordinator.partitions(
+              Fleet.NAME,
+              1,
+              (partition, hold) -> {
+                if (failures.incrementAndGet() == 6) {
+                  sixthFailure.complete(null);
+                }
+                throw new IllegalStateException("the pool is exhausted");
+              });
+          world.advance(SECOND);
+          App healthy = fleet.startWithTask(1);
+          world.await(sixthFailure);
+          world.advance(SECOND);
+
+          sick.coordinator.prepareToClose();
+          world.advance(SECOND.multipliedBy(2));
+
+          assertThat(fleet.workOf(healthy)).isOne();
+        });
+  }
+
+  @Test
+  void itsListenersCountAsCutOff() {
+    run(
+        (fleet, a, b, c) -> {
+          List<String> ends = new ArrayList<>();
+          c.coordinator
+              .client()
+              .observe(
+                  new RecipeObserver() {
+                    @Override
+                    public void handlerEnded(String kind, String name, Duration took, boolean bad) {
+                      ends.add(kind + " ended");
+                    }
+
+                    @Override
+                    public void handlerCutOff(String kind, String name, Duration took) {
+                      ends.add(kind + " cut off");
+                    }
+                  });
+          c.coordinator.lead(
+              "reports",
+              new LeaderTask.Listener() {
+                @Override
+                public void onElected(CoordinatedHold hold) {}
+
+                @Override
+                public void onRevoked(CoordinatedHold hold) {}
+              });
+          fleet.terminate(b); // The listener of c gets two partitions while it is observed.
+          fleet.awaitEven(COUNT);
+          fleet.world.advance(SECOND);
+
+          fleet.world.await(c.run(c.coordinator::close));
+          fleet.world.advance(SECOND);
+
+          assertThat(ends)
+              .containsExactlyInAnyOrder(
+                  "election cut off", "partitions cut off", "partitions cut off");
         });
   }
 

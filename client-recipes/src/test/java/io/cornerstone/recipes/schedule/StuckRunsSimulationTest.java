@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.observe.RecipeObserver;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.CoordinatedLock;
 import io.cornerstone.recipes.CoordinatorOptions;
@@ -356,6 +357,16 @@ class StuckRunsSimulationTest {
                       only.sleepUninterruptibly(Duration.ofDays(1));
                     }
                   });
+          List<String> cutOff = new ArrayList<>();
+          only.coordinator()
+              .client()
+              .observe(
+                  new RecipeObserver() {
+                    @Override
+                    public void handlerCutOff(String kind, String name, Duration took) {
+                      cutOff.add(name);
+                    }
+                  });
           stage.jumpTo("02 02:00");
 
           stage.world.cut(only.process(), stage.cluster.members().get(0));
@@ -364,6 +375,7 @@ class StuckRunsSimulationTest {
           stage.pass(30);
 
           assertThat(stage.history()).containsExactly("02 02:00 CUT_OFF a", "02 02:00 SUCCEEDED a");
+          assertThat(cutOff).containsExactly(JOB);
         });
   }
 

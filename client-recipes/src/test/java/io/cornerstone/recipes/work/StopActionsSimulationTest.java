@@ -24,7 +24,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -165,17 +164,18 @@ class StopActionsSimulationTest {
       run(
           (world, app, lock) -> {
             Exception closed = new SocketException("Closed by interrupt");
-            Map<String, Exception> failures =
-                Map.of("sql", new SQLRecoverableException("I/O error", closed), "http", closed);
-            for (String name : List.of("sql", "http")) {
+            for (String name : List.of("sql", "http", "cancelled")) {
               app.coordinator()
                   .schedule(
                       name,
                       Schedule.onDemand(),
                       JobOptions.DEFAULT.withTimeout(TIMEOUT),
                       run -> {
+                        if (name.equals("cancelled")) {
+                          CurrentWork.onStop(() -> {});
+                        }
                         assertThatThrownBy(() -> app.sleep(MINUTE));
-                        throw failures.get(name);
+                        throw name.equals("http") ? closed : new SQLRecoverableException(closed);
                       })
                   .runNow();
             }

@@ -181,7 +181,7 @@ public final class MicrometerObserver implements ClientObserver, RecipeObserver 
 
   private record HandlerMeters(Timer ok, Timer failed, Counter cutOffs) {}
 
-  /** Creates all three series at once, so that an alert sees the first failure as an increase. */
+  /** Creates all three series when the first run ends, so that later runs show as increases. */
   private HandlerMeters handlers(String kind, String name) {
     Tags recipe = of(kind, name);
     return new HandlerMeters(

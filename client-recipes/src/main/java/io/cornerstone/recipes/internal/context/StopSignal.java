@@ -25,6 +25,7 @@ public final class StopSignal {
 
   private final Environment environment;
   private volatile boolean isRaised;
+  private volatile boolean hasStartedAction;
 
   /** Of this work and of the work inside it. */
   @GuardedBy("this")
@@ -70,6 +71,11 @@ public final class StopSignal {
             .map(listener -> listener.ended)
             .filter(Objects::nonNull)
             .toArray(CompletableFuture<?>[]::new));
+  }
+
+  /** Whether a stop has started an action that this work has given to {@code CurrentWork}. */
+  public boolean hasStartedAction() {
+    return hasStartedAction;
   }
 
   public boolean isRaised() {
@@ -164,6 +170,9 @@ public final class StopSignal {
 
     void fire() {
       if (isOver.compareAndSet(false, true)) {
+        if (isOfUser()) {
+          signals.forEach(signal -> signal.hasStartedAction = true);
+        }
         action.run();
       }
     }

@@ -14,14 +14,13 @@ final class AbandonedStatements {
 
   private AbandonedStatements() {}
 
-  /** Checks the exception with which interrupted work has ended. */
+  /** Checks the exception with which interrupted work has ended, if it had no stop action. */
   static void check(WorkId id, Throwable thrown) {
     if (Failures.causes(thrown).anyMatch(AbandonedStatements::isOfJdbc)
         && Failures.causes(thrown).anyMatch(AbandonedStatements::isClosedByInterrupt)) {
       LOG.warn(
-          "the interrupt of {} has closed its connection to a database. Unless the work has called"
-              + " CurrentWork.onStop(statement::cancel), the statement goes on there, and can"
-              + " overlap with the next attempt",
+          "the interrupt of {} has closed its connection to a database, where the statement may go"
+              + " on beside the next attempt; call CurrentWork.onStop(statement::cancel) before it",
           id);
     }
   }

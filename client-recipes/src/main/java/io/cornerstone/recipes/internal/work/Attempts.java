@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.internal.work;
 
+import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import java.util.function.Predicate;
 
@@ -50,8 +51,11 @@ public final class Attempts {
     return isLast(attempt) || isPermanent(failure);
   }
 
+  /** What work throws after its hold has stopped it only follows from the stop, and is ignored. */
   public boolean isPermanent(Throwable failure) {
-    return Failures.causes(failure).anyMatch(isPermanent);
+    return Failures.causes(failure)
+        .takeWhile(cause -> !(cause instanceof HoldLostException))
+        .anyMatch(isPermanent);
   }
 
   /**

@@ -2,7 +2,6 @@ package io.cornerstone.recipes.internal.work;
 
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.contention.HeldWork;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -65,7 +64,10 @@ public final class CallbackTerm {
   private CompletableFuture<WorkEnd> begin(Hold hold, Task.Code onBegin, Task.Code onEnd) {
     tasks.expect(ended);
     WorkMeter meter = tasks.startMeter(opening.id());
-    var unusedCount = ended.thenAccept(meter::count);
+    // A term never ends by itself. If its second callback has returned, it was told to stop.
+    var unusedCount =
+        ended.thenAccept(
+            end -> meter.count(end instanceof WorkEnd.Returned ? WorkEnd.CutOff.STOPPED : end));
     Task.Code open =
         () -> {
           onBegin.run();
@@ -109,8 +111,7 @@ public final class CallbackTerm {
   public boolean endIfThreadGone() {
     boolean isGone = opening.isThreadGone() || closing.isThreadGone();
     if (isGone) {
-      ended.complete(
-          new WorkEnd.CutOff(WorkEnd.Cause.INTERRUPTED, Optional.empty(), Optional.empty()));
+      ended.complete(WorkEnd.CutOff.STOPPED);
     }
     return isGone;
   }

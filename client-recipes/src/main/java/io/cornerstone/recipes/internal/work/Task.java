@@ -120,6 +120,14 @@ public final class Task {
     count(new WorkEnd.Returned());
   }
 
+  /**
+   * Reports that the recipe has cut the work off, and may never see it end. The meters count it
+   * now.
+   */
+  public void markCutOff() {
+    count(CutOff.STOPPED);
+  }
+
   public boolean hasBegun() {
     return meter != null;
   }
@@ -340,7 +348,7 @@ public final class Task {
     }
 
     WorkEnd end(boolean wasInterrupted, @Nullable Throwable holdLoss) {
-      if (wasInterrupted && thrown != null) {
+      if (wasInterrupted && thrown != null && !StopSignal.innermost().hasStartedAction()) {
         AbandonedStatements.check(id, thrown);
       }
       Throwable ofTimeout = late;

@@ -36,6 +36,9 @@ public sealed interface WorkEnd {
     public static final CutOff NOT_BEGUN =
         new CutOff(Cause.NOT_BEGUN, Optional.empty(), Optional.empty());
 
+    /** Stands for work that was told to stop, when nothing else is known about its end. */
+    static final CutOff STOPPED = new CutOff(Cause.INTERRUPTED, Optional.empty(), Optional.empty());
+
     public boolean hasBegun() {
       return cause != Cause.NOT_BEGUN;
     }

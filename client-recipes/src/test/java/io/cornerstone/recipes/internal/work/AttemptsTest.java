@@ -56,4 +56,12 @@ class AttemptsTest {
     assertThat(Attempts.firstAnd(0).isLast(1)).isTrue();
     assertThat(Attempts.firstAnd(Integer.MAX_VALUE).isLast(Integer.MAX_VALUE)).isFalse();
   }
+
+  @Test
+  void aPermanentFailureThatOnlyFollowsFromTheLossOfTheHoldEndsNothing() {
+    HoldLostException loss = new HoldLostException("the visibility timeout has passed");
+    loss.initCause(new PermanentFailureException("interrupted"));
+
+    assertThat(THREE.after(1, failed(loss))).isEqualTo(Sequel.RETRY);
+  }
 }

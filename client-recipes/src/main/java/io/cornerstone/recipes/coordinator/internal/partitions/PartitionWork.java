@@ -3,6 +3,7 @@ package io.cornerstone.recipes.coordinator.internal.partitions;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.coordinator.internal.Context;
+import io.cornerstone.recipes.coordinator.internal.Lifecycle;
 import io.cornerstone.recipes.internal.plumbing.Backoff;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Slot;
@@ -31,6 +32,7 @@ public final class PartitionWork {
   /** A run that lasts longer than this before it fails is taken to have worked for a while. */
   private static final Duration SLOW_FAILURE_MAX = Duration.ofMinutes(5);
 
+  private final Lifecycle lifecycle;
   private final String name;
   private final Environment environment;
   private final Function<Runs, CompletableFuture<WorkEnd>> run;
@@ -53,6 +55,7 @@ public final class PartitionWork {
 
   private PartitionWork(
       Context context, String name, Function<Runs, CompletableFuture<WorkEnd>> run) {
+    this.lifecycle = context.lifecycle();
     this.name = name;
     this.environment = Environment.of(context.client());
     this.run = run;
@@ -86,6 +89,7 @@ public final class PartitionWork {
             .thenRun(
                 () -> {
                   runs.timer.close();
+                  runs.closing.close();
                   if (partition.isReleasedByUser()) {
                     pausesAfterRelease.put(partition.partition(), runs.pauses);
                   }
@@ -102,6 +106,7 @@ public final class PartitionWork {
     private final OwnedPartition partition;
     private final Backoff pauses;
     private final Slot timer = new Slot();
+    private final Slot closing = new Slot();
     private int attempts;
 
     Runs(OwnedPartition partition, Backoff pauses) {
@@ -110,6 +115,7 @@ public final class PartitionWork {
     }
 
     void next() {
+      closing.put(() -> {});
       if (!partition.isSafe()) {
         pause(Duration.ofMillis(100));
         return;
@@ -196,9 +202,9 @@ public final class PartitionWork {
     }
 
     private void pause(Duration pause) {
-      if (tasks.isClosing()) {
-        partition.giveUp(); // No further run would start here, so another instance must take it.
-      } else if (!partition.isEnding()) {
+      // A closing instance starts no further run, so another instance must take the partition.
+      closing.put(lifecycle.whenClosing(partition::giveUp));
+      if (!partition.isEnding()) {
         timer.put(environment.after(pause, this::next));
       }
     }

@@ -184,6 +184,7 @@ final class RunningJob implements JobRun {
           if (phase == Phase.WORKING) {
             LOG.warn("the job {} was stopped on request for {}", keys.name(), scheduledAt());
             hold.beginEnding();
+            task.markCutOff();
             // A step can run on the thread of the work, where a stop would have no effect.
             Environment.of(client).execute(task::stop);
             onRecorded();
@@ -232,10 +233,14 @@ final class RunningJob implements JobRun {
         next);
   }
 
+  /** The interrupt follows this call, and must not wait for the log line of the step. */
   private void onTimeout(TimeoutException late) {
     hold.beginEnding();
-    Result result = new Result(Outcome.TIMED_OUT, String.valueOf(late.getMessage()));
-    steps.execute(() -> end(result));
+    Environment.of(client).execute(() -> steps.execute(() -> end(timedOut(late))));
+  }
+
+  private static Result timedOut(Throwable late) {
+    return new Result(Outcome.TIMED_OUT, String.valueOf(late.getMessage()));
   }
 
   /**
@@ -244,11 +249,15 @@ final class RunningJob implements JobRun {
    */
   private void onHoldLost() {
     if (phase == Phase.WORKING) {
-      Result result = new Result(Outcome.CUT_OFF, LOST);
-      timer.put(steps.schedule(context.lifecycle().closeTimeout(), () -> end(result)));
+      timer.put(steps.schedule(context.lifecycle().closeTimeout(), this::abandon));
     } else if (phase == Phase.STUCK) {
       onRecorded();
     }
+  }
+
+  private void abandon() {
+    task.markCutOff();
+    end(new Result(Outcome.CUT_OFF, LOST));
   }
 
   /** Runs on the thread of the work, because the text of an exception is code of the user. */
@@ -264,9 +273,10 @@ final class RunningJob implements JobRun {
 
   private static Result resultOf(WorkEnd end) {
     if (end instanceof WorkEnd.Failed failed) {
-      Outcome outcome = failed.isTimeout() ? Outcome.TIMED_OUT : Outcome.FAILED;
-      return new Result(
-          outcome, Failures.describe(failed.failure()), failed.failure(), failed.context());
+      Throwable failure = failed.failure();
+      return failed.isTimeout()
+          ? timedOut(failure)
+          : new Result(Outcome.FAILED, Failures.describe(failure), failure, failed.context());
     } else if (end instanceof WorkEnd.CutOff cutOff) {
       return new Result(Outcome.CUT_OFF, detailOf(cutOff));
     }
