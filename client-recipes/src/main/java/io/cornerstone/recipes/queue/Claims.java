@@ -62,6 +62,13 @@ final class Claims<T> {
   private final Suspects suspects;
   private final Runnable wakeUp;
 
+  /**
+   * The due timers that the last read has found, and that no claim has tried yet. The next claim
+   * takes them without a read, which is safe because it skips each item that has changed since.
+   * Queues always read, since an item with a higher priority may have come.
+   */
+  private List<KeyValue> untried = List.of();
+
   private Cursor cursor;
   private boolean hasWarned;
   private @Nullable Fence fence;
@@ -107,7 +114,14 @@ final class Claims<T> {
       boolean isLastTry,
       @Nullable WorkerTakes worker,
       Consumer<ClaimResult<T>> onResult) {
-    new Attempt(session, count, isLastTry, worker, onResult).read(List.of());
+    Attempt attempt = new Attempt(session, count, isLastTry, worker, onResult);
+    List<KeyValue> known = untried;
+    untried = List.of();
+    if (known.size() < count) {
+      attempt.read(List.of());
+    } else {
+      attempt.withFence(own -> attempt.reserve(own, known));
+    }
   }
 
   /** Ends the watchers, and deletes the key of this consumer. No attempt may be under way. */
@@ -135,6 +149,7 @@ final class Claims<T> {
     private final long startNanos;
     private boolean hasPromoted;
     private boolean mustSweep;
+    private List<KeyValue> beyond = List.of(); // The candidates after those that the claim aims at.
 
     Attempt(
         Session session,
@@ -181,7 +196,7 @@ final class Claims<T> {
 
     /** Makes the moves that nobody else has made, and reads the queue after them. */
     void read(List<Move> moves) {
-      int wanted = count + spare;
+      int wanted = count + spare + (layout.isOfTimers() ? Move.BATCH_MAX : 0);
       long now = spec.clock().millis();
       List<Op> writes =
           Stream.concat(moves.stream().map(Move::op), floor.writes(moves).stream()).toList();
@@ -293,8 +308,12 @@ final class Claims<T> {
               .toList();
       List<Bytes> slots = places.stream().map(ContenderKey::key).toList();
       PutOptions attached = PutOptions.DEFAULT.withLease(session.leaseId());
+      int links = layout.isOfTimers() ? count + spare : candidates.size();
       List<KeyValue> fitting =
-          candidates.stream().limit(ClaimChain.candidatesMax(slots.size())).toList();
+          candidates.stream()
+              .limit(Math.min(links, ClaimChain.candidatesMax(slots.size())))
+              .toList();
+      beyond = candidates.subList(slots.size(), candidates.size());
       ClaimChain chain = new ClaimChain(layout, fitting, slots, attached);
       Bytes key = own.place().key();
       Txn txn =
@@ -323,6 +342,11 @@ final class Claims<T> {
       List<Won> won = chain.won(answer.nested(1), answer.revision());
       spec.recent().note(answer.revision());
       adapt(chain, won);
+      boolean isAlone =
+          won.size() == places.size() && won.get(0).entry().equals(chain.candidates().get(0));
+      if (layout.isOfTimers() && isAlone) {
+        untried = beyond.stream().takeWhile(item -> Backlog.deliveries(item) == 0).toList();
+      }
       pauseIfCrowded(chain, won, () -> finish(places, won));
     }
 

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -80,6 +81,24 @@ class TimerCostTest {
               .hasSize(count);
         });
     assertThat(requests.getAverage()).isLessThan(3.0 * count);
+  }
+
+  @Test
+  void aLoneHandlerClaimsManyTimersAfterOneRead() {
+    Stage.run(
+        stage -> {
+          setMany(stage, "due", 400, at("13:00"));
+          TappedClient tap = new TappedClient(stage.client);
+          Coordinator.of(tap.client())
+              .timers(NAME, Codec.UTF8)
+              .onDue(1, timer -> stage.runs.add(timer.key()));
+          stage.jumpTo("13:00");
+          stage.world.await("all runs", () -> stage.runs.size() == 400);
+          assertThat(stage.runs).doesNotHaveDuplicates();
+          assertThat(requests(tap))
+              .as("a claim and an end for each, and a few reads")
+              .isLessThan(900);
+        });
   }
 
   private static long requests(TappedClient tap) {
