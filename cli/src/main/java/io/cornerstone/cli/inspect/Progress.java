@@ -29,9 +29,6 @@ public record Progress(
 
   private static final Duration ITEM_LATENESS_MAX = Duration.ofMinutes(5);
 
-  /** No key tells when a run began, so this counts from the due time, and is generous. */
-  private static final Duration UNFINISHED_AFTER = Duration.ofHours(1);
-
   /** How long a handler may take to return after its interrupt, before it is called stuck. */
   private static final Duration STOPPING_MAX = Duration.ofSeconds(10);
 
@@ -64,9 +61,7 @@ public record Progress(
       problems.add(new WorkProblem(Kind.OVERDUE, waitingSince, List.of(), names(busy(facts))));
     }
     if (problems.isEmpty()) { // Behind a backlog every run is late, also a short one.
-      lateRuns(Kind.OVERRUNNING, facts, facts.nextRuns(), late)
-          .or(() -> lateRuns(Kind.UNFINISHED, facts, dueTimes, now.minus(UNFINISHED_AFTER)))
-          .ifPresent(problems::add);
+      overrunning(facts, late).ifPresent(problems::add);
     }
     suspects(facts).ifPresent(problems::add);
     return new Progress(waitingSince, Map.copyOf(dueTimes), List.copyOf(problems));
@@ -114,9 +109,9 @@ public record Progress(
                     runs.stream().map(StuckRun::worker).distinct().toList()));
   }
 
-  /** Finds the runs whose times, by the ids of their items, lie before a limit. */
-  private static Optional<WorkProblem> lateRuns(
-      Kind kind, Facts facts, Map<String, Instant> times, Instant limit) {
+  /** Finds the running timers whose next due times lie before a limit. */
+  private static Optional<WorkProblem> overrunning(Facts facts, Instant limit) {
+    Map<String, Instant> times = facts.nextRuns();
     List<Participant> runs =
         busy(facts).stream()
             .filter(one -> one.itemId().map(times::get).filter(limit::isAfter).isPresent())
@@ -128,7 +123,7 @@ public record Progress(
         .map(
             since ->
                 new WorkProblem(
-                    kind,
+                    Kind.OVERRUNNING,
                     Optional.of(since),
                     ids.stream().map(Progress::label).toList(),
                     names(runs)));

@@ -95,7 +95,7 @@ final class Queues {
               var front =
                   new FrontItems(client, layout, Set.copyOf(taken), revision)
                       .read(layout.allReady().key());
-              var nextRuns = RunningTimers.nextRuns(client, layout, taken, revision);
+              var nextRuns = RunningTimers.nextRuns(client, layout, participants, revision);
               var retry = nextRetry(client, layout, found.get(0).kvs());
               return CompletableFuture.allOf(inReady, inLater, inDead, front, nextRuns, retry)
                   .thenApply(

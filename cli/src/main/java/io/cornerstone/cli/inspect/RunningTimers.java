@@ -22,11 +22,13 @@ final class RunningTimers {
   /**
    * Returns the due time that follows each run, by the id of its item; empty for an ordinary queue.
    *
-   * @param taken the ids of the taken items, with the oldest delivery first
+   * @param participants with the oldest delivery first
    */
   static CompletableFuture<Map<String, Instant>> nextRuns(
-      Client client, QueueKeys layout, List<String> taken, long revision) {
-    List<String> ids = taken.stream().limit(READS_MAX).toList();
+      Client client, QueueKeys layout, List<Participant> participants, long revision) {
+    List<Participant> runs =
+        participants.stream().filter(one -> one.itemId().isPresent()).limit(READS_MAX).toList();
+    List<String> ids = runs.stream().flatMap(one -> one.itemId().stream()).toList();
     if (!layout.isOfTimers() || ids.isEmpty()) {
       return CompletableFuture.completedFuture(Map.of());
     }
@@ -40,25 +42,34 @@ final class RunningTimers {
               Map<String, Instant> times = new HashMap<>();
               for (int i = 0; i < ids.size(); i++) {
                 String id = ids.get(i);
+                Instant joined = runs.get(i).requestedAt().orElse(Instant.MIN);
                 found
                     .get(i)
                     .first()
                     .flatMap(kv -> TimerState.decode(kv.value()))
-                    .flatMap(RunningTimers::nextRun)
+                    .flatMap(state -> nextRun(state, joined))
                     .ifPresent(time -> times.put(id, time));
               }
               return times;
             });
   }
 
-  private static Optional<Instant> nextRun(TimerState state) {
+  /**
+   * A run covers all times that were due at its start, which no key tells.
+   *
+   * @param joined when the instance began to take timers; the run has not started earlier
+   */
+  static Optional<Instant> nextRun(TimerState state, Instant joined) {
     if (state.item().filter(TimerState.Item::isOutdated).isPresent()) {
       return state.runAt(); // The timer was set or cancelled during the run.
     } else if (state.replay().isPresent()) {
       return state.due();
     }
     try {
-      return state.due().flatMap(ScheduleText.parse(state.schedule())::next);
+      return state
+          .due()
+          .map(due -> due.isBefore(joined) ? joined : due)
+          .flatMap(ScheduleText.parse(state.schedule())::next);
     } catch (IllegalArgumentException unknownSchedule) {
       return Optional.empty();
     }

@@ -23,8 +23,6 @@ public record WorkProblem(
     OVERDUE,
     /** The run of a timer lasts beyond the next due time of that timer. */
     OVERRUNNING,
-    /** A handler runs work that was due long ago. */
-    UNFINISHED,
     /** Several processes in a row have died while they ran the same work. */
     SUSPECT
   }
@@ -41,7 +39,6 @@ public record WorkProblem(
   public String explanation() {
     String run = "The handler for " + names(items) + " on " + names(instances);
     String restart = instances.size() == 1 ? "restart that instance" : "restart those instances";
-    String ifItHangs = "If it hangs, " + restart + ", and give the handler a timeout.";
     return switch (kind) {
       case STUCK ->
           "%s has timed out, but has not returned. The log has its stack. To end it, %s."
@@ -51,11 +48,12 @@ public record WorkProblem(
               ? "Work waits, but no handler is busy. The instances may have stopped their handlers,"
                   + " or their clocks may be behind."
               : ("Work waits while the handlers on %s are busy. If they keep the same work, they"
-                      + " hang: %s, and that work runs again. Then give the handler a timeout."
+                      + " hang: %s, and that work runs again. Give the handler a timeout, if it has none."
                       + " If their work changes, they are too slow: add handlers.")
                   .formatted(names(instances), restart);
-      case OVERRUNNING -> run + " still runs, so the next run of that timer waits. " + ifItHangs;
-      case UNFINISHED -> run + " has not finished work that was due that long ago. " + ifItHangs;
+      case OVERRUNNING ->
+          "%s still runs, so the next run of that timer waits. If it hangs, %s."
+              .formatted(run, restart);
       case SUSPECT ->
           ("The last processes that ran %s have died or lost their sessions. It may be the cause."
                   + " Cancel it, or let it use up its attempts and become a dead letter.")

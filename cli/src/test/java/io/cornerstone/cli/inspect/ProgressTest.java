@@ -6,9 +6,12 @@ import io.cornerstone.cli.inspect.Participant.Role;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.lease.LeaseId;
+import io.cornerstone.recipes.Schedule;
+import io.cornerstone.recipes.coordinator.internal.timers.TimerState;
 import io.cornerstone.recipes.internal.layout.StuckRun;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
 import io.cornerstone.recipes.internal.meters.FrontItems;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,13 +75,27 @@ class ProgressTest {
   }
 
   @Test
-  void aLongRunIsNoBacklogButMustEnd() {
-    runs(10, item("a", "01", true, 3_500));
-    assertThat(problems(false)).isEmpty();
+  void aRunOfWorkThatWasDueYesterdayIsNoProblem() {
+    runs(10, item("a", "01", true, 86_400));
 
-    runs(11, item("b", "01", true, 3_700));
-    assertThat(problems(false))
-        .containsExactly("UNFINISHED busy: session " + new LeaseId(11).hex());
+    assertThat(problems(true)).isEmpty();
+  }
+
+  @Test
+  void aRunCoversTheTimesThatWereDueBeforeItsInstanceJoined() {
+    Instant due = NOW.minusSeconds(3_600);
+    TimerState everyMinute =
+        new TimerState(
+            Schedule.every(Duration.ofMinutes(1)).toString(),
+            Bytes.EMPTY,
+            Optional.of(due),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+
+    assertThat(RunningTimers.nextRun(everyMinute, NOW)).contains(NOW.plusSeconds(60));
+    assertThat(RunningTimers.nextRun(everyMinute, Instant.MIN)).contains(due.plusSeconds(60));
   }
 
   @Test

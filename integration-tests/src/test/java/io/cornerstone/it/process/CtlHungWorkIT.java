@@ -159,7 +159,8 @@ class CtlHungWorkIT {
     timers.set("order-7", Schedule.at(Instant.now()), "");
     timers.onDue(1, timer -> hang());
 
-    Eventually.holds(() -> after(Duration.ofSeconds(20), "reminders").needsAttention());
+    Eventually.holds(
+        () -> !after(Duration.ofSeconds(20), "reminders").progress().problems().isEmpty());
     assertThat(after(Duration.ofSeconds(20), "reminders").progress().problems())
         .map(WorkProblem::explanation)
         .singleElement()
