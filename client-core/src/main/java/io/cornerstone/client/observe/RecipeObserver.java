@@ -57,6 +57,13 @@ public interface RecipeObserver extends ClientObserver {
   default void queueMeasured(String name, QueueDepth depth) {}
 
   /**
+   * Called after each {@link #queueMeasured}, with an age that leaves out the taken items.
+   *
+   * @param longestWait the time since the oldest waiting item became due; zero without such an item
+   */
+  default void backlogMeasured(String name, Duration longestWait) {}
+
+  /**
    * Called every ten seconds for each job that a coordinator on this client has scheduled. It costs
    * no request.
    *

@@ -97,9 +97,8 @@ final class DepthSampler {
     }
     var unused =
         queue
-            .depth()
-            .thenAccept(
-                depth -> client.recipeObserver().ifPresent(all -> all.queueMeasured(name, depth)))
+            .measure()
+            .thenAccept(found -> report(name, found))
             .whenComplete((done, failure) -> measureLater(name, failure));
   }
 
@@ -111,5 +110,15 @@ final class DepthSampler {
       LOG.debug("a queue was not measured", failure);
     }
     Environment.of(client).after(PERIOD, () -> measure(name));
+  }
+
+  private void report(String name, ItemCounts.Measured found) {
+    client
+        .recipeObserver()
+        .ifPresent(
+            all -> {
+              all.queueMeasured(name, found.depth());
+              all.backlogMeasured(name, found.longestWait());
+            });
   }
 }

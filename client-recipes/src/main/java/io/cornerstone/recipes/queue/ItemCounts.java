@@ -55,6 +55,9 @@ final class ItemCounts implements Registration {
     }
   }
 
+  /** What the observers get. */
+  record Measured(QueueDepth depth, Duration longestWait) {}
+
   ItemCounts(Client client, QueueKeys layout) {
     this.client = client;
     this.layout = layout;
@@ -104,8 +107,8 @@ final class ItemCounts implements Registration {
     return census().thenApply(Census::counts);
   }
 
-  CompletableFuture<QueueDepth> depth() {
-    return census().thenCompose(all -> front(all).thenApply(items -> depth(all, items)));
+  CompletableFuture<Measured> measure() {
+    return census().thenCompose(all -> front(all).thenApply(items -> measured(all, items)));
   }
 
   private CompletableFuture<Census> census() {
@@ -146,17 +149,24 @@ final class ItemCounts implements Registration {
             .read(found.floor());
   }
 
-  /** The age is not negative, although the clock of a producer can be ahead. */
-  private QueueDepth depth(Census all, List<FrontItems.Item> front) {
-    Instant now = JobClock.now(client);
+  private Measured measured(Census all, List<FrontItems.Item> front) {
     Optional<Duration> age =
-        Stream.concat(front.stream().map(FrontItems.Item::dueAt), Stream.of(all.due().since()))
-            .flatMap(Optional::stream)
-            .min(Comparator.naturalOrder())
-            .map(since -> since.isAfter(now) ? Duration.ZERO : Duration.between(since, now))
+        greatestAge(front.stream(), all.due())
             .or(() -> front.isEmpty() ? Optional.of(Duration.ZERO) : Optional.empty());
     QueueCounts counts = all.counts();
-    return new QueueDepth(counts.waiting(), counts.taken(), counts.delayed(), counts.dead(), age);
+    return new Measured(
+        new QueueDepth(counts.waiting(), counts.taken(), counts.delayed(), counts.dead(), age),
+        greatestAge(front.stream().filter(item -> !item.isTaken()), all.due())
+            .orElse(Duration.ZERO));
+  }
+
+  /** The age is not negative, although the clock of a producer can be ahead. */
+  private Optional<Duration> greatestAge(Stream<FrontItems.Item> ready, DueItems due) {
+    Instant now = JobClock.now(client);
+    return Stream.concat(ready.map(FrontItems.Item::dueAt), Stream.of(due.since()))
+        .flatMap(Optional::stream)
+        .min(Comparator.naturalOrder())
+        .map(since -> since.isAfter(now) ? Duration.ZERO : Duration.between(since, now));
   }
 
   @Override

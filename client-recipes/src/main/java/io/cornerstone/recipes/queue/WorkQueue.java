@@ -6,7 +6,6 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
-import io.cornerstone.client.observe.QueueDepth;
 import io.cornerstone.internal.environment.JobClock;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.internal.commit.CallerTransactions;
@@ -374,8 +373,8 @@ public final class WorkQueue<T> implements AutoCloseable {
   }
 
   /** Counts the items, and finds the age of the oldest. */
-  CompletableFuture<QueueDepth> depth() {
-    return counts.during(ItemCounts::depth);
+  CompletableFuture<ItemCounts.Measured> measure() {
+    return counts.during(ItemCounts::measure);
   }
 
   /** Cancels all waiting puts and takes. Delivered items can still be acknowledged. */

@@ -37,6 +37,7 @@ class DepthSimulationTest {
     final SimulatedProcess process;
     final Coordinator coordinator;
     final List<QueueDepth> depths = new ArrayList<>();
+    Duration longestWait = Duration.ZERO;
     int runs;
 
     App(World world) {
@@ -50,6 +51,11 @@ class DepthSimulationTest {
     @Override
     public void queueMeasured(String name, QueueDepth depth) {
       depths.add(depth);
+    }
+
+    @Override
+    public void backlogMeasured(String name, Duration wait) {
+      longestWait = wait;
     }
 
     Schedule in(Duration time) {
@@ -96,7 +102,9 @@ class DepthSimulationTest {
           timers.set("far", app.in(ofDays(1)), "");
 
           app.expectAfter(ofMinutes(1), new QueueCounts(0, 1, 71, 0), ofMinutes(1));
+          assertThat(app.longestWait).isZero();
           app.expectAfter(ofMinutes(2), new QueueCounts(70, 1, 1, 0), ofMinutes(3));
+          assertThat(app.longestWait).isBetween(ofSeconds(50), ofSeconds(90));
           timers.set("past", app.in(ofHours(-1)), "");
           app.expectAfter(ofSeconds(1), new QueueCounts(71, 1, 1, 0), ofHours(1));
         });

@@ -155,6 +155,11 @@ public final class Observers {
     }
 
     @Override
+    public void backlogMeasured(String name, Duration longestWait) {
+      tell(one -> one.backlogMeasured(name, longestWait));
+    }
+
+    @Override
     public void jobMeasured(String name, Duration sinceSuccess) {
       tell(one -> one.jobMeasured(name, sinceSuccess));
     }

@@ -47,7 +47,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <tr><td>{@code etcd.recipes.handlers.cutoffs}<td>counter by {@code kind} and {@code name}
  * <tr><td>{@code etcd.recipes.partitions.owned}<td>gauge by {@code name}
  * <tr><td>{@code etcd.recipes.queue.items}<td>gauge by {@code name} and {@code state}
- * <tr><td>{@code etcd.recipes.queue.oldest.age}<td>gauge by {@code name}
+ * <tr><td>{@code etcd.recipes.queue.oldest.age}, {@code .waiting.age}<td>gauges by {@code name}
  * <tr><td>{@code etcd.recipes.job.success.age}<td>gauge by {@code name}, for up to 2,000 jobs
  * </table>
  *
@@ -196,6 +196,11 @@ public final class MicrometerObserver implements ClientObserver, RecipeObserver 
     if (!label.equals(NameLabels.OTHER)) { // The last depth of any queue would mislead.
       QueueGauges.record(registry, tags.and("name", label), depth);
     }
+  }
+
+  @Override
+  public void backlogMeasured(String name, Duration longestWait) {
+    QueueGauges.recordWait(registry, tags.and("name", names.label("queue", name)), longestWait);
   }
 
   @Override

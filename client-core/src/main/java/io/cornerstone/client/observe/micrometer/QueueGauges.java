@@ -33,6 +33,7 @@ final class QueueGauges {
   private final Clock clock;
   private final Map<String, Meter.Id> ids = new HashMap<>(); // A gauge can refer to its registry.
   private volatile Measurement last;
+  private volatile double waitSeconds = Double.NaN;
 
   private QueueGauges(Clock clock, Measurement first) {
     this.clock = clock;
@@ -53,6 +54,16 @@ final class QueueGauges {
     gauges.register(registry, tags);
   }
 
+  /** Adds to the last measurement. A queue without gauges is ignored. */
+  static void recordWait(MeterRegistry registry, Tags tags, Duration longestWait) {
+    synchronized (REGISTERED) {
+      QueueGauges gauges = REGISTERED.getOrDefault(registry, Map.of()).get(tags);
+      if (gauges != null) {
+        gauges.waitSeconds = longestWait.toMillis() / 1000.0;
+      }
+    }
+  }
+
   /** Registers those that are new or were removed. Micrometer warns of any other. */
   private synchronized void register(MeterRegistry registry, Tags tags) {
     ids.values().retainAll(registry.getMeters().stream().map(Meter::getId).collect(toSet()));
@@ -65,10 +76,16 @@ final class QueueGauges {
                         .tags(tags.and("state", state))
                         .register(registry)
                         .getId()));
+    registerAge(registry, "etcd.recipes.queue.oldest.age", tags, QueueGauges::ageSeconds);
+    registerAge(registry, "etcd.recipes.queue.waiting.age", tags, depth -> waitSeconds);
+  }
+
+  private void registerAge(
+      MeterRegistry registry, String name, Tags tags, ToDoubleFunction<QueueDepth> seconds) {
     ids.computeIfAbsent(
-        "age",
+        name,
         absent ->
-            Gauge.builder("etcd.recipes.queue.oldest.age", () -> read(QueueGauges::ageSeconds))
+            Gauge.builder(name, () -> read(seconds))
                 .baseUnit("seconds")
                 .tags(tags)
                 .register(registry)

@@ -152,6 +152,11 @@ final class ObserverRelay implements RecipeObserver {
   }
 
   @Override
+  public void backlogMeasured(String name, Duration longestWait) {
+    targets.forEach(target -> target.backlogMeasured(name, longestWait));
+  }
+
+  @Override
   public void jobMeasured(String name, Duration sinceSuccess) {
     targets.forEach(target -> target.jobMeasured(name, sinceSuccess));
   }
