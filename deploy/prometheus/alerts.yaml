@@ -69,25 +69,24 @@ groups:
       # Each instance reports the whole queue, so the rules for queues take the maximum. The comparison with 0
       # leaves out NaN, which is no measurement. An instance that only puts may measure with gaps, which `last_over_time` bridges.
       - alert: CornerstoneWorkOverdue
-        expr: |
-          last_over_time((max by (name) (etcd_recipes_queue_oldest_age_seconds >= 0))[10m:1m]) > 300
-            and last_over_time((max by (name) (etcd_recipes_queue_items{state="waiting"} >= 0))[10m:1m]) > 0
+        expr: last_over_time((max by (name) (etcd_recipes_queue_waiting_age_seconds >= 0))[10m:1m]) > 300
         for: 5m
         labels: {severity: critical}
         annotations:
           summary: "Work waits in {{ $labels.name }}, and the oldest has been due for {{ $value | humanizeDuration }}."
           action: "`cornerstone ctl recipes list --problems` names the busy instances. Restart those that hang, or add handlers."
 
-      # Raise the threshold if a healthy run can take an hour.
+      # Raise the threshold if a healthy run can take an hour. Behind a backlog every run is late, so this rule is silent then.
       - alert: CornerstoneWorkUnfinished
         expr: |
           max by (name) (etcd_recipes_queue_oldest_age_seconds > 3600)
             and on (name) etcd_recipes_queue_items{state="taken"} > 0
+            unless on (name) etcd_recipes_queue_waiting_age_seconds > 300
         for: 15m
         labels: {severity: warning}
         annotations:
           summary: "Work in {{ $labels.name }} was due {{ $value | humanizeDuration }} ago, and has not ended."
-          action: "`cornerstone ctl recipes show` names the instance that runs it. Restart that instance, and give the handler a timeout."
+          action: "`cornerstone ctl recipes show` names the instance that runs it. If the run hangs, restart that instance, and give the handler a timeout."
 
       # The gauges end with the last instance that uses the queue.
       - alert: CornerstoneWorkUnattended
@@ -95,10 +94,10 @@ groups:
           last_over_time((max by (name) (etcd_recipes_queue_items{state!="dead"} >= 0))[6h:1m]) > 0
             unless on (name) etcd_recipes_queue_items >= 0
         for: 10m
-        labels: {severity: critical}
+        labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.name }} had work left, and no instance reports it any more."
-          action: Start an instance with a handler, and check that it reaches the cluster.
+          summary: "{{ $labels.name }} may have work left, and no instance reports it any more."
+          action: "If `cornerstone ctl recipes show` finds work, start an instance with a handler, and check that it reaches the cluster."
 
       - alert: CornerstoneDeadLetters
         expr: max by (name) (etcd_recipes_queue_items{state="dead"} > 0)
@@ -111,11 +110,11 @@ groups:
       - alert: CornerstoneWorkFails
         expr: |
           sum by (kind, name) (
-            (etcd_recipes_handlers_seconds_count{outcome="failed"} unless etcd_recipes_handlers_seconds_count offset 15m)
+            (etcd_recipes_handlers_seconds_count{outcome="failed"} unless last_over_time(etcd_recipes_handlers_seconds_count[15m] offset 15m))
               or increase(etcd_recipes_handlers_seconds_count{outcome="failed"}[15m])
           ) > 0
           unless sum by (kind, name) (
-            (etcd_recipes_handlers_seconds_count{outcome="ok"} unless etcd_recipes_handlers_seconds_count offset 15m)
+            (etcd_recipes_handlers_seconds_count{outcome="ok"} unless last_over_time(etcd_recipes_handlers_seconds_count[15m] offset 15m))
               or increase(etcd_recipes_handlers_seconds_count{outcome="ok"}[15m])
           ) > 0
         for: 5m
@@ -124,7 +123,7 @@ groups:
           summary: "The work of {{ $labels.kind }} {{ $labels.name }} has failed or timed out, and no recent run has succeeded."
           action: Read the error in the application's log.
 
-      # The threshold of 26 hours suits daily jobs. Copy the rule, with a filter on the name, for other schedules.
+      # The threshold of 26 hours suits daily jobs. Copy the rule, with a filter on the name, for other schedules. A paused job fires it too.
       - alert: CornerstoneJobWithoutSuccess
         expr: min by (name) (etcd_recipes_job_success_age_seconds >= 0) > 26 * 3600
         for: 5m
@@ -133,10 +132,12 @@ groups:
           summary: "The job {{ $labels.name }} has not succeeded for {{ $value | humanizeDuration }}."
           action: "`cornerstone ctl recipes jobs list --problems` says why."
 
+      # The gauge stays at 0 after its candidate has closed. So the filter leaves out the elections with an id in their
+      # names, which come and go. Add the other elections that end while the application runs.
       - alert: CornerstoneElectionWithoutLeader
-        expr: sum by (name) (etcd_recipes_leading) == 0
+        expr: sum by (name) (etcd_recipes_leading{name!~".*[*].*"}) == 0
         for: 5m
-        labels: {severity: critical}
+        labels: {severity: warning}
         annotations:
           summary: "The election {{ $labels.name }} has no leader."
           action: Read the candidates' logs. A leader's task that returns or throws gives up the leadership.
@@ -151,7 +152,7 @@ groups:
       - alert: CornerstoneHoldsLost
         expr: |
           sum by (kind, name, cause) (
-            (etcd_recipes_losses_total unless etcd_recipes_losses_total offset 15m)
+            (etcd_recipes_losses_total unless last_over_time(etcd_recipes_losses_total[15m] offset 15m))
               or increase(etcd_recipes_losses_total[15m])
           ) > 0
         labels: {severity: warning}

@@ -67,10 +67,8 @@ tests:
   - name: a backlog grows and is drained, beside an instance that no longer measures
     interval: 1m
     input_series:
-      - {series: 'etcd_recipes_queue_items{name="photos", state="waiting", instance="a"}', values: 20x14 0x9}
-      - {series: 'etcd_recipes_queue_oldest_age_seconds{name="photos", instance="a"}', values: 0+60x14 0x9}
-      - {series: 'etcd_recipes_queue_items{name="photos", state="waiting", instance="b"}', values: 20x11 NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN}
-      - {series: 'etcd_recipes_queue_oldest_age_seconds{name="photos", instance="b"}', values: 0+60x11 NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN}
+      - {series: 'etcd_recipes_queue_waiting_age_seconds{name="photos", instance="a"}', values: 0+60x14 0x9}
+      - {series: 'etcd_recipes_queue_waiting_age_seconds{name="photos", instance="b"}', values: 0+60x11 NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN}
     promql_expr_test:
       - {expr: *firing, eval_time: 9m, exp_samples: []}
       - {expr: *firing, eval_time: 11m, exp_samples: [{labels: '{alertname="CornerstoneWorkOverdue"}', value: 1}]}
@@ -80,15 +78,14 @@ tests:
   - name: there is no consumer, and the producer measures only when it puts
     interval: 1m
     input_series:
-      - {series: 'etcd_recipes_queue_items{name="photos", state="waiting", instance="a"}', values: 1 NaN NaN NaN NaN NaN 2 NaN NaN NaN NaN NaN 3 NaN NaN}
-      - {series: 'etcd_recipes_queue_oldest_age_seconds{name="photos", instance="a"}', values: 0 NaN NaN NaN NaN NaN 360 NaN NaN NaN NaN NaN 720 NaN NaN}
+      - {series: 'etcd_recipes_queue_waiting_age_seconds{name="photos", instance="a"}', values: 0 NaN NaN NaN NaN NaN 360 NaN NaN NaN NaN NaN 720 NaN NaN}
     promql_expr_test:
       - {expr: *firing, eval_time: 14m, exp_samples: [{labels: '{alertname="CornerstoneWorkOverdue"}', value: 1}]}
 
   - name: free handlers take an item that was due a year ago
     interval: 1m
     input_series:
-      - {series: 'etcd_recipes_queue_items{name="photos", state="waiting", instance="a"}', values: 0 1 0x20}
+      - {series: 'etcd_recipes_queue_waiting_age_seconds{name="photos", instance="a"}', values: 0 31536000 0x20}
       - {series: 'etcd_recipes_queue_items{name="photos", state="taken", instance="a"}', values: 0 0 1x4 0x15}
       - {series: 'etcd_recipes_queue_oldest_age_seconds{name="photos", instance="a"}', values: 0 31536000+60x5 0x15}
     promql_expr_test:
@@ -96,15 +93,27 @@ tests:
       - {expr: *firing, eval_time: 6m, exp_samples: []}
       - {expr: *firing, eval_time: 20m, exp_samples: []}
 
-  - name: a long run is no backlog, but it must end
+  - name: a long run is no backlog although other items wait briefly, but it must end
     interval: 1m
     input_series:
-      - {series: 'etcd_recipes_queue_items{name="photos", state="waiting", instance="a"}', values: 0x80}
-      - {series: 'etcd_recipes_queue_items{name="photos", state="taken", instance="a"}', values: 1x80}
+      - {series: 'etcd_recipes_queue_items{name="photos", state="waiting", instance="a"}', values: 1x80}
+      - {series: 'etcd_recipes_queue_waiting_age_seconds{name="photos", instance="a"}', values: 1x80}
+      - {series: 'etcd_recipes_queue_items{name="photos", state="taken", instance="a"}', values: 8x80}
       - {series: 'etcd_recipes_queue_oldest_age_seconds{name="photos", instance="a"}', values: 0+60x80}
     promql_expr_test:
+      - {expr: *firing, eval_time: 12m, exp_samples: []}
       - {expr: *firing, eval_time: 60m, exp_samples: []}
       - {expr: *firing, eval_time: 77m, exp_samples: [{labels: '{alertname="CornerstoneWorkUnfinished"}', value: 1}]}
+
+  - name: a slow backlog is no reason for a restart
+    interval: 1m
+    input_series:
+      - {series: 'etcd_recipes_queue_items{name="photos", state="waiting", instance="a"}', values: 9000-100x20}
+      - {series: 'etcd_recipes_queue_waiting_age_seconds{name="photos", instance="a"}', values: 3700+60x20}
+      - {series: 'etcd_recipes_queue_items{name="photos", state="taken", instance="a"}', values: 8x20}
+      - {series: 'etcd_recipes_queue_oldest_age_seconds{name="photos", instance="a"}', values: 3700+60x20}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 18m, exp_samples: [{labels: '{alertname="CornerstoneWorkOverdue"}', value: 1}]}
 
   - name: the last instance stops while items are left
     interval: 1m
@@ -200,6 +209,20 @@ tests:
     promql_expr_test:
       - {expr: *firing, eval_time: 0m, exp_samples: []}
       - {expr: *firing, eval_time: 2m, exp_samples: [{labels: '{alertname="CornerstoneLockHeldTooLong"}', value: 1}]}
+
+  - name: some scrapes fail long after a loss
+    interval: 1m
+    input_series:
+      - {series: 'etcd_recipes_losses_total{cause="KEY_DELETED", kind="lock", name="report", instance="a"}', values: 1x30 stale _x2 1x30}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 47m, exp_samples: []}
+
+  - name: the election for one order has ended
+    interval: 1m
+    input_series:
+      - {series: 'etcd_recipes_leading{name="orders/*", instance="a"}', values: 1 0x10}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
 
   - name: a lock is lost for the first time, and later again
     interval: 1m

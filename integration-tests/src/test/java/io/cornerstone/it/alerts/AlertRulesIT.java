@@ -140,6 +140,7 @@ class AlertRulesIT {
           coordinator.schedule("invoices", Schedule.every(Duration.ofDays(1)), run -> {});
           coordinator.lead(
               "scheduler", hold -> Deadline.never(client).await(new CompletableFuture<>()));
+          coordinator.lead("orders/17", hold -> {});
           Hold lock = world.await(coordinator.lock("report").async().acquire());
           world.await(client.kv().delete(lock.key()));
           world.advance(Duration.ofSeconds(20));

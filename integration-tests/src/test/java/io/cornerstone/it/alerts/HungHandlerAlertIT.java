@@ -109,7 +109,7 @@ class HungHandlerAlertIT {
     }
     timers.onDue(1, timer -> Deadline.never(first.client()).await(new CompletableFuture<>()));
     expectAfter(world, 7); // One long run is no backlog.
-    expectAfter(world, 9, "CornerstoneWorkOverdue");
+    expectAfter(world, 13, "CornerstoneWorkOverdue");
 
     anna.kill();
     expectAfter(world, 13, "CornerstoneWorkUnattended");
