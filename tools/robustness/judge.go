@@ -40,12 +40,12 @@ var checks = []check{
 	{
 		name:    "linearizability",
 		result:  func(r validate.RobustnessResult) validate.Result { return r.Linearization.Result },
-		falsify: func(c *report.ClientReport) bool { return falsifyRead(c, false) },
+		falsify: makeReadStale,
 	},
 	{
 		name:    "reads of old revisions",
 		result:  func(r validate.RobustnessResult) validate.Result { return r.Serializable },
-		falsify: func(c *report.ClientReport) bool { return falsifyRead(c, true) },
+		falsify: falsifyOldRead,
 	},
 	{
 		name:    "watches",
@@ -91,14 +91,36 @@ func (c check) control(h history) error {
 	return errors.New("the history has no answer to falsify")
 }
 
-// falsifyRead changes one value in the first read of the current revision, or of an old one.
-func falsifyRead(client *report.ClientReport, isOld bool) bool {
+// makeReadStale gives a read the answer of an earlier read, although the client has seen a newer
+// revision between the two. The answer was true once, so only the order in time shows the fault.
+func makeReadStale(client *report.ClientReport) bool {
+	firstAnswers := map[model.RangeRequest]model.MaybeEtcdResponse{}
+	var newest int64
+	for at, call := range client.KeyValue {
+		request, response := call.Input.(model.EtcdRequest), call.Output.(model.MaybeEtcdResponse)
+		if request.Type == model.Range && request.Range.Revision == 0 && response.Range != nil {
+			first, isKnown := firstAnswers[*request.Range]
+			if !isKnown {
+				firstAnswers[*request.Range] = response
+			} else if first.Revision < newest {
+				client.KeyValue = slices.Clone(client.KeyValue)
+				client.KeyValue[at].Output = first
+				return true
+			}
+		}
+		newest = max(newest, response.Revision)
+	}
+	return false
+}
+
+// falsifyOldRead changes one value in the first read of an old revision.
+func falsifyOldRead(client *report.ClientReport) bool {
 	at := slices.IndexFunc(client.KeyValue, func(call porcupine.Operation) bool {
 		request, response := call.Input.(model.EtcdRequest), call.Output.(model.MaybeEtcdResponse)
 		if request.Type != model.Range || response.Range == nil || len(response.Range.KVs) == 0 {
 			return false
 		}
-		return isOld == (request.Range.Revision != 0 && request.Range.Revision < response.Revision)
+		return request.Range.Revision != 0 && request.Range.Revision < response.Revision
 	})
 	if at < 0 {
 		return false

@@ -137,16 +137,30 @@ class RobustnessIT {
 
     /** Keeps a fault of one member until the two others have made progress without it. */
     private void outlast(TestMember victim, Function<TestMember, Fault> begin) {
+      boolean wasLeader = victim == cluster.awaitLeader();
       Fault fault = begin.apply(victim);
-      awaitWrites(cluster.members().stream().filter(member -> member != victim).toList());
+      long reached = awaitWrites(cluster.members().stream().filter(m -> m != victim).toList());
+      // The others would also make progress if the fault had no effect.
+      if (wasLeader) {
+        assertThat(cluster.awaitLeader()).as("the leader during the fault").isNotSameAs(victim);
+      } else {
+        try (Client client = cluster.newClient()) {
+          assertThat(revisions(client, List.of(victim)).max().orElseThrow())
+              .as("the revision of the faulty follower")
+              .isLessThan(reached - REVISIONS / 2);
+        }
+      }
       fault.close();
     }
 
-    /** Waits until each of these members has applied {@link #REVISIONS} further revisions. */
-    private void awaitWrites(List<TestMember> members) {
+    /**
+     * Waits until these members have applied {@link #REVISIONS} more, and returns that revision.
+     */
+    private long awaitWrites(List<TestMember> members) {
       try (Client client = cluster.newClient()) {
         long goal = revisions(client, members).max().orElseThrow() + REVISIONS;
         await("revision " + goal, () -> revisions(client, members).allMatch(at -> at >= goal));
+        return goal;
       }
     }
 
