@@ -152,7 +152,9 @@ final class Queues {
             .filter(kv -> layout.allStuck().contains(kv.key()))
             .flatMap(kv -> StuckRun.decode(kv.value()).stream())
             .toList();
-    if (participants.isEmpty() && counts.ready() + counts.delayed() + counts.dead() == 0) {
+    if (participants.isEmpty()
+        && stuck.isEmpty()
+        && counts.ready() + counts.delayed() + counts.dead() == 0) {
       return Optional.empty();
     }
     Progress.Facts facts =

@@ -59,6 +59,7 @@ public final class RecipeKeys {
   static Optional<RecipeId> marked(Bytes key) {
     return TimerKeys.of(key)
         .map(timers -> new RecipeId(Shape.TIMERS, timers.name()))
+        .or(() -> QueueKeys.queueOfStuckRun(key).map(name -> new RecipeId(Shape.QUEUE, name)))
         .or(() -> JobKeys.of(key).map(RecipeId::of))
         .or(() -> PartitionKeys.nameOf(key).map(name -> new RecipeId(Shape.PARTITIONS, name)))
         .or(() -> LimiterState.nameOf(key).map(name -> new RecipeId(Shape.LIMITER, name)))

@@ -7,13 +7,18 @@ import com.google.gson.JsonParser;
 import io.cornerstone.cli.inspect.Inspector;
 import io.cornerstone.cli.inspect.Recipe;
 import io.cornerstone.cli.inspect.WorkProblem;
+import io.cornerstone.client.Bytes;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.fake.Eventually;
+import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.recipes.CoordinatedQueue;
 import io.cornerstone.recipes.CoordinatedTimers;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.Schedule;
+import io.cornerstone.recipes.internal.layout.ItemIds;
+import io.cornerstone.recipes.internal.layout.QueueKeys;
+import io.cornerstone.recipes.internal.layout.StuckRun;
 import io.cornerstone.recipes.queue.ItemOptions;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.testkit.junit.WithCluster;
@@ -166,5 +171,19 @@ class CtlHungWorkIT {
         .singleElement()
         .asString()
         .startsWith("The handler for order-7 on anna has timed out");
+  }
+
+  /** The handler has lost its session, and another instance has finished its item. */
+  @Test
+  void aStuckHandlerIsListedAlthoughItsQueueHasNoOtherKey() {
+    Coordinator anna = instance("anna");
+    String id = ItemIds.id(0, 1, "a", 0);
+    Bytes run = new StuckRun(id, "anna", ago(Duration.ofMinutes(5)), 1).encode();
+    Eventually.holds(() -> anna.sessions().current().isPresent());
+    PutOptions attached =
+        PutOptions.DEFAULT.withLease(anna.sessions().current().orElseThrow().leaseId());
+    anna.client().kv().put(new QueueKeys("photos").stuck(id, 7), run, attached).join();
+
+    assertThat(recipes("list @ --problems")).containsPattern("photos .*stuck for .*busy: anna");
   }
 }

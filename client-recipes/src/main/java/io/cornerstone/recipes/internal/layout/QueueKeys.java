@@ -45,6 +45,7 @@ public final class QueueKeys {
   private static final Pattern ITEM_FOLDER =
       Pattern.compile("/(" + String.join("|", BODY, READY, DEAD, LATER + DUE) + ")\\z");
   private static final Pattern UNIQUE_KEY = Pattern.compile("/" + UNIQUE + "[0-9a-f]{32}\\z");
+  private static final Pattern STUCK_KEY = Pattern.compile("/" + STUCK + ID + "/[0-9]+\\z");
   private static final Pattern SESSION_SUFFIX = Pattern.compile("-?[0-9a-f]{1,16}-[0-9]+");
   private static final Pattern COUNT = Pattern.compile("[0-9]{1,18}");
 
@@ -120,6 +121,15 @@ public final class QueueKeys {
           default -> ItemPart.LATER;
         };
     return Optional.of(new ItemKey(text.substring(0, folder.start()), part, id));
+  }
+
+  /** Returns the name of the queue for a key under {@link #allStuck}; empty for all other keys. */
+  public static Optional<String> queueOfStuckRun(Bytes key) {
+    String text = key.utf8();
+    Matcher end = STUCK_KEY.matcher(text);
+    return end.find() && end.start() > 0
+        ? Optional.of(text.substring(0, end.start()))
+        : Optional.empty();
   }
 
   /** Reads the name of a folder, with its last slash; empty if no queue can have it. */
