@@ -2,6 +2,7 @@ package io.cornerstone.recipes.work;
 
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -238,7 +239,8 @@ class BadItemSimulationTest {
           service.start(1, "a");
           world.advance(ofSeconds(5));
 
-          assertThat(service.deadLetters("a").get("slow").error()).contains("no mail server");
+          assertThat(requireNonNull(service.deadLetters("a").get("slow")).error())
+              .contains("no mail server");
         });
   }
 

@@ -3,6 +3,7 @@ package io.cornerstone.recipes.work;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -60,7 +61,7 @@ class HungHandlerSimulationTest {
 
           assertThat(shop.starts).containsExactlyInAnyOrder("hangs", "hangs", "ok 1", "ok 2");
           assertThat(shop.deadLetters()).containsOnlyKeys("hangs");
-          assertThat(shop.deadLetters().get("hangs").error())
+          assertThat(requireNonNull(shop.deadLetters().get("hangs")).error())
               .contains("TimeoutException: not done within 1 s");
           assertThat(shop.stuck()).isEmpty();
         });
