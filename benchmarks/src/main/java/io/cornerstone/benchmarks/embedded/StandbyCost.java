@@ -3,6 +3,7 @@ package io.cornerstone.benchmarks.embedded;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.cornerstone.benchmarks.CommandLine;
+import io.cornerstone.benchmarks.Stopwatch;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Measures the CPU time that standbys cost a new leader and a first start, with a shared secret.
@@ -48,23 +50,23 @@ public final class StandbyCost implements AutoCloseable {
     }
     voters.forEach(voter -> voter.nextAnswer().join());
     while (voters.get(0).ask("tolerance").join() == 0) {
-      Thread.sleep(100);
+      TimeUnit.MILLISECONDS.sleep(100);
     }
     InstanceProcess standbys = start(addresses.subList(VOTERS, addresses.size()), addresses);
     standbys.nextAnswer().join();
     voters.forEach(voter -> voter.ask("lock").join());
     long locks = standbys.ask("lock").join();
-    Thread.sleep(WINDOW.toMillis());
+    TimeUnit.SECONDS.sleep(WINDOW.toSeconds());
 
     InstanceProcess leader = leaderOf(voters);
     long atRest = cpuMillis(leader);
-    Thread.sleep(WINDOW.toMillis());
+    TimeUnit.SECONDS.sleep(WINDOW.toSeconds());
     System.out.printf("the leader at rest: %d ms of CPU in 10 s%n", cpuMillis(leader) - atRest);
 
     voters.remove(leader);
     List<Long> before = voters.stream().map(StandbyCost::cpuMillis).toList();
     leader.close();
-    Thread.sleep(WINDOW.toMillis());
+    TimeUnit.SECONDS.sleep(WINDOW.toSeconds());
     List<Long> after = voters.stream().map(StandbyCost::cpuMillis).toList();
     for (int i = 0; i < voters.size(); i++) {
       System.out.printf(
@@ -78,12 +80,12 @@ public final class StandbyCost implements AutoCloseable {
   }
 
   private void startAtOnce() throws IOException {
-    long began = System.nanoTime();
+    Stopwatch watch = Stopwatch.start();
     InstanceProcess all = start(addresses, addresses);
     all.nextAnswer().join();
     System.out.printf(
-        "a first start of %d instances in one JVM: %d ms, with %d ms of CPU%n",
-        addresses.size(), Duration.ofNanos(System.nanoTime() - began).toMillis(), cpuMillis(all));
+        "a first start of %d instances in one JVM: %.1f s, with %d ms of CPU%n",
+        addresses.size(), watch.seconds(), cpuMillis(all));
   }
 
   private static InstanceProcess leaderOf(List<InstanceProcess> voters) {
