@@ -77,6 +77,8 @@ class SharedHeapIT {
         final EmbeddedServer member = cluster.member(0);
         cluster.client(0).put("k", "v");
         cluster.disconnect(0);
+        // The stub runs on gRPC's shared threads. A full heap would end them for the next stub too.
+        Waits.until("the end of gRPC's threads", () -> !hasSharedThreads());
         while (member.isLeader()) {
           leakForAWhile();
         }
@@ -88,6 +90,11 @@ class SharedHeapIT {
         final long keys = cluster.client(0).countHere("k");
         System.out.println("stopped, leader: " + isLeader + ", reopened: " + keys);
       }
+    }
+
+    private static boolean hasSharedThreads() {
+      return Thread.getAllStackTraces().keySet().stream()
+          .anyMatch(thread -> thread.getName().startsWith("grpc-default-worker"));
     }
 
     /** Takes each byte that becomes free, for many ticks of the member. */
