@@ -148,16 +148,17 @@ class RefusedWatchersIT {
 
       others.forEach(Watcher::close);
       Polling.await(
-          Duration.ofMinutes(1), "the watchers of test and consumer", () -> hasTwoWatchers(server));
+          Duration.ofMinutes(1), "the watchers of test and consumer", () -> hasAllWatchers(server));
       queue.put(Bytes.of("item")).get();
       assertThat(item.get().payload()).isEqualTo(Bytes.of("item"));
     }
   }
 
-  private static boolean hasTwoWatchers(EmbeddedServer server) {
+  /** The test has one watcher. The consumer has one for its line, and one for delayed items. */
+  private static boolean hasAllWatchers(EmbeddedServer server) {
     try (InputStream metrics =
         server.clientUrls().get(0).resolve("/metrics").toURL().openStream()) {
-      return new String(metrics.readAllBytes(), UTF_8).contains("mvcc_watcher_total 2\n");
+      return new String(metrics.readAllBytes(), UTF_8).contains("mvcc_watcher_total 3\n");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
