@@ -53,12 +53,20 @@ final class CrashLoops {
     return loopTerms.getOrDefault(pod.url(), -1L) == term();
   }
 
+  /**
+   * Crashes a pod five times, and goes on until one leader has seen three crashes. No leader sees
+   * those of a pod that leads, and such a pod may win the next election again.
+   */
   private void crash(SimInstance pod, long downNanosMax) {
-    for (int i = 0; i < 5; i++) {
+    int crashesInTerm = 0;
+    for (int i = 0; i < 5 || crashesInTerm < 3; i++) {
+      site.check(i < 10, "a voter in a crash loop keeps the lead");
+      final long termBefore = term();
       pod.kill(false);
       site.run(site.random().nextLong(downNanosMax));
       pod.start();
       site.run(4 * SECOND);
+      crashesInTerm = term() == termBefore ? crashesInTerm + 1 : 0;
     }
     awaitRestingVotes.run();
     loopTerms.put(pod.url(), term());
