@@ -41,7 +41,11 @@ final class Stage {
   }
 
   static void run(Scenario scenario) {
-    Simulation.run(1, world -> scenario.run(new Stage(world)));
+    run(1, scenario);
+  }
+
+  static void run(int seeds, Scenario scenario) {
+    Simulation.run(seeds, world -> scenario.run(new Stage(world)));
   }
 
   static Schedule cron(String expression) {

@@ -132,6 +132,26 @@ class StuckRunsSimulationTest {
   }
 
   @Test
+  void workThatHasTimedOutCannotCompleteWithAPartialResult() {
+    Stage.run(
+        10,
+        stage -> {
+          List<Throwable> refusals = new ArrayList<>();
+          start(
+              stage,
+              TIMEOUT,
+              (instance, run) -> {
+                assertThat(catchThrowable(() -> instance.sleep(MINUTE))).isNotNull();
+                refusals.add(catchThrowable(() -> run.complete(Op.put("total", "partial"))));
+              });
+          stage.pass(5);
+
+          assertThat(refusals).singleElement().isInstanceOf(HoldLostException.class);
+          assertThat(stage.history()).hasSize(2).startsWith("02 02:00 TIMED_OUT a");
+        });
+  }
+
+  @Test
   void workThatPollsItsHoldEndsAtItsTimeout() {
     Stage.run(
         stage -> {
