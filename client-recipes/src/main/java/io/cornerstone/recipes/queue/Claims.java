@@ -50,6 +50,7 @@ final class Claims<T> {
   private static final int SPARE_MAX = 96;
   private static final int PAUSE_ATTEMPTS_MAX = 3;
   private static final long PAUSE_NANOS_MAX = Duration.ofMillis(20).toNanos();
+  private static final long UNTRIED_NANOS_MAX = Duration.ofSeconds(1).toNanos();
 
   private static final Logger LOG = LoggerFactory.getLogger(WorkQueue.class);
 
@@ -65,9 +66,12 @@ final class Claims<T> {
   /**
    * The due timers that the last read has found, and that no claim has tried yet. The next claim
    * takes them without a read, which is safe because it skips each item that has changed since.
-   * Queues always read, since an item with a higher priority may have come.
+   * Queues always read, since an item with a higher priority may have come. The list expires after
+   * a second, so that slow handlers see an older timer that has returned from a dead instance.
    */
   private List<KeyValue> untried = List.of();
+
+  private long readNanos; // The start of the last attempt that has read the queue.
 
   private Cursor cursor;
   private boolean hasWarned;
@@ -117,7 +121,7 @@ final class Claims<T> {
     Attempt attempt = new Attempt(session, count, isLastTry, worker, onResult);
     List<KeyValue> known = untried;
     untried = List.of();
-    if (known.size() < count) {
+    if (known.size() < count || attempt.startNanos - readNanos > UNTRIED_NANOS_MAX) {
       attempt.read(List.of());
     } else {
       attempt.withFence(own -> attempt.reserve(own, known));
@@ -196,6 +200,7 @@ final class Claims<T> {
 
     /** Makes the moves that nobody else has made, and reads the queue after them. */
     void read(List<Move> moves) {
+      readNanos = startNanos;
       int wanted = count + spare + (layout.isOfTimers() ? Move.BATCH_MAX : 0);
       long now = spec.clock().millis();
       List<Op> writes =

@@ -14,6 +14,8 @@ import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.TappedClient;
 import io.cornerstone.recipes.coordinator.internal.timers.TimerStore;
+import io.cornerstone.recipes.schedule.Instance;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -98,6 +100,30 @@ class TimerCostTest {
           assertThat(requests(tap))
               .as("a claim and an end for each, and a few reads")
               .isLessThan(900);
+        });
+  }
+
+  @Test
+  void aTimerThatReturnsFromADeadInstanceDoesNotWaitForAllThatWereReadBefore() {
+    Stage.run(
+        stage -> {
+          Instance dying = stage.handle("a", timer -> stage.await(new CompletableFuture<>()));
+          stage.timers.set("oldest", at("12:30"), "x");
+          stage.jumpTo("12:30");
+          setMany(stage, "due", 30, at("13:00"));
+          Instance slow = stage.start("b");
+          List<String> runs = new ArrayList<>();
+          Stage.timersOf(slow)
+              .onDue(
+                  1,
+                  timer -> {
+                    runs.add(timer.key());
+                    slow.sleep(Duration.ofMinutes(1));
+                  });
+          stage.jumpTo("13:00");
+          dying.process().kill();
+          stage.pass(90);
+          assertThat(runs).hasSize(2).endsWith("oldest");
         });
   }
 
