@@ -74,6 +74,33 @@ class TimerFailuresSimulationTest {
   }
 
   @Test
+  void aSingleDeathDoesNotReplaceTheErrorOfAnEarlierAttempt() {
+    Stage.run(
+        stage -> {
+          stage.timers.set("t", at("13:00"), "x");
+          Instance dying =
+              stage.handle(
+                  "a",
+                  timer -> {
+                    if (timer.attempt() < 3) {
+                      throw new IOException("no mail server");
+                    }
+                    stage.await(new CompletableFuture<>());
+                  });
+          stage.jumpTo("13:00");
+          stage.pass(5);
+          assertThat(stage.runs).hasSize(3);
+          dying.process().kill();
+          stage.handle("b");
+          stage.pass(20);
+
+          assertThat(stage.status("t").deadLetter()).contains(time("13:00"));
+          assertThat(stage.status("t").lastFailure().orElseThrow().error())
+              .contains("no mail server");
+        });
+  }
+
+  @Test
   void aDeadLetterKeepsItsErrorWhenALaterRunIsRetried() {
     Stage.run(
         stage -> {

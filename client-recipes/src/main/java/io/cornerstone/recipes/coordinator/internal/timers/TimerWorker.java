@@ -229,7 +229,11 @@ public final class TimerWorker {
     private CompletableFuture<?> bury(TimerState claimed) {
       ItemFailure death =
           new ItemFailure(DeliveryCount.DEATH, now(), DeliveryCount.UNKNOWN_WORKER, attempt - 1);
-      return finish(claimed, Optional.of(death), DeliveryCount.ofNewSuspect());
+      // A single death is mostly not the fault of the timer, so an earlier error of the run says
+      // more.
+      boolean keepsError = item().countBefore().unreported() < 2 && claimed.deadLetter().isEmpty();
+      ItemFailure failure = claimed.failure().filter(any -> keepsError).orElse(death);
+      return finish(claimed, Optional.of(failure), DeliveryCount.ofNewSuspect());
     }
 
     private CompletableFuture<?> finish(TimerState claimed, Optional<ItemFailure> failure) {
