@@ -276,7 +276,9 @@ public final class InstanceRun {
     @Override
     public void stop(Throwable cause, int failures) {
       parts.abort(cause);
-      status = InstanceStatus.STARTING;
+      if (!status.isOutranked()) { // Otherwise stay-ready would report a stopped cluster as ready.
+        status = InstanceStatus.STARTING;
+      }
       keepsTargets = true;
       setup.clients().serveBy(null);
       if (failures > 0 && !parts.equals(logged)) {
