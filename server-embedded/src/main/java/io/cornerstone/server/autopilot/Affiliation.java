@@ -145,11 +145,15 @@ final class Affiliation {
     if (state.isMember() && isListed) {
       effects.inform("member %x runs elsewhere; its data here is set aside".formatted(id()));
       becomeStandby(true); // The process that has its id may run on an older copy.
-    } else if (state.isMember() && mayHaveOtherWrites && !effects.isDataTemporary()) {
+    } else if (state.isMember() && mayHaveOtherWrites) {
+      final String fate =
+          effects.isDataTemporary()
+              ? "its temporary data is deleted, and may have held"
+              : "its data is set aside, since it may hold";
       effects.warn(
-          ("member %x was removed, and the cluster was recovered or has resumed without it; its data is set aside, since it may hold writes that the cluster lacks")
-              .formatted(id()));
-      becomeStandby(true);
+          "member %x was removed, and the cluster was recovered or has resumed without it; %s writes that the cluster lacks"
+              .formatted(id(), fate));
+      becomeStandby(!effects.isDataTemporary());
     } else {
       effects.inform(
           "the instance is a standby now, and the data of its member %x is deleted"

@@ -53,10 +53,11 @@ final class Poller {
     final Set<String> others = known(own.clusterId(), now);
     survey.neighbours().forEach(other -> others.add(other.url()));
     others.removeAll(urls);
-    if (isProposing || others.size() <= (link.hasHadLeader() ? Survey.SAMPLE : FEW)) {
+    final boolean isNewcomer = !link.hasHadLeader() && !own.state().isMember();
+    if (isProposing || others.size() <= (isNewcomer ? FEW : Survey.SAMPLE)) {
       urls.addAll(others);
     } else if (!link.hasHadLeader()) {
-      addNext(countAtStart(others.size()), others, urls);
+      addNext(isNewcomer ? countAtStart(others.size()) : Survey.SAMPLE, others, urls);
       hasSampled = true;
     } else if (looksAround(TICKS_PER_LOOK_AROUND * timing.tick(), now)) {
       addNext(1, others, urls);
@@ -68,7 +69,8 @@ final class Poller {
 
   /**
    * At a first start every instance calls every other, and each failure costs a new connection. So
-   * after its first sample, an instance calls each address only about once a second.
+   * after its first sample, an instance calls each address only about once a second. The few
+   * instances with data are not slowed down, since they resume only when all have answered.
    */
   private int countAtStart(int addresses) {
     final int inTurn = (int) ((addresses * timing.tick() - 1) / timing.rest() + 1);

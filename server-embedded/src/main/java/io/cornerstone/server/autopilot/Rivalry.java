@@ -115,7 +115,24 @@ final class Rivalry {
     if (around.link().isContradictedBy(leader, around.contacts(), now)) {
       return true;
     }
-    return isFromBeforeRecovery(leader, member) || competesWithOwnLeader(leader, now);
+    return isFromBeforeRecovery(leader, member)
+        || competesWithOwnLeader(leader, now)
+        || competesWithOwnElection(leader, now);
+  }
+
+  /**
+   * A cluster that is only between two leaders keeps its voters from a leader of another history
+   * that has never heard of them. They elect their own, and the rank then decides.
+   */
+  private boolean competesWithOwnElection(Report leader, long now) {
+    final LeaderReply reply = leader.reply();
+    return own.state().isMember()
+        && reply != null
+        && reply.standing() != Standing.REMOVED
+        && !MemberInfo.contains(leader.members(), own.id())
+        && seniority.compareRecovery(leader) == 0
+        && seniority.isOfAnotherLineage(leader)
+        && seniority.hasLineageServedLately(now);
   }
 
   /**

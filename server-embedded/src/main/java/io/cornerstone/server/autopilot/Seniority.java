@@ -165,6 +165,14 @@ final class Seniority {
     return !lineage.equals(Lineage.UNKNOWN) || rank.lineage().recoveredAt() != 0;
   }
 
+  /** Whether this instance, or another one with its lineage, has had no break. */
+  boolean hasLineageServedLately(long now) {
+    return isUnbroken(now)
+        || contacts.of(own.clusterId(), timing.fresh(), now).stream()
+            .map(Report::rank)
+            .anyMatch(rank -> rank != null && rank.isUnbroken() && rank.lineage().equals(lineage));
+  }
+
   /** This instance's member has become the only voter. */
   void recovered() {
     hasServed = false;

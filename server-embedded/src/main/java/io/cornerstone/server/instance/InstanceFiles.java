@@ -269,7 +269,7 @@ public record InstanceFiles(
     disk.rename(dataDir.resolve("member"), kept.resolve("member"));
     disk.syncDirectory(kept);
     log.warn(
-        "the data of the former member is kept in {}; delete it unless you need its writes",
+        "the data of the former member is kept in {} until other data is set aside there; move it away if you need its writes, and else delete it",
         walDir == null ? kept : kept + " and " + walDir.resolve(KEPT));
   }
 

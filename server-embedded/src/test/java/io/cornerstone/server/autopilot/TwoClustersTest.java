@@ -3,11 +3,8 @@ package io.cornerstone.server.autopilot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.server.autopilot.ModelSite.Link;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Random;
-import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,60 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Meetings of clusters that are larger, or stranger, than those of the {@link ExplorationTest}. */
-class TwoClustersTest {
+class TwoClustersTest extends ModelClusters {
   private static final String APART = "two clusters have met and stay apart";
-
-  private final ModelSite site = new ModelSite();
-
-  /** Starts three instances, whose name shows only them. Their URLs begin with the letter. */
-  private List<ModelHost> start(String letter, String clusterName) {
-    final List<String> urls = List.of(letter + 1, letter + 2, letter + 3);
-    final List<ModelHost> hosts =
-        urls.stream().map(url -> site.add(url, new Seeds(urls, false))).toList();
-    hosts.forEach(host -> host.clusterName = clusterName);
-    hosts.forEach(ModelHost::start);
-    return hosts;
-  }
-
-  /** Forms a cluster, and lets it serve for a while. */
-  private List<ModelHost> form(String letter) {
-    final List<ModelHost> hosts = start(letter, "shop");
-    site.pass(15);
-    assertThat(hosts).as(site.trace()).allMatch(ModelHost::isReady);
-    return hosts;
-  }
-
-  /** From now on, the name shows these instances to the first ones. */
-  private static void show(List<ModelHost> askers, List<ModelHost> shown) {
-    final List<String> urls =
-        Stream.concat(askers.stream(), shown.stream()).map(host -> host.url).distinct().toList();
-    askers.forEach(host -> host.seeds = new Seeds(urls, false));
-  }
-
-  private void showAll() {
-    show(site.hosts(), List.of());
-  }
-
-  private void cut(BiPredicate<String, String> isCut) {
-    site.links = (from, to) -> isCut.test(from, to) ? Link.TIMES_OUT : Link.WORKS;
-  }
-
-  private static ModelHost leader(List<ModelHost> hosts) {
-    return hosts.stream().filter(ModelHost::serves).findFirst().orElseThrow();
-  }
-
-  private static List<ModelHost> followers(List<ModelHost> hosts) {
-    return hosts.stream().filter(host -> !host.serves()).toList();
-  }
-
-  private void assertGoesOn(List<ModelHost> winner, List<ModelHost> loser) {
-    assertThat(site.serving()).as(site.trace()).singleElement().isIn(winner);
-    assertThat(winner).as(site.trace()).allMatch(ModelHost::isReady);
-    assertThat(loser)
-        .as(site.trace())
-        .noneMatch(ModelHost::isReady)
-        .allMatch(host -> !host.stop.isEmpty() && host.data != null && !host.runsMember);
-  }
 
   private void assertBothWarn(List<ModelHost> one, List<ModelHost> other) {
     assertThat(site.serving()).as(site.trace()).hasSize(2);
@@ -317,110 +262,6 @@ class TwoClustersTest {
   }
 
   @Test
-  void theRecoveredClusterOutranksTheMajorityThatHasRunBesideIt() {
-    final List<ModelHost> hosts = form("a");
-    final ModelHost survivor = followers(hosts).get(0);
-    final List<ModelHost> majority = hosts.stream().filter(host -> host != survivor).toList();
-    cut((from, to) -> from.equals(survivor.url) || to.equals(survivor.url));
-    recover(survivor);
-    survivor.start(); // Not even a break takes the rank from it.
-    site.pass(15);
-    assertThat(site.serving()).hasSize(2);
-
-    site.links = (from, to) -> Link.WORKS;
-    site.pass(15);
-    assertGoesOn(List.of(survivor), majority);
-  }
-
-  @Test
-  void theLatestOfSeveralRecoveriesGoesOn() {
-    final List<ModelHost> hosts = form("a");
-    cut((from, to) -> true);
-    hosts.forEach(this::recover);
-    site.links = (from, to) -> Link.WORKS;
-    site.pass(25);
-    assertGoesOn(hosts.subList(2, 3), hosts.subList(0, 2));
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void oldVotersStopOnlyIfTheyHaveServedAgain(boolean serveAgain) {
-    final List<ModelHost> hosts = form("a");
-    final List<ModelHost> lost = hosts.subList(0, 2);
-    lost.forEach(ModelHost::kill);
-    recover(hosts.get(2));
-    if (serveAgain) {
-      cut((from, to) -> from.equals("a3") || to.equals("a3"));
-      lost.forEach(ModelHost::start);
-      site.pass(20);
-      assertThat(site.serving()).hasSize(2);
-      site.links = (from, to) -> Link.WORKS;
-    }
-    lost.forEach(ModelHost::start);
-    site.pass(20);
-    if (serveAgain) {
-      assertGoesOn(hosts.subList(2, 3), lost);
-    } else {
-      assertThat(lost)
-          .as(site.trace())
-          .allMatch(host -> host.isReady() && !host.setAside.isEmpty());
-    }
-  }
-
-  @Test
-  void aMajorityThatHasRunBesideARecoveryKeepsItsWritesAcrossARestart() {
-    final List<ModelHost> hosts = form("a");
-    cut((from, to) -> from.equals("a3") || to.equals("a3"));
-    recover(hosts.get(2));
-    site.links = (from, to) -> Link.WORKS;
-    hosts.subList(0, 2).forEach(ModelHost::start);
-    site.pass(20);
-    assertThat(hosts.subList(0, 2))
-        .allMatch(host -> host.deleted.isEmpty() && host.setAside.size() == 1)
-        .allMatch(host -> host.warnings.stream().anyMatch(line -> line.contains("set aside")));
-  }
-
-  @Test
-  void votersThatARestoredBackupHasNeverHeardOfStopWithTheirData() {
-    final List<ModelHost> first = form("a");
-    final List<ModelHost> backups = new ArrayList<>();
-    for (ModelHost voter : first.subList(0, 2)) {
-      final ModelMember data = Objects.requireNonNull(voter.data);
-      final ModelHost backup = site.add("b" + voter.url, new Seeds(List.of("ba1", "ba2"), false));
-      backup.lineage = voter.lineage;
-      backups.add(backup.with(new ModelMember(data.clusterId, data.id, "backup", data.members)));
-    }
-    final List<ModelHost> live = start("n", "shop");
-    show(live, first);
-    live.forEach(ModelHost::start);
-    for (ModelHost voter : first) {
-      site.pass(10);
-      voter.kill();
-    }
-    site.pass(10);
-    live.forEach(ModelHost::kill);
-    backups.forEach(ModelHost::start);
-    site.pass(20);
-
-    showAll();
-    live.forEach(ModelHost::start);
-    site.pass(40);
-    assertGoesOn(backups, live);
-  }
-
-  @Test
-  void aVoterThatWasReplacedInAnUnbrokenClusterDeletesItsData() {
-    final List<ModelHost> hosts = form("a");
-    site.add("n", hosts.get(0).seeds).start();
-    hosts.get(0).kill();
-    site.pass(20);
-    hosts.get(0).start();
-    site.pass(5);
-    assertThat(hosts.get(0).deleted).hasSize(1);
-    assertThat(hosts.get(0).isReady()).isTrue();
-  }
-
-  @Test
   void noClusterStopsForALeaderThatIsShuttingDown() {
     final List<ModelHost> old = form("a");
     final List<ModelHost> young = form("b");
@@ -453,18 +294,6 @@ class TwoClustersTest {
   }
 
   @Test
-  void aVoterWhoseClusterHasJustLostItsQuorumDoesNotWaitForADeadAddress() {
-    final List<ModelHost> hosts = form("a");
-    hosts.get(0).kill();
-    site.pass(20);
-    hosts.get(1).kill();
-    site.pass(10);
-    hosts.get(1).start();
-    site.pass(3);
-    assertThat(site.serving()).hasSize(1);
-  }
-
-  @Test
   void clustersThatMeetWhileLookupsFailSettleItAfterwards() {
     final List<ModelHost> old = form("a");
     final List<ModelHost> young = form("b");
@@ -474,14 +303,5 @@ class TwoClustersTest {
     showAll();
     site.pass(25);
     assertGoesOn(old, young);
-  }
-
-  private void recover(ModelHost survivor) {
-    site.pass(6);
-    survivor.autopilot().recover(RecoveryRequest.ofCommand(0), site.now);
-    site.pass(15);
-    assertThat(Objects.requireNonNull(survivor.data).history)
-        .as(site.trace())
-        .contains("recovered");
   }
 }

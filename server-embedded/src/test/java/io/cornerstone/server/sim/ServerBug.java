@@ -53,6 +53,9 @@ final class ServerBug {
   /** Scripted meetings of two clusters. */
   static final String MEETINGS = SERVER + "autopilot.TwoClustersTest";
 
+  /** Scripted returns of voters after a restart or a recovery. */
+  static final String RETURNS = SERVER + "autopilot.ReturningVotersTest";
+
   /** Scripted starts of copied data directories. */
   static final String COPIES = SERVER + "autopilot.CopiedDirectoryTest";
 

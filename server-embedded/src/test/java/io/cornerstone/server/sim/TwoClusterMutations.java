@@ -51,7 +51,7 @@ final class TwoClusterMutations {
               "served <= other.served"),
           ServerBug.ofScripted(
               "a recovery gives no rank",
-              ServerBug.MEETINGS,
+              ServerBug.RETURNS,
               "autopilot/Rank.java",
               "if (haveSameId && ",
               "if (false && "),
@@ -75,10 +75,16 @@ final class TwoClusterMutations {
               "VIEWS_FOR_PROOF = 0"),
           ServerBug.ofScripted(
               "voters that have served again delete their data",
-              ServerBug.MEETINGS,
+              ServerBug.RETURNS,
               "autopilot/Rivalry.java",
               "seniority.hasServedBeside(leader)",
               "false"),
+          ServerBug.ofScripted(
+              "a backup stops a cluster during its election",
+              ServerBug.RETURNS,
+              "autopilot/Rivalry.java",
+              "|| competesWithOwnElection(leader, now)",
+              ""),
           ServerBug.ofScripted(
               "any stopped instance stops its neighbours",
               ServerBug.MEETINGS,
