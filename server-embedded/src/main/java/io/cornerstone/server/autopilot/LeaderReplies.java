@@ -85,12 +85,14 @@ final class LeaderReplies {
 
   /**
    * Whether the cluster has never heard of this member. That happens if a recovery has lost the
-   * entry that added it, so that the recovery could not remove it either.
+   * entry that added it, so that the recovery could not remove it either. Each new process of the
+   * member first gets some time, in which it may find that its own cluster still serves.
    */
   private boolean isForgotten(Report asker, long now) {
     return asker.state().isMember()
         && !isListed(asker.id())
-        && roster.viewAt() - unlistedSince.computeIfAbsent(asker.id(), id -> now) > timing.dead();
+        && roster.viewAt() - unlistedSince.computeIfAbsent(asker.id(), id -> now) > timing.dead()
+        && contacts.wasKnownAt(asker.id(), now - timing.dead());
   }
 
   /** An instance of an earlier release does not tell, and would not understand another answer. */

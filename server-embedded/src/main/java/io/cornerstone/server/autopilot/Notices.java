@@ -13,7 +13,7 @@ import java.util.TreeSet;
  */
 final class Notices {
   private static final String REMEDY =
-      "stop the instances of one cluster and delete their data directories";
+      "stop the instances of one cluster and move their data directories away";
   private static final String NAMES = "give each application a cluster name of its own";
 
   private static final String CROWDED_HOST =
@@ -88,7 +88,7 @@ final class Notices {
     if (now - rivalSince > timing.dead() && reportedRivalId != rivalId) {
       reportedRivalId = rivalId;
       effects.warn(
-          "two clusters have met and stay apart: %s leads another one since a recovery; %s"
+          "two clusters have met and stay apart: %s leads another history of this cluster; %s"
               .formatted(leader.url(), REMEDY));
     }
   }

@@ -108,6 +108,29 @@ class ReturningVotersTest extends ModelClusters {
     assertGoesOn(live, backups);
   }
 
+  @Test
+  void aBackupGivesEachNewProcessOfAVoterTheTimeToFindItsOwnCluster() {
+    final List<ModelHost> first = form("a");
+    final List<ModelHost> backups = backUp(first);
+    final List<ModelHost> live = replace(first);
+    backups.forEach(ModelHost::start);
+    site.pass(20);
+    final List<ModelHost> left = followers(live);
+    final ModelHost dead = leader(live);
+    dead.kill();
+    cut((from, to) -> from.startsWith("n") && to.startsWith("n"));
+    showAll();
+    site.pass(25);
+    assertThat(left.get(0).warnings)
+        .noneMatch(line -> line.contains("a recovery") || line.contains("delete their"));
+
+    left.get(0).start();
+    site.pass(2);
+    site.links = (from, to) -> Link.WORKS;
+    site.pass(40);
+    assertGoesOn(left, backups);
+  }
+
   /** Copies the directories of two voters to instances that do not run yet. */
   private List<ModelHost> backUp(List<ModelHost> voters) {
     final List<ModelHost> backups = new ArrayList<>();
