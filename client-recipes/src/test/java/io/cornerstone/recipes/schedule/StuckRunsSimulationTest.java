@@ -152,6 +152,26 @@ class StuckRunsSimulationTest {
   }
 
   @Test
+  void workThatAShutdownHasInterruptedCannotCompleteWithAPartialResult() {
+    Stage.run(
+        stage -> {
+          List<Throwable> refusals = new ArrayList<>();
+          stage.terminate(
+              start(
+                  stage,
+                  JobOptions.DEFAULT,
+                  (instance, run) -> {
+                    assertThat(catchThrowable(() -> instance.sleep(MINUTE))).isNotNull();
+                    refusals.add(catchThrowable(() -> run.complete(Op.put("total", "partial"))));
+                  }));
+          stage.pass(5);
+
+          assertThat(refusals).singleElement().isInstanceOf(HoldLostException.class);
+          assertThat(stage.history()).containsExactly("02 02:00 CUT_OFF a", "02 02:00 SUCCEEDED b");
+        });
+  }
+
+  @Test
   void workThatPollsItsHoldEndsAtItsTimeout() {
     Stage.run(
         stage -> {

@@ -132,6 +132,12 @@ public final class Task {
     return meter != null;
   }
 
+  /** Whether a timeout, a shutdown or {@link #stop} has interrupted the work. */
+  public boolean wasInterrupted() {
+    Activity begun = activity;
+    return begun != null && begun.wasInterrupted();
+  }
+
   /** Returns where the work is now. The result is empty unless the work is running. */
   public Optional<Throwable> stack() {
     return Optional.ofNullable(activity).filter(begun -> !begun.hasEnded()).map(Activity::stack);

@@ -77,8 +77,6 @@ final class RunningJob implements JobRun {
   /** The work sets this when its own transaction has recorded the success. */
   private volatile boolean isComplete;
 
-  private volatile boolean hasTimedOut;
-
   private Phase phase = Phase.WORKING;
   private @Nullable Change ending;
   private boolean hadReturnedAtLastCheck;
@@ -237,7 +235,6 @@ final class RunningJob implements JobRun {
 
   /** The interrupt follows this call, and must not wait for the log line of the step. */
   private void onTimeout(TimeoutException late) {
-    hasTimedOut = true;
     hold.beginEnding();
     Environment.of(client).execute(() -> steps.execute(() -> end(timedOut(late))));
   }
@@ -457,9 +454,9 @@ final class RunningJob implements JobRun {
       throw new IllegalStateException(
           "this run of the job " + keys.name() + " is complete already");
     }
-    if (hasTimedOut) { // Its transaction could overtake the one that records the timeout.
+    if (task.wasInterrupted() || !hold.isHeld()) { // The work may have stopped half-way.
       throw new HoldLostException(
-          "nothing was written, because this run of the job " + keys.name() + " has timed out");
+          "nothing was written, because this run of the job " + keys.name() + " was told to stop");
     }
     Change success = claim.end(Outcome.SUCCEEDED, "", options, JobClock.now(client));
     HistoryLine line = success.lines().get(0);
