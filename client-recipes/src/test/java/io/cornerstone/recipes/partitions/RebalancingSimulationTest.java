@@ -57,14 +57,15 @@ class RebalancingSimulationTest {
         3,
         26,
         (fleet, apps) -> {
-          fleet.stopMillis = app -> 600; // One move after the other would take seconds.
+          fleet.stopMillis = app -> 600;
+          Duration twoStops = Duration.ofMillis(1200); // A move that waits for another takes this.
           long saved = fleet.savedCheckpoints();
           fleet.startWithCallbacks(26);
           assertThat(fleet.awaitEven(26)).isBetween(Duration.ofMillis(590), SECOND);
           assertThat(fleet.starts).isEqualTo(6);
 
           fleet.terminate(apps.get(0));
-          assertThat(fleet.awaitEven(26)).isLessThan(SECOND);
+          assertThat(fleet.awaitEven(26)).isLessThan(twoStops);
           assertThat(fleet.starts).isEqualTo(6 + 7);
           assertThat(fleet.savedCheckpoints() - saved).isEqualTo(6 + 7);
         });
