@@ -70,11 +70,18 @@ class SharedWorkMutationTest extends PlantedBugs {
         "known.revision() < releasedRevision",
         "true");
     plant(
-        "a closing instance claims",
-        moves,
+        "a closing instance keeps its share",
+        ClosingInstanceSimulationTest.class,
         "coordinator/internal/partitions/PartitionMember",
-        "else if (!context.lifecycle().hasBegunClosing())",
-        "else");
+        "steps.execute(this::drain)",
+        "{}");
+    String member =
+        "src/main/java/io/cornerstone/recipes/coordinator/internal/partitions/PartitionMember.java";
+    List<Mutation.Edit> claims = // Either of the two guards is enough.
+        List.of(
+            new Mutation.Edit(member, "steps.execute(this::drain)", "{}"),
+            new Mutation.Edit(member, "else if (!context.lifecycle().hasBegunClosing())", "else"));
+    BUGS.add(new Mutation("a closing instance claims", List.of(), claims).detectedBy(moves));
     plant(
         "a dead member keeps its share",
         moves,
