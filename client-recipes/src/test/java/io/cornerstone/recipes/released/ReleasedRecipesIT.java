@@ -191,8 +191,11 @@ class ReleasedRecipesIT {
     get(current.take(queue)).nack().run();
     get(current.take(queue));
     current.expire();
+    current.put(queue, "third", 0, Duration.ZERO);
 
     assertThat(handle(released, queue)).isEqualTo("first 2");
+    // 0.1.0 makes a dead letter only when that item is the next one to take.
+    assertThat(handle(released, queue)).isEqualTo("third 1");
     assertThat(released.replayDead(queue)).containsExactly("second");
     assertThat(handle(current, queue)).isEqualTo("second 1");
   }
