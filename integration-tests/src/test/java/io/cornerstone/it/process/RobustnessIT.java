@@ -139,11 +139,13 @@ class RobustnessIT {
     private void outlast(TestMember victim, Function<TestMember, Fault> begin) {
       boolean wasLeader = victim == cluster.awaitLeader();
       Fault fault = begin.apply(victim);
-      long reached = awaitWrites(cluster.members().stream().filter(m -> m != victim).toList());
-      // The others would also make progress if the fault had no effect.
+      // The others would also make progress if the fault had no effect. They even do so under a
+      // leader whose disk hangs, until it notices the stall.
       if (wasLeader) {
-        assertThat(cluster.awaitLeader()).as("the leader during the fault").isNotSameAs(victim);
-      } else {
+        await("another leader", () -> cluster.awaitLeader() != victim);
+      }
+      long reached = awaitWrites(cluster.members().stream().filter(m -> m != victim).toList());
+      if (!wasLeader) {
         try (Client client = cluster.newClient()) {
           assertThat(revisions(client, List.of(victim)).max().orElseThrow())
               .as("the revision of the faulty follower")
