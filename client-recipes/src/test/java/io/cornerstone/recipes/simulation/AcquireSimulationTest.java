@@ -138,7 +138,8 @@ class AcquireSimulationTest {
             assertThat(log.lines("lock a from acquire")).hasSize(1);
           }
 
-          assertThat(pair.world.elapsed().minus(start).toMillis()).isBetween(4_990L, 5_100L);
+          // The clock of a process may be 1 % fast.
+          assertThat(pair.world.elapsed().minus(start).toMillis()).isBetween(4_950L, 5_100L);
           assertThat(pair.world.await(hold.lost())).isEqualTo(LossCause.SESSION_ENDED);
           hold.close();
           pair.bert.lock("a").run(WAIT, next -> {});
