@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -38,8 +39,9 @@ class UnnoticedExpiryIT {
     try (Holder holder = Holder.of(cluster, "", Duration.ofSeconds(4))) {
       CoordinatedHold hold = holder.wants(Kind.LOCK, "long").awaitHold();
       try (Fault paused = cluster.faults().expireUnnoticed("long")) {
-        long before = renewals(holder);
-        cluster.await("renewals", () -> renewals(holder) >= before + 4 || !hold.isHeld());
+        for (int i = 0; i < 4; i++) {
+          awaitRenewal(cluster, hold);
+        }
 
         assertThat(hold.isHeld()).isTrue();
         assertThat(holder.interrupted).isNotDone();
@@ -48,8 +50,17 @@ class UnnoticedExpiryIT {
     }
   }
 
-  private static long renewals(Holder holder) {
-    return holder.client().diagnose().join().keepAlives().received();
+  /**
+   * Only a renewal raises the remaining time. Behind a proxy, renewals bypass the counted stream.
+   */
+  private static void awaitRenewal(TestCluster cluster, CoordinatedHold hold) {
+    AtomicLong last = new AtomicLong(Long.MAX_VALUE);
+    cluster.await(
+        "a renewal",
+        () -> {
+          long remaining = hold.remaining().toNanos();
+          return remaining > last.getAndSet(remaining) || !hold.isHeld();
+        });
   }
 
   @Test
