@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.schedule;
 
+import static io.cornerstone.recipes.schedule.FirstRun.start;
 import static io.cornerstone.recipes.schedule.Stage.JOB;
 import static io.cornerstone.recipes.schedule.Stage.NIGHTLY;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,7 +16,6 @@ import io.cornerstone.recipes.CurrentWork;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.JobOptions;
 import io.cornerstone.recipes.JobRecord;
-import io.cornerstone.recipes.JobRun;
 import io.cornerstone.recipes.JobStatus;
 import io.cornerstone.recipes.coordinator.internal.schedule.JobStore;
 import io.cornerstone.recipes.internal.layout.JobKeys;
@@ -32,30 +32,6 @@ class StuckRunsSimulationTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final JobOptions RETRY = JobOptions.DEFAULT.withRetries(1, Duration.ZERO);
   private static final JobOptions TIMEOUT = RETRY.withTimeout(Duration.ofSeconds(2));
-
-  private interface FirstRun {
-    void run(Instance instance, JobRun run) throws Exception;
-  }
-
-  /** The first run is on "a"; later ones return at once, on "a" or "b". */
-  private static Instance start(Stage stage, JobOptions options, FirstRun first) {
-    Instance a = stage.start("a", "01 12:00");
-    a.coordinator()
-        .schedule(
-            JOB,
-            NIGHTLY,
-            options,
-            run -> {
-              stage.note(run);
-              if (stage.runs.size() == 1) {
-                first.run(a, run);
-              }
-            });
-    stage.jumpTo("02 02:00");
-    stage.start("b", "02 02:00").coordinator().schedule(JOB, NIGHTLY, options, stage::note);
-    stage.pass(1);
-    return a;
-  }
 
   private static JobStatus status(Stage stage) throws InterruptedException {
     return stage.job.status().orElseThrow();
@@ -128,46 +104,6 @@ class StuckRunsSimulationTest {
           stage.pass(10);
 
           assertThat(closed).containsExactly("outer");
-        });
-  }
-
-  @Test
-  void workThatHasTimedOutCannotCompleteWithAPartialResult() {
-    Stage.run(
-        10,
-        stage -> {
-          List<Throwable> refusals = new ArrayList<>();
-          start(
-              stage,
-              TIMEOUT,
-              (instance, run) -> {
-                assertThat(catchThrowable(() -> instance.sleep(MINUTE))).isNotNull();
-                refusals.add(catchThrowable(() -> run.complete(Op.put("total", "partial"))));
-              });
-          stage.pass(5);
-
-          assertThat(refusals).singleElement().isInstanceOf(HoldLostException.class);
-          assertThat(stage.history()).hasSize(2).startsWith("02 02:00 TIMED_OUT a");
-        });
-  }
-
-  @Test
-  void workThatAShutdownHasInterruptedCannotCompleteWithAPartialResult() {
-    Stage.run(
-        stage -> {
-          List<Throwable> refusals = new ArrayList<>();
-          stage.terminate(
-              start(
-                  stage,
-                  JobOptions.DEFAULT,
-                  (instance, run) -> {
-                    assertThat(catchThrowable(() -> instance.sleep(MINUTE))).isNotNull();
-                    refusals.add(catchThrowable(() -> run.complete(Op.put("total", "partial"))));
-                  }));
-          stage.pass(5);
-
-          assertThat(refusals).singleElement().isInstanceOf(HoldLostException.class);
-          assertThat(stage.history()).containsExactly("02 02:00 CUT_OFF a", "02 02:00 SUCCEEDED b");
         });
   }
 

@@ -53,6 +53,9 @@ public final class Task {
   /** This is null until the task has started on its thread. */
   private volatile @Nullable Activity activity;
 
+  /** The watchdog of the hold raises this signal. It is null until the work runs under a hold. */
+  private volatile @Nullable StopSignal holdSignal;
+
   private volatile @Nullable WorkMeter meter;
   private volatile boolean isStopped;
   private volatile boolean isRecipeClosing;
@@ -132,10 +135,11 @@ public final class Task {
     return meter != null;
   }
 
-  /** Whether a timeout, a shutdown or {@link #stop} has interrupted the work. */
+  /** Whether a timeout, a shutdown, an uncertain hold or {@link #stop} has interrupted the work. */
   public boolean wasInterrupted() {
     Activity begun = activity;
-    return begun != null && begun.wasInterrupted();
+    StopSignal ofHold = holdSignal;
+    return (begun != null && begun.wasInterrupted()) || (ofHold != null && ofHold.isRaised());
   }
 
   /** Returns where the work is now. The result is empty unless the work is running. */
@@ -265,6 +269,7 @@ public final class Task {
   /** Runs the work, and logs where it is if it ignores a stop. */
   private Optional<Throwable> watched(Call call) {
     Thread thread = Thread.currentThread();
+    holdSignal = StopSignal.innermost();
     try (Slot timer = new Slot()) {
       StopSignal.onStop(() -> timer.put(warnIfStuck(thread, "its interrupt")));
       return Optional.ofNullable(call.run());
