@@ -1,20 +1,25 @@
 package io.cornerstone.server.boot;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.server.JoinConfig;
 import io.cornerstone.server.RaftConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.Waits;
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +58,36 @@ class InstanceRunIT extends RunningInstances {
     put(instance, "after");
     assertThat(count(instance, "before")).isOne();
     assertThat(instance.run().stopped()).isNotDone();
+  }
+
+  /** Fails the instance, and holds its restart until the result is completed. */
+  private static CompletableFuture<Void> holdRestart(Instance instance) {
+    final CompletableFuture<Void> isStarting = new CompletableFuture<>();
+    final CompletableFuture<Void> mayGoOn = new CompletableFuture<>();
+    instance
+        .disk()
+        .once(
+            "open",
+            "instance",
+            (operation, path) -> {
+              isStarting.complete(null);
+              mayGoOn.join();
+            });
+    fail(instance);
+    get(isStarting);
+    return mayGoOn;
+  }
+
+  private static void markAsStopped(Instance instance, long memberId) throws IOException {
+    final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    final DataOutputStream out = new DataOutputStream(bytes);
+    out.writeInt(1);
+    out.writeLong(memberId);
+    out.writeUTF("on purpose");
+    final CRC32C checksum = new CRC32C();
+    checksum.update(bytes.toByteArray());
+    out.writeInt((int) checksum.getValue());
+    Files.write(instance.run().dataDir().resolve("instance.stopped"), bytes.toByteArray());
   }
 
   @Test
@@ -160,19 +195,7 @@ class InstanceRunIT extends RunningInstances {
   @Test
   void anInstanceMayBeClosedWhileItStartsAgain() {
     final Instance instance = alone();
-    final CompletableFuture<Void> isStarting = new CompletableFuture<>();
-    final CompletableFuture<Void> mayGoOn = new CompletableFuture<>();
-    instance
-        .disk()
-        .once(
-            "open",
-            "instance",
-            (operation, path) -> {
-              isStarting.complete(null);
-              mayGoOn.join();
-            });
-    fail(instance);
-    get(isStarting);
+    final CompletableFuture<Void> mayGoOn = holdRestart(instance);
 
     final Thread closer = new Thread(instance.run()::close);
     closer.start();
@@ -181,5 +204,22 @@ class InstanceRunIT extends RunningInstances {
 
     get(instance.run().stopped());
     InstanceRun.start(join(1), kept(0)).kill();
+  }
+
+  @Test
+  void stayReadyDoesNotMakeAStoppedInstanceReadyWhileItStartsAgain() throws IOException {
+    final String stopped = "another cluster goes on";
+    start(1, join(1).withStaysReady(true), this::kept);
+    final Instance instance = all.get(0);
+    put(instance, "before");
+    markAsStopped(instance, requireNonNull(voters(instance).get("m0")));
+    fail(instance);
+    Waits.until("the stop", DEADLINE, () -> instance.run().obstacle().contains(stopped));
+
+    final CompletableFuture<Void> mayGoOn = holdRestart(instance);
+    final String obstacle = instance.run().obstacle();
+    mayGoOn.complete(null);
+
+    assertThat(obstacle).contains(stopped);
   }
 }
