@@ -26,7 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
  * tests fail, and the same tests must pass without a bug.
  */
 public abstract class PlantedBugs {
-  private static final Duration LIMIT = Duration.ofMinutes(15);
+  /** This only ends a run that hangs. The longest run without a bug goes through 1,000 seeds. */
+  private static final Duration LIMIT = Duration.ofMinutes(30);
+
   private static final int JVMS = 2;
 
   protected abstract List<Mutation> mutations();

@@ -8,10 +8,10 @@ import java.util.List;
 final class ServerBug {
   private static final String SERVER = "io.cornerstone.server.";
 
-  /** {@link ClusterSimulationTest} with the seeds of a build: complete members. */
+  /** {@link ClusterSimulationTest} with the seeds of the long run: complete members. */
   static final String CLUSTER = SERVER + "sim.ClusterSimulationTest";
 
-  /** A random simulation of Raft cores, with the seeds of a build. */
+  /** A random simulation of Raft cores, with the seeds of the long run. */
   static final String WALK = SERVER + "raft.RaftSimulationTest";
 
   /** Changes of users and permissions during faults. */
@@ -26,10 +26,10 @@ final class ServerBug {
   /** Scripted clusters in which all members are slow. */
   static final String SLOW_CLUSTER = SERVER + "sim.SlowClusterTest";
 
-  /** Clusters that form and heal themselves, with the seeds of a build. */
+  /** Clusters that form and heal themselves, with the seeds of the long run. */
   static final String SELF_FORMING = SERVER + "sim.SelfFormingSimulationTest";
 
-  /** Such clusters under an orchestrator, with the seeds of a build. */
+  /** Such clusters under an orchestrator, with the seeds of the long run. */
   static final String ORCHESTRATED = SERVER + "sim.OrchestratorSimulationTest";
 
   /** Scripted recoveries from a lost majority, in states that random runs rarely reach. */
