@@ -19,7 +19,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -182,11 +184,24 @@ class ReleasedWorkIT {
 
   @Test
   void theReleaseTakesThePartitionsThatAClosingInstanceWillNotTake() {
+    Set<Integer> running = ConcurrentHashMap.newKeySet();
     Partitions closing =
-        operator.partitions("tenants", 12, (partition, hold) -> new CountDownLatch(1).await());
+        operator.partitions(
+            "tenants",
+            12,
+            (partition, hold) -> {
+              running.add(partition);
+              try {
+                new CountDownLatch(1).await();
+              } finally {
+                running.remove(partition);
+              }
+            });
     Supplier<Integer> leaving = current.share("tenants", 12);
     Supplier<Integer> staying = released.share("tenants", 12);
     Eventually.holds(() -> closing.owned().size() == 4 && leaving.get() == 4 && staying.get() == 4);
+    // A closing instance keeps a partition only if its task has started.
+    Eventually.holds(() -> running.equals(closing.owned()));
 
     operator.prepareToClose();
     current.close();
