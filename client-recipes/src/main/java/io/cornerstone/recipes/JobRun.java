@@ -54,8 +54,9 @@ public interface JobRun {
    * effect at most once for a due time. The run is then never repeated, whatever the work does
    * afterwards. Without this call, the success is recorded when the work returns.
    *
-   * @throws HoldLostException if this run no longer has the job, or if a timeout, a shutdown or an
-   *     outage has interrupted it; nothing was written
+   * @throws HoldLostException if this run no longer has the job, if a timeout, a shutdown or an
+   *     outage has interrupted it, or if the caller is inside a lock that has timed out or is lost;
+   *     nothing was written
    * @throws IllegalStateException if this run is complete already
    * @throws io.cornerstone.client.IndeterminateException if it is unknown whether the transaction
    *     ran

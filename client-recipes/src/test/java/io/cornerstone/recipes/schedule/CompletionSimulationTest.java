@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.cornerstone.client.txn.Op;
+import io.cornerstone.recipes.CoordinatedAccess;
 import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.HoldTimeoutException;
 import io.cornerstone.recipes.JobOptions;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import java.time.Duration;
@@ -16,6 +18,12 @@ import org.junit.jupiter.api.Test;
 
 /** A run can store its result with {@code complete}, but not once it was interrupted. */
 class CompletionSimulationTest {
+  private static final Duration WAIT = Duration.ofSeconds(5);
+
+  private static CoordinatedAccess hastyLock(Instance instance) {
+    return instance.coordinator().lock("ledger").withHoldTimeout(Duration.ofSeconds(2));
+  }
+
   private static FirstRun completesAfterInterrupt(List<Throwable> refusals, Runnable atInterrupt) {
     return (instance, run) -> {
       assertThat(catchThrowable(() -> instance.sleep(Duration.ofMinutes(1)))).isNotNull();
@@ -70,6 +78,44 @@ class CompletionSimulationTest {
 
           assertThat(refusals).singleElement().isInstanceOf(HoldLostException.class);
           assertThat(stage.history()).hasSize(2).startsWith("02 02:00 CUT_OFF a");
+        });
+  }
+
+  @Test
+  void workThatTheTimeoutOfAnInnerLockHasInterruptedCannotCompleteUnderThatLock() {
+    Stage.run(
+        stage -> {
+          List<Throwable> refusals = new ArrayList<>();
+          FirstRun work = completesAfterInterrupt(refusals, () -> {});
+          start(
+              stage,
+              JobOptions.DEFAULT,
+              (instance, run) -> hastyLock(instance).run(WAIT, hold -> work.run(instance, run)));
+          stage.pass(5);
+
+          assertThat(refusals).singleElement().isInstanceOf(HoldLostException.class);
+          assertThat(stage.history()).containsExactly("02 02:00 FAILED a");
+        });
+  }
+
+  @Test
+  void workThatHasCaughtTheTimeoutOfAnInnerLockCompletes() {
+    Stage.run(
+        stage -> {
+          start(
+              stage,
+              JobOptions.DEFAULT,
+              (instance, run) -> {
+                try {
+                  hastyLock(instance).run(WAIT, hold -> instance.sleep(Duration.ofMinutes(1)));
+                } catch (HoldTimeoutException e) {
+                  run.complete(Op.put("total", "estimated"));
+                  throw e; // Only the completion can have recorded a success.
+                }
+              });
+          stage.pass(5);
+
+          assertThat(stage.history()).containsExactly("02 02:00 SUCCEEDED a");
         });
   }
 

@@ -16,6 +16,7 @@ import io.cornerstone.recipes.JobRecord.Outcome;
 import io.cornerstone.recipes.JobRun;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.internal.context.LogContext;
+import io.cornerstone.recipes.internal.context.StopSignal;
 import io.cornerstone.recipes.internal.layout.JobKeys;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Retry;
@@ -454,7 +455,8 @@ final class RunningJob implements JobRun {
       throw new IllegalStateException(
           "this run of the job " + keys.name() + " is complete already");
     }
-    if (task.wasInterrupted() || !hold.isHeld()) { // The work may have stopped half-way.
+    // The work may have stopped half-way, also if only a lock inside the run has stopped it.
+    if (task.wasInterrupted() || StopSignal.isRaisedHere() || !hold.isHeld()) {
       throw new HoldLostException(
           "nothing was written, because this run of the job " + keys.name() + " was told to stop");
     }
