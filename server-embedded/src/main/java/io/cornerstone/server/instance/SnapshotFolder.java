@@ -124,11 +124,18 @@ public record SnapshotFolder(Disk disk, Path path, String clusterName, boolean i
     return names;
   }
 
-  /** Deletes the files of a cluster, except those with the greatest revisions and the given one. */
+  /**
+   * Deletes the files of a cluster, except those with the greatest revisions and the given one. A
+   * file that cannot be read now may still be intact, so it stays while its name is among the
+   * latest.
+   */
   void prune(long clusterId, int count, String written) throws IOException {
-    final List<Stored> files = byRevision(filesOf(clusterId, ""));
+    final List<String> names = filesOf(clusterId, "");
+    final List<String> latest = names.subList(Math.max(0, names.size() - count), names.size());
+    final List<Stored> files = byRevision(names);
     for (Stored old : files.subList(Math.min(count, files.size()), files.size())) {
-      if (!old.name().equals(written)) {
+      final boolean mayBeRecent = old.revision() == UNREADABLE && latest.contains(old.name());
+      if (!mayBeRecent && !old.name().equals(written)) {
         disk.delete(path.resolve(old.name()));
       }
     }

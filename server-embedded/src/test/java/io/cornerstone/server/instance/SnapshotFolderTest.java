@@ -13,6 +13,7 @@ import io.cornerstone.server.mvcc.HeapEngine;
 import io.cornerstone.server.mvcc.Revision;
 import io.cornerstone.server.raft.LogPosition;
 import io.cornerstone.testkit.simulation.internal.env.SimDisk;
+import io.cornerstone.testkit.simulation.internal.env.SimFaults;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -95,6 +96,29 @@ class SnapshotFolderTest {
     write(9, 3 * HOUR, 20);
     String second = write(9, 1_000, 30);
     String latest = write(9, 2_000, 40);
+
+    folder("app").prune(9, 2, latest);
+
+    assertThat(folder("app").filesOf(9, "")).containsExactly(second, latest);
+  }
+
+  @Test
+  void aRecentFileThatCannotBeReadForAWhileIsKept() throws IOException {
+    write(9, 1_000, 10);
+    String second = write(9, 2_000, 20);
+    String latest = write(9, 3_000, 30);
+
+    disk.faults().fail(SimFaults.Kind.OPEN, 2);
+    folder("app").prune(9, 2, latest);
+
+    assertThat(folder("app").filesOf(9, "")).contains(second, latest);
+  }
+
+  @Test
+  void aDamagedFileIsDeletedOnceEnoughLaterOnesExist() throws IOException {
+    disk.create(PATH.resolve(folder("app").name(9, 1_000))).close();
+    String second = write(9, 2_000, 20);
+    String latest = write(9, 3_000, 30);
 
     folder("app").prune(9, 2, latest);
 
