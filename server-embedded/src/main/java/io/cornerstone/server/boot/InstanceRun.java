@@ -63,6 +63,9 @@ public final class InstanceRun {
   private volatile Targets targets = Targets.NONE;
   private volatile boolean keepsTargets; // Until the new parts have found a leader.
 
+  /** Whether the instance has been ready, and has not stopped for another cluster since then. */
+  private volatile boolean mayStayReady;
+
   private InstanceRun(JoinConfig join, InstancePlan plan, Disk disk) throws IOException {
     this.timing = new Timing(plan.config().raft().electionTimeout().toNanos());
     this.supervisor = new Supervisor(life, new SystemClock(), timing.answer(), RESTART_MAX);
@@ -150,7 +153,7 @@ public final class InstanceRun {
     if (stopped.isDone()) {
       return STOPPED;
     }
-    if (setup.join().staysReady() && ready.isDone() && !isEnding.get() && !status.isOutranked()) {
+    if (setup.join().staysReady() && mayStayReady && !isEnding.get()) {
       return ""; // Also while the parts are replaced.
     }
     return supervisor.hasFailed() ? RESTARTING : status.obstacle();
@@ -257,6 +260,7 @@ public final class InstanceRun {
 
     @Override
     public void changed(InstanceStatus found) {
+      mayStayReady = found.obstacle().isEmpty() || (mayStayReady && !found.isOutranked());
       status = found;
       keepsTargets = keepsTargets && found.targets().equals(Targets.NONE);
       if (!keepsTargets) {
@@ -276,9 +280,7 @@ public final class InstanceRun {
     @Override
     public void stop(Throwable cause, int failures) {
       parts.abort(cause);
-      if (!status.isOutranked()) { // Otherwise stay-ready would report a stopped cluster as ready.
-        status = InstanceStatus.STARTING;
-      }
+      status = InstanceStatus.STARTING;
       keepsTargets = true;
       setup.clients().serveBy(null);
       if (failures > 0 && !parts.equals(logged)) {

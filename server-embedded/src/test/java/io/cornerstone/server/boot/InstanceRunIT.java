@@ -7,6 +7,7 @@ import io.cornerstone.server.JoinConfig;
 import io.cornerstone.server.RaftConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.Waits;
+import io.cornerstone.server.autopilot.InstanceStatus;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -220,6 +221,23 @@ class InstanceRunIT extends RunningInstances {
     final String obstacle = instance.run().obstacle();
     mayGoOn.complete(null);
 
-    assertThat(obstacle).contains(stopped);
+    assertThat(obstacle).isEqualTo(InstanceStatus.STARTING.obstacle());
+  }
+
+  /** A standby stores no stop, so its new parts know nothing of it. */
+  @Test
+  void stayReadyDoesNotMakeAnInstanceReadyThatHasForgottenItsStop() throws IOException {
+    start(3, join(3).withStaysReady(true), this::kept);
+    final Instance instance = all.get(0);
+    final long memberId = requireNonNull(voters(instance).get("m0"));
+    all.subList(1, 3).forEach(other -> other.run().kill());
+    markAsStopped(instance, memberId);
+    fail(instance);
+    Waits.until("the stop", DEADLINE, () -> instance.run().obstacle().contains("another cluster"));
+
+    Files.delete(instance.run().dataDir().resolve("instance.stopped"));
+    fail(instance);
+
+    Waits.until("the restart", DEADLINE, () -> instance.run().obstacle().contains("no leader"));
   }
 }
