@@ -105,7 +105,9 @@ final class EventLoops {
             isTerminated ? 0 : QUIET_MILLIS, END_MILLIS_MAX, TimeUnit.MILLISECONDS);
     if (isTerminated) {
       threads.awaitEnd(TimeUnit.MILLISECONDS.toNanos(END_MILLIS_MAX));
-      endGlobalThread();
+      // Netty may create its global thread again, which would inherit the caller's thread-locals.
+      threads.daemons("cornerstone-network-end").newThread(EventLoops::endGlobalThread).start();
+      threads.awaitEnd(TimeUnit.MILLISECONDS.toNanos(END_MILLIS_MAX));
     }
   }
 
