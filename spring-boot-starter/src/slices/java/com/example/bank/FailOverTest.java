@@ -11,17 +11,18 @@ import org.junit.jupiter.api.Test;
 class FailOverTest {
   @Test
   void theOtherInstanceTakesOver(TestCluster cluster) {
-    try (var anna = ApplicationInstances.start(cluster, Bank.class);
-        var bert = ApplicationInstances.start(cluster, Bank.class)) {
+    try (var anna = ApplicationInstances.start(cluster, Bank.class)) {
       Rates first = anna.getBean(Rates.class);
-      Rates second = bert.getBean(Rates.class);
       cluster.await("the first instance to lead", first::isFetching);
-      Election election = new Election(bert.getBean(Client.class), "leaders/rates");
-      cluster.await("both candidates", () -> election.candidates().join().size() == 2);
+      try (var bert = ApplicationInstances.start(cluster, Bank.class)) {
+        Rates second = bert.getBean(Rates.class);
+        Election election = new Election(bert.getBean(Client.class), "leaders/rates");
+        cluster.await("both candidates", () -> election.candidates().join().size() == 2);
 
-      cluster.faults().expire("leaders/rates");
+        cluster.faults().expire("leaders/rates");
 
-      cluster.await("the fail-over", () -> second.isFetching() && !first.isFetching());
+        cluster.await("the fail-over", () -> second.isFetching() && !first.isFetching());
+      }
     }
   }
 }
