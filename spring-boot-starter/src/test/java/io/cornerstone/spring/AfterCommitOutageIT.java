@@ -37,6 +37,11 @@ import org.springframework.transaction.support.TransactionTemplate;
 class AfterCommitOutageIT {
   private static final String AT_ONCE = "not sent, because the cluster is unavailable";
 
+  /**
+   * A test that needs the probe's verdict before the timeout must leave it time on a busy machine.
+   */
+  private static final String TIME_FOR_PROBE = "cornerstone.call-timeout=3s";
+
   @RegisterExtension final AdapterCluster cluster = new AdapterCluster();
 
   private ApplicationContextRunner runner(int buffer) {
@@ -89,6 +94,7 @@ class AfterCommitOutageIT {
   @Test
   void afterOneTimeoutAllKindsOfWritesFailAtOnceUntilTheClusterIsBack() {
     runner(0)
+        .withPropertyValues(TIME_FOR_PROBE)
         .run(
             context -> {
               Coordinator coordinator = context.getBean(Coordinator.class);
@@ -245,6 +251,7 @@ class AfterCommitOutageIT {
   @Test
   void aFullQueueIsNoOutageAndItsBufferedItemsHoldUpNoOtherQueue() {
     runner(10)
+        .withPropertyValues(TIME_FOR_PROBE)
         .run(
             context -> {
               CoordinatedQueue<String> small = queue(context, 1);
@@ -292,7 +299,7 @@ class AfterCommitOutageIT {
               Coordinator coordinator = context.getBean(Coordinator.class);
               Thread closing = new Thread(coordinator::close);
               closing.start();
-              eventually(() -> closing.getState() != Thread.State.RUNNABLE);
+              eventually(() -> closing.getState() == Thread.State.TIMED_WAITING);
 
               cluster.endOutage();
               closing.join();
@@ -304,7 +311,7 @@ class AfterCommitOutageIT {
   @Test
   void aLateAnswerAddsNoSecondItemToAQueueWithACapacity() {
     runner(10)
-        .withPropertyValues("cornerstone.session-ttl=60s")
+        .withPropertyValues("cornerstone.session-ttl=60s", TIME_FOR_PROBE)
         .run(
             context -> {
               CoordinatedQueue<String> orders = queue(context, 100);

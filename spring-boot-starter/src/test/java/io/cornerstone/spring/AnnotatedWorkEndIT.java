@@ -113,6 +113,8 @@ class AnnotatedWorkEndIT {
   void aShutdownCutsEachMethodOff(Way way, boolean isVirtual, TestNamespace keys) {
     Set<String> begun = ConcurrentHashMap.newKeySet();
     contexts(keys, new Methods(way, begun), isVirtual, "1h")
+        .withPropertyValues(
+            "cornerstone.close-timeout=6s") // A quarter is for the interrupted work.
         .run(
             context -> {
               startAll(context, isVirtual);

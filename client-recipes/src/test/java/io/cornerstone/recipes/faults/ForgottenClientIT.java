@@ -13,6 +13,7 @@ import io.cornerstone.testkit.fault.FaultProxy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A client that outlives its cluster, whose port a later server gets. */
@@ -38,8 +39,12 @@ class ForgottenClientIT {
           Client fresh = connect(endpoint)) {
         fresh.kv().put("a", "fresh").join();
         cluster.close(); // A second call does not concern the clients of the later server.
-        for (Client forgotten : List.of(direct, byName, byProxy)) {
-          assertThatThrownBy(forgotten.kv().withTimeout(Duration.ofMillis(300)).put("b", "")::join)
+        var puts =
+            Stream.of(direct, byName, byProxy)
+                .map(forgotten -> forgotten.kv().withTimeout(Duration.ofSeconds(3)).put("b", ""))
+                .toList();
+        for (var put : puts) {
+          assertThatThrownBy(put::join)
               .hasMessageContaining("the test cluster of this client is closed");
         }
         assertThat(fresh.kv().get("b").join().kvs()).isEmpty();

@@ -36,7 +36,7 @@ class UnnoticedExpiryIT {
   /** Four renewals are more than a TTL. */
   @Test
   void theHolderStaysUnawareBeyondItsTtl(TestCluster cluster) {
-    try (Holder holder = Holder.of(cluster, "", Duration.ofSeconds(4))) {
+    try (Holder holder = Holder.of(cluster, "", Duration.ofSeconds(9))) {
       CoordinatedHold hold = holder.wants(Kind.LOCK, "long").awaitHold();
       try (Fault paused = cluster.faults().expireUnnoticed("long")) {
         for (int i = 0; i < 4; i++) {

@@ -48,7 +48,10 @@ class RealEtcdPublicKeyIT {
       try (Coordinator waiter = Coordinator.connect(config)) {
         Leases leases = waiter.client().leases();
         Polling.await(PATIENCE, "the expiry", () -> !leases.timeToLive(lease).join().exists());
-        assertThat(etcd.output()).contains("failed to assign token for lease revoking");
+        Polling.await(
+            PATIENCE,
+            "the failed revocation",
+            () -> etcd.output().contains("failed to assign token for lease revoking"));
         assertThatThrownBy(() -> waiter.lock(LOCK).run(Duration.ofSeconds(1), hold -> {}))
             .isInstanceOf(TimeoutException.class)
             .hasMessageContaining(lease.hex())

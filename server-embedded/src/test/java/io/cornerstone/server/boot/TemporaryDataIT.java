@@ -16,6 +16,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
@@ -112,15 +113,18 @@ class TemporaryDataIT extends RunningInstances {
     start(1, join(1), i -> TEMPORARY);
     final Instance only = all.get(0);
     put(only, "before");
+    final CompletableFuture<Void> hasFailed = new CompletableFuture<>();
     only.disk()
         .once(
             "open",
             "store",
             (operation, path) -> {
+              hasFailed.complete(null);
               throw new FileSystemException(path.toString(), null, "Too many open files");
             });
 
     restart(only);
+    get(hasFailed);
 
     put(only, "after");
     assertThat(count(only, "before")).isOne();
