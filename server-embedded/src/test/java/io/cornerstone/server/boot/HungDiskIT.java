@@ -33,7 +33,7 @@ class HungDiskIT extends RunningInstances {
       Waits.until(
           "the news", DEADLINE, () -> sick.run().tolerance().getOrDefault("voters", -1) == 1);
       put(sick, "from the sick instance");
-      Waits.until("readiness", DEADLINE, () -> sick.run().obstacle().isEmpty());
+      assertThat(sick.run().obstacle()).isEmpty();
       all.get(2).run().kill();
       Waits.until(
           "more news", DEADLINE, () -> sick.run().tolerance().getOrDefault("voters", -1) == 0);
