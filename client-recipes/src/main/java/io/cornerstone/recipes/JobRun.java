@@ -55,8 +55,8 @@ public interface JobRun {
    * afterwards. Without this call, the success is recorded when the work returns.
    *
    * @throws HoldLostException if this run no longer has the job, if a timeout, a shutdown or an
-   *     outage has interrupted it, or if the caller is inside a lock that has timed out or is lost;
-   *     nothing was written
+   *     outage has interrupted it, or if the caller is inside {@code run} or {@code call} of a lock
+   *     whose timeout or loss has interrupted it; nothing was written
    * @throws IllegalStateException if this run is complete already
    * @throws io.cornerstone.client.IndeterminateException if it is unknown whether the transaction
    *     ran
