@@ -41,7 +41,7 @@ public final class CoordinatedEntry<T> implements Registration {
     Kept<T> kept;
     try {
       kept = recipe.get();
-    } catch (RuntimeException | Error e) {
+    } catch (Throwable e) {
       claim.close();
       throw e;
     }

@@ -182,7 +182,7 @@ final class Feed {
     try {
       delivery.run();
       return true;
-    } catch (RuntimeException | Error e) {
+    } catch (Throwable e) {
       close();
       sink.failed(e);
       return false;

@@ -23,7 +23,7 @@ final class MappedFuture {
           }
           try {
             result.complete(map.apply(answer));
-          } catch (RuntimeException | Error e) {
+          } catch (Throwable e) {
             result.completeExceptionally(e);
           }
         });

@@ -88,14 +88,14 @@ public final class SerialTasks implements Executor {
     return next;
   }
 
-  /** Logs an exception of a task, so that later tasks still run. */
+  /** Logs whatever a task throws. Kotlin and Lombok throw checked exceptions from any lambda. */
   private static void runLogged(Runnable task) {
     try {
       task.run();
-    } catch (RuntimeException | Error e) {
+    } catch (Throwable e) {
       try {
         LOG.error("a task threw an exception; later tasks still run", e);
-      } catch (OutOfMemoryError again) {
+      } catch (Throwable again) {
         // The later tasks matter more than the line.
       }
     }

@@ -29,7 +29,7 @@ public final class Drain implements Runnable {
     do {
       try {
         step.run();
-      } catch (RuntimeException | Error e) {
+      } catch (Throwable e) {
         onThrow.run();
         throw e;
       }

@@ -149,7 +149,7 @@ final class KeepAliveHandle implements KeepAlive {
   private void notifyListener(LeaseState next) {
     try {
       listener.onState(next);
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
       LOG.error(
           "a keep-alive listener threw an exception; it is still called for later changes", e);
     } finally {

@@ -69,7 +69,7 @@ public final class Observers {
     for (ClientObserver user : users) {
       try {
         all.add(user.callStarted(method));
-      } catch (RuntimeException | Error e) {
+      } catch (Throwable e) {
         LOG.error("an observer threw an exception at the start of a call", e);
       }
     }
@@ -79,7 +79,7 @@ public final class Observers {
   private static void end(CallObserver one, CallOutcome outcome) {
     try {
       one.ended(outcome);
-    } catch (RuntimeException | Error e) {
+    } catch (Throwable e) {
       LOG.error("an observer threw an exception at the end of a call", e);
     }
   }

@@ -101,7 +101,7 @@ final class Download<Q, P, R> {
     hasMessages = true;
     try {
       receiver.onMessage(message, stream::requestNext);
-    } catch (RuntimeException | Error e) {
+    } catch (Throwable e) {
       end(e);
       stream.call.cancel("the receiver threw an exception", e);
     }
@@ -143,7 +143,7 @@ final class Download<Q, P, R> {
     R result;
     try {
       result = receiver.onEnd();
-    } catch (RuntimeException | Error e) {
+    } catch (Throwable e) {
       end(e);
       return;
     }

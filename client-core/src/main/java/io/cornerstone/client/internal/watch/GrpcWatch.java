@@ -129,7 +129,7 @@ public record GrpcWatch(
       for (WatchEvent event : batch.events()) {
         try {
           onEvent.accept(event);
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
           LOG.error("a watch consumer threw an exception; it is still called for later events", e);
         }
       }

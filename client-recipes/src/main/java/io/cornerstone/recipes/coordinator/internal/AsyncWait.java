@@ -163,7 +163,7 @@ final class AsyncWait {
   private void attempt(Runnable step) {
     try {
       step.run();
-    } catch (RuntimeException | Error e) {
+    } catch (Throwable e) {
       fail(e);
     }
   }

@@ -45,7 +45,7 @@ public final class Failures {
     String text;
     try {
       text = failure.toString().replaceAll("\\R", " ");
-    } catch (RuntimeException e) { // The message is the user's code.
+    } catch (Throwable e) { // The message is the user's code.
       return failure.getClass().getName();
     }
     return text.codePointCount(0, text.length()) <= charsMax

@@ -140,7 +140,7 @@ public final class SharedStates {
         CompletableFuture<R> result = call.apply(use.state());
         var unused = result.whenComplete((value, failure) -> use.end().close());
         return result;
-      } catch (RuntimeException e) {
+      } catch (Throwable e) {
         use.end().close();
         throw e;
       }

@@ -49,7 +49,7 @@ public final class PutTracer {
             });
     try {
       return interceptor.onPut(queue, ended).map(PutTracer::parse);
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
       LOG.warn("an interceptor has failed; the item is put without a trace: queue={}", queue, e);
       return Optional.empty();
     }
