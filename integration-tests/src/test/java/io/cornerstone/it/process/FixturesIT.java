@@ -47,7 +47,10 @@ class FixturesIT {
     "0.3.0, snapshot.db",
     "0.4.0, stopped",
     "0.4.0, killed",
-    "0.4.0, snapshot.db"
+    "0.4.0, snapshot.db",
+    "0.5.0, stopped",
+    "0.5.0, killed",
+    "0.5.0, snapshot.db"
   })
   void opensWhatAReleaseWrote(String version, String name) throws Exception {
     Path data = dataDir(version + ".zip", name, Program.CURRENT);

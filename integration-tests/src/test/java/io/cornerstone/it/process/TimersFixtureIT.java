@@ -26,24 +26,32 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Continues the {@link TimersFixture} of 0.4.0 with today's instance and recipes. */
+/** Continues the {@link TimersFixture} of each release with today's instance and recipes. */
+@ParameterizedClass
+@ValueSource(strings = {"0.4.0", "0.5.0"})
 @Timeout(120)
 class TimersFixtureIT {
-  private static final CompletableFuture<String> TRACE_OF_ITEM = new CompletableFuture<>();
-
+  private static CompletableFuture<String> traceOfItem;
   private static ClusterInstance instance;
   private static Client client;
   private static Coordinator coordinator;
 
-  @BeforeAll
-  static void open(@TempDir Path dir) throws Exception {
-    Path data = Fixture.unpack("0.4.0.zip", dir).resolve("instance");
+  @TempDir private static Path dir;
+
+  TimersFixtureIT(String unusedVersion) {}
+
+  @BeforeParameterizedClassInvocation
+  static void open(String version) throws Exception {
+    traceOfItem = new CompletableFuture<>();
+    Path data = Fixture.unpack(version + ".zip", dir.resolve(version)).resolve("instance");
     instance = InstanceFixture.start(data, TestPorts.some(1).get(0));
     instance.ready().get(1, TimeUnit.MINUTES);
     client = instance.newClient();
@@ -52,12 +60,12 @@ class TimersFixtureIT {
             client,
             CoordinatorOptions.DEFAULT.withInterceptor(
                 work -> {
-                  work.traceParent().ifPresent(TRACE_OF_ITEM::complete);
+                  work.traceParent().ifPresent(traceOfItem::complete);
                   work.proceed();
                 }));
   }
 
-  @AfterAll
+  @AfterParameterizedClassInvocation
   static void close() {
     coordinator.close();
     client.close();
@@ -85,7 +93,7 @@ class TimersFixtureIT {
   void anItemKeepsItsTrace() throws Exception {
     coordinator.queue("traced", Codec.UTF8).onItem(1, item -> {});
 
-    assertThat(TRACE_OF_ITEM.get()).isEqualTo(TRACE);
+    assertThat(traceOfItem.get()).isEqualTo(TRACE);
   }
 
   @Test
