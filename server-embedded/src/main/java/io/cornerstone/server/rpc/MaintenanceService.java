@@ -56,6 +56,9 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
   private StatusResponse status() {
     RaftStatus raft = member.raftStatus();
+    long storeBytes = member.storeBytes();
+    // A commit can grow the store between the two reads.
+    long storeBytesInUse = Math.min(storeBytes, member.storeBytesInUse());
     StatusResponse.Builder response =
         StatusResponse.newBuilder()
             .setHeader(member.header(member.currentRevision()))
@@ -65,8 +68,8 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
             .setRaftTerm(raft.term())
             .setRaftIndex(raft.commitIndex())
             .setRaftAppliedIndex(member.appliedIndex())
-            .setDbSize(member.storeBytes())
-            .setDbSizeInUse(member.storeBytesInUse())
+            .setDbSize(storeBytes)
+            .setDbSizeInUse(storeBytesInUse)
             .setDbSizeQuota(Math.max(0, member.limits().quotaBytes()))
             .setDowngradeInfo(DowngradeInfo.getDefaultInstance())
             .setIsLearner(isLearner(raft.memberId()));

@@ -79,6 +79,7 @@ public final class FakeMember implements MemberApi, AutoCloseable {
   /** Number of views that are not closed. */
   final AtomicInteger openViews = new AtomicInteger();
 
+  volatile long storeBytesInUse = 2048;
   volatile long leader = MEMBER_ID;
   volatile MemberLimits limits = MemberLimits.DEFAULT;
 
@@ -376,7 +377,7 @@ public final class FakeMember implements MemberApi, AutoCloseable {
 
   @Override
   public long storeBytesInUse() {
-    return 2048;
+    return storeBytesInUse;
   }
 
   @Override

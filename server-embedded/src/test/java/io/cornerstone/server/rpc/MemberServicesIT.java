@@ -118,6 +118,15 @@ class MemberServicesIT {
   }
 
   @Test
+  void reportsNoMoreBytesInUseThanTheStoreHasWhileItGrows() {
+    at.member.storeBytesInUse = 5000;
+
+    StatusResponse status = status();
+
+    assertThat(status.getDbSizeInUse()).isPositive().isLessThanOrEqualTo(status.getDbSize());
+  }
+
+  @Test
   void tellsItsStatus() {
     at.put("a", "1");
     StatusResponse status = status();
