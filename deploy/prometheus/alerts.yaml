@@ -3,6 +3,24 @@ groups:
   # Members serve these series at /metrics.
   - name: cornerstone-cluster
     rules:
+      # The other members report this, so it also finds a member that Prometheus no longer knows.
+      - alert: CornerstoneMemberDown
+        expr: max by (job, Remote) (etcd_network_active_peers) == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "No member of {{ $labels.job }} reaches the member {{ $labels.Remote }}."
+          action: "`cornerstone ctl member list` has its name. Start it, or replace it if its data is lost."
+
+      # This needs one job for each cluster. It ends by itself after a day.
+      - alert: CornerstoneClusterDown
+        expr: count by (job) (last_over_time(etcd_server_has_leader[1d])) unless on (job) etcd_server_has_leader
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "No member of {{ $labels.job }} reports any more."
+          action: Start the members. If their processes run, read their logs, and look for full disks.
+
       - alert: CornerstoneMemberWithoutLeader
         expr: etcd_server_has_leader == 0
         for: 1m
@@ -123,19 +141,24 @@ groups:
           summary: "The work of {{ $labels.kind }} {{ $labels.name }} has failed or timed out, and no recent run has succeeded."
           action: Read the error in the application's log.
 
-      # The threshold of 26 hours suits daily jobs. Copy the rule, with a filter on the name, for other schedules. A paused job fires it too.
+      # Raise the threshold if a healthy run, with its retries, can take two hours. A paused job fires the rule too.
       - alert: CornerstoneJobWithoutSuccess
-        expr: min by (name) (etcd_recipes_job_success_age_seconds >= 0) > 26 * 3600
+        expr: min by (name) (etcd_recipes_job_overdue_seconds >= 0) > 2 * 3600
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "The job {{ $labels.name }} has not succeeded for {{ $value | humanizeDuration }}."
+          summary: "The job {{ $labels.name }} was due {{ $value | humanizeDuration }} ago, and has not succeeded since."
           action: "`cornerstone ctl recipes jobs list --problems` says why."
 
-      # The gauge stays at 0 after its candidate has closed. So the filter leaves out the elections with an id in their
-      # names, which come and go. Add the other elections that end while the application runs.
+      # An election has ended if it has no candidate and no recent term; a task that keeps failing is no candidate between its terms.
+      # The filter leaves out the elections with an id in their names, which share one series.
       - alert: CornerstoneElectionWithoutLeader
-        expr: sum by (name) (etcd_recipes_leading{name!~".*[*].*"}) == 0
+        expr: |
+          sum by (name) (etcd_recipes_leading{name!~".*[*].*"}) == 0
+            unless (
+              sum by (name) (etcd_recipes_candidates) == 0
+                unless sum by (name) (increase(etcd_recipes_leader_changes_total[4m])) > 0
+            )
         for: 5m
         labels: {severity: warning}
         annotations:

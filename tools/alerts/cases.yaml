@@ -10,6 +10,27 @@ tests:
       - {expr: &firing 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 1m, exp_samples: []}
       - {expr: *firing, eval_time: 6m, exp_samples: [{labels: '{alertname="CornerstoneMemberWithoutLeader"}', value: 1}]}
 
+  - name: a member restarts, and later stays down
+    interval: 1m
+    input_series:
+      - {series: 'etcd_network_active_peers{Local="a", Remote="b", instance="a"}', values: 1x20}
+      - {series: 'etcd_network_active_peers{Local="a", Remote="c", instance="a"}', values: 1 0 0 0 1x5 0x10}
+      - {series: 'etcd_network_active_peers{Local="b", Remote="c", instance="b"}', values: 1 0 0 0 1x5 0x10}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 3m, exp_samples: []}
+      - {expr: *firing, eval_time: 9m, exp_samples: []}
+      - {expr: *firing, eval_time: 16m, exp_samples: [{labels: '{alertname="CornerstoneMemberDown"}', value: 1}]}
+
+  - name: a member is replaced, and later all members are down
+    interval: 1m
+    input_series:
+      - {series: 'etcd_server_has_leader{instance="a"}', values: 1x2 stale}
+      - {series: 'etcd_server_has_leader{instance="b"}', values: _x2 1x10 stale}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 16m, exp_samples: [{labels: '{alertname="CornerstoneClusterDown"}', value: 1}]}
+      - {expr: *firing, eval_time: 600m, exp_samples: [{labels: '{alertname="CornerstoneClusterDown"}', value: 1}]}
+
   - name: a voter is gone, and two zones alone are no reason
     interval: 1m
     input_series:
@@ -185,10 +206,10 @@ tests:
     promql_expr_test:
       - {expr: *firing, eval_time: 26m, exp_samples: []}
 
-  - name: a daily job misses a day
+  - name: a job misses its due time
     interval: 1m
     input_series:
-      - {series: 'etcd_recipes_job_success_age_seconds{name="invoices", instance="a"}', values: 93000+60x20}
+      - {series: 'etcd_recipes_job_overdue_seconds{name="invoices", instance="a"}', values: 6600+60x20}
     promql_expr_test:
       - {expr: *firing, eval_time: 10m, exp_samples: []}
       - {expr: *firing, eval_time: 17m, exp_samples: [{labels: '{alertname="CornerstoneJobWithoutSuccess"}', value: 1}]}
@@ -198,9 +219,29 @@ tests:
     input_series:
       - {series: 'etcd_recipes_leading{name="scheduler", instance="a"}', values: 1x9 0x9}
       - {series: 'etcd_recipes_leading{name="scheduler", instance="b"}', values: 0x19}
+      - {series: 'etcd_recipes_candidates{name="scheduler", instance="a"}', values: 1x19}
     promql_expr_test:
       - {expr: *firing, eval_time: 9m, exp_samples: []}
       - {expr: *firing, eval_time: 16m, exp_samples: [{labels: '{alertname="CornerstoneElectionWithoutLeader"}', value: 1}]}
+
+  - name: the only task has been closed
+    interval: 1m
+    input_series:
+      - {series: 'etcd_recipes_leading{name="scheduler", instance="a"}', values: 0 1 0x20}
+      - {series: 'etcd_recipes_candidates{name="scheduler", instance="a"}', values: 1 1 0x20}
+      - {series: 'etcd_recipes_leader_changes_total{name="scheduler", instance="a"}', values: 1 2x21}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 7m, exp_samples: []}
+      - {expr: *firing, eval_time: 20m, exp_samples: []}
+
+  - name: a task fails as soon as it leads
+    interval: 1m
+    input_series:
+      - {series: 'etcd_recipes_leading{name="scheduler", instance="a"}', values: 0x10}
+      - {series: 'etcd_recipes_candidates{name="scheduler", instance="a"}', values: 0x10}
+      - {series: 'etcd_recipes_leader_changes_total{name="scheduler", instance="a"}', values: 1+50x10}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 8m, exp_samples: [{labels: '{alertname="CornerstoneElectionWithoutLeader"}', value: 1}]}
 
   - name: the holder of a lock hangs
     interval: 1m

@@ -24,6 +24,15 @@ public interface RecipeObserver extends ClientObserver {
   /** Called when a candidate on this client starts to campaign, also again after each term. */
   default void campaignStarted(String election) {}
 
+  /**
+   * Called when a candidate on this client has entered an election. It counts as one also while the
+   * cluster cannot be reached. One call of {@link #candidateLeft} follows.
+   */
+  default void candidateEntered(String election) {}
+
+  /** Called when a candidate has been closed, or a single campaign has its result. */
+  default void candidateLeft(String election) {}
+
   /** Called when a hold has begun. One call of {@link #holdEnded} follows. */
   default void holdBegan(String kind, String name) {}
 
@@ -71,4 +80,12 @@ public interface RecipeObserver extends ClientObserver {
    *     job
    */
   default void jobMeasured(String name, Duration sinceSuccess) {}
+
+  /**
+   * Called after each {@link #jobMeasured}.
+   *
+   * @param overdue the time since the first due time that no success has followed; zero if there is
+   *     none
+   */
+  default void jobDelayMeasured(String name, Duration overdue) {}
 }

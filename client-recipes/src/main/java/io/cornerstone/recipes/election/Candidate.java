@@ -45,6 +45,7 @@ public final class Candidate implements AutoCloseable {
   private final Bytes value;
   private final Listener listener;
   private final Slot sessions = new Slot();
+  private final Slot counted = new Slot();
   private final Slot pause = new Slot();
   private final SerialExecutor steps;
 
@@ -133,6 +134,7 @@ public final class Candidate implements AutoCloseable {
             requireNonNull(election, "election"),
             requireNonNull(value, "value"),
             requireNonNull(listener, "listener"));
+    candidate.counted.put(election.countCandidate());
     candidate.sessions.put(
         sessions.onSession(next -> candidate.steps.execute(() -> candidate.opened(next))));
     return candidate;
@@ -269,6 +271,7 @@ public final class Candidate implements AutoCloseable {
   @CanIgnoreReturnValue
   public CompletableFuture<Void> closeAsync() {
     isClosed = true;
+    counted.close();
     sessions.close();
     pause.close();
     LeaderKey current = leader;

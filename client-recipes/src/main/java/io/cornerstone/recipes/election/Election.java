@@ -4,7 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.observe.RecipeObserver;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.internal.contention.Acquirer;
@@ -72,7 +74,7 @@ public final class Election {
    * @param value the value that observers receive, such as the address of the leader
    */
   public CompletableFuture<Leadership> campaign(Session session, Bytes value) {
-    return this.<Leadership>candidacy(session, value, LeaderKey::won).acquire();
+    return counted(this.<Leadership>candidacy(session, value, LeaderKey::won).acquire());
   }
 
   /** As {@link #campaign(Session, Bytes)}, for text. */
@@ -87,7 +89,22 @@ public final class Election {
    * @throws IllegalArgumentException if the timeout is not positive
    */
   public CompletableFuture<Leadership> campaign(Session session, Bytes value, Duration timeout) {
-    return this.<Leadership>candidacy(session, value, LeaderKey::won).acquire(timeout);
+    return counted(this.<Leadership>candidacy(session, value, LeaderKey::won).acquire(timeout));
+  }
+
+  private CompletableFuture<Leadership> counted(CompletableFuture<Leadership> campaign) {
+    if (client.recipeObserver().isPresent()) {
+      Registration candidate = countCandidate();
+      var unused = campaign.whenComplete((won, failure) -> candidate.close());
+    }
+    return campaign;
+  }
+
+  /** Tells the observers of a candidate. The caller closes the result once, when that has left. */
+  Registration countCandidate() {
+    Optional<RecipeObserver> observer = client.recipeObserver();
+    observer.ifPresent(all -> all.candidateEntered(name));
+    return () -> observer.ifPresent(all -> all.candidateLeft(name));
   }
 
   <T> Acquirer<T> candidacy(

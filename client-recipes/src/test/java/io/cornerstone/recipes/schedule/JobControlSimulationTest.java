@@ -5,6 +5,7 @@ import static io.cornerstone.recipes.schedule.Stage.NIGHTLY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import com.google.common.base.Preconditions;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.observe.RecipeObserver;
 import io.cornerstone.recipes.CoordinatedJob;
@@ -14,9 +15,12 @@ import io.cornerstone.recipes.JobRecord;
 import io.cornerstone.recipes.Schedule;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
@@ -227,6 +231,36 @@ class JobControlSimulationTest {
           stage.jumpTo("02 07:30");
           stage.pass(10);
           assertThat(hours).isEqualTo(Map.of("a invoices", 5L, "b invoices", 5L));
+        });
+  }
+
+  @Test
+  void aJobIsOverdueFromTheFirstDueTimeWithoutASuccess() {
+    Stage.run(
+        stage -> {
+          AtomicLong hours = new AtomicLong(-1);
+          AtomicBoolean fails = new AtomicBoolean();
+          Coordinator coordinator = stage.start("a", "01 12:00").coordinator();
+          RecipeObserver observer =
+              new RecipeObserver() {
+                @Override
+                public void jobDelayMeasured(String job, Duration overdue) {
+                  hours.set(overdue.toHours());
+                }
+              };
+          var unused = coordinator.client().observe(observer);
+          coordinator.schedule(
+              JOB, Stage.cron("0 2 5,12,19,26 * *"), run -> Preconditions.checkState(!fails.get()));
+          List<Long> seen = new ArrayList<>();
+          for (String day : List.of("04", "05", "11", "12", "19", "26")) {
+            fails.set(day.equals("12") || day.equals("19"));
+            stage.jumpTo(day + " 02:00");
+            stage.jumpTo(day + " 05:30");
+            stage.pass(10);
+            seen.add(hours.get());
+          }
+
+          assertThat(seen).containsExactly(0L, 0L, 0L, 3L, 7 * 24 + 3L, 0L);
         });
   }
 }

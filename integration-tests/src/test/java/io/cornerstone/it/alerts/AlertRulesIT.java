@@ -12,9 +12,12 @@ import io.cornerstone.client.observe.micrometer.MicrometerObserver;
 import io.cornerstone.recipes.CoordinatedQueue;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.LeaderTask;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
+import io.cornerstone.server.ClusterConfig;
 import io.cornerstone.server.ClusterInstance;
+import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.JoinConfig;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;
@@ -31,11 +34,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -50,8 +55,8 @@ class AlertRulesIT {
 
   private static final Path CASES = ROOT.resolve("tools/alerts/cases.yaml");
 
-  /** Prometheus adds the first label, and the second has a random value. */
-  private static final String[] IGNORED = {"instance", "server_id"};
+  /** Prometheus adds the first label, and the others have random values. */
+  private static final String[] IGNORED = {"instance", "server_id", "Local", "Remote"};
 
   private static Set<String> find(String expression, Path file) throws IOException {
     return Pattern.compile(expression)
@@ -92,12 +97,59 @@ class AlertRulesIT {
 
   @Test
   void theProductExportsEachSeriesOfTheCases() throws Exception {
-    String scrapes = scrapeOfMember() + scrapeOfApplication();
+    String scrapes = scrapeOfMember() + scrapeBesideAbsentMember() + scrapeOfApplication();
 
     assertThat(Sample.allIn(scrapes))
         .map(sample -> sample.series(IGNORED))
         .containsAll(inputs().stream().map(input -> input.series(IGNORED)).toList());
     assertThat(scrapes).containsPattern("etcd_debugging_server_alarms\\{.*server_id=");
+  }
+
+  @Test
+  void aMemberReportsAPeerThatIsDown() {
+    assertThat(scrapeBesideAbsentMember())
+        .containsPattern("etcd_network_active_peers\\{.*Remote=.*} 0");
+  }
+
+  @Test
+  void aClosedTaskIsNoCandidate() {
+    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    Simulation.run(
+        1,
+        world -> {
+          Client client = world.process("app").connect(world.cluster(1));
+          var unused = client.observe(new MicrometerObserver(registry));
+          LeaderTask task =
+              Coordinator.of(client)
+                  .lead(
+                      "scheduler", hold -> Deadline.never(client).await(new CompletableFuture<>()));
+          world.advance(Duration.ofSeconds(10));
+          assertThat(registry.get("etcd.recipes.candidates").gauge().value()).isOne();
+
+          task.close();
+          world.advance(Duration.ofSeconds(10));
+          assertThat(registry.get("etcd.recipes.candidates").gauge().value()).isZero();
+        });
+  }
+
+  private static String scrapeBesideAbsentMember() {
+    List<URI> urls =
+        Stream.generate(() -> URI.create("http://127.0.0.1:" + FreePorts.one())).limit(3).toList();
+    ServerConfig config =
+        ServerConfig.DEFAULT
+            .withName("a")
+            .withCluster(
+                ClusterConfig.DEFAULT.withInitialMembers(
+                    Map.of("a", List.of(urls.get(0)), "b", List.of(urls.get(1)))))
+            .withListeners(
+                ListenerConfig.DEFAULT
+                    .withPeerUrls(List.of(urls.get(0)))
+                    .withMetricsUrls(List.of(urls.get(2))));
+    try (EmbeddedServer server = EmbeddedServer.start(config)) {
+      URI page = server.metricsUrls().get(0).resolve("/metrics");
+      Eventually.holds(() -> get(page).contains("etcd_network_active_peers{"));
+      return get(page);
+    }
   }
 
   private static String scrapeOfMember() {

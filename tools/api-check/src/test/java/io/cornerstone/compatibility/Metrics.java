@@ -83,6 +83,8 @@ final class Metrics {
     observer.leaderChanged("name");
     observer.handlerEnded("queue", "name", Duration.ZERO, false);
     observer.queueMeasured("name", new QueueDepth(0, 0, 0, 0, Optional.empty()));
+    observer.campaignStarted("name");
+    observer.jobDelayMeasured("name", Duration.ZERO);
     observer.jobMeasured("name", Duration.ZERO);
     registry.forEachMeter(
         meter -> {

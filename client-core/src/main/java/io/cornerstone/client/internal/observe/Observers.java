@@ -120,6 +120,16 @@ public final class Observers {
     }
 
     @Override
+    public void candidateEntered(String election) {
+      tell(one -> one.candidateEntered(election));
+    }
+
+    @Override
+    public void candidateLeft(String election) {
+      tell(one -> one.candidateLeft(election));
+    }
+
+    @Override
     public void campaignStarted(String election) {
       tell(one -> one.campaignStarted(election));
     }
@@ -162,6 +172,11 @@ public final class Observers {
     @Override
     public void jobMeasured(String name, Duration sinceSuccess) {
       tell(one -> one.jobMeasured(name, sinceSuccess));
+    }
+
+    @Override
+    public void jobDelayMeasured(String name, Duration overdue) {
+      tell(one -> one.jobDelayMeasured(name, overdue));
     }
 
     private void tell(Consumer<RecipeObserver> what) {

@@ -41,14 +41,15 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <tr><td>{@code etcd.recipes.holds}<td>timer by {@code kind} and {@code name}
  * <tr><td>{@code etcd.recipes.held}, {@code .oldest.age}<td>gauges by {@code kind} and {@code name}
  * <tr><td>{@code etcd.recipes.losses}<td>counter by {@code kind}, {@code name} and {@code cause}
- * <tr><td>{@code etcd.recipes.leading}<td>gauge by {@code name}
+ * <tr><td>{@code etcd.recipes.leading}, {@code etcd.recipes.candidates}<td>gauges by {@code name}
  * <tr><td>{@code etcd.recipes.leader.changes}<td>counter by {@code name}
  * <tr><td>{@code etcd.recipes.handlers}<td>timer by {@code kind}, {@code name} and {@code outcome}
  * <tr><td>{@code etcd.recipes.handlers.cutoffs}<td>counter by {@code kind} and {@code name}
  * <tr><td>{@code etcd.recipes.partitions.owned}<td>gauge by {@code name}
  * <tr><td>{@code etcd.recipes.queue.items}<td>gauge by {@code name} and {@code state}
  * <tr><td>{@code etcd.recipes.queue.oldest.age}, {@code .waiting.age}<td>gauges by {@code name}
- * <tr><td>{@code etcd.recipes.job.success.age}<td>gauge by {@code name}, for up to 2,000 jobs
+ * <tr><td>{@code etcd.recipes.job.success.age}, {@code etcd.recipes.job.overdue}<td>gauges by
+ *     {@code name}, for up to 2,000 jobs
  * </table>
  *
  * <p>A registry gets at most 50 names for each kind; the others count as {@code (other)}. Except
@@ -65,6 +66,7 @@ public final class MicrometerObserver implements ClientObserver, RecipeObserver 
   // By label, so they are as bounded as the series.
   private final Map<String, AtomicInteger> partitions = new ConcurrentHashMap<>();
   private final Map<String, AtomicInteger> leaderships = new ConcurrentHashMap<>();
+  private final Map<String, AtomicInteger> candidates = new ConcurrentHashMap<>();
   private final Map<Tags, HoldGauges> holds = new ConcurrentHashMap<>();
 
   private final MeterRegistry registry;
@@ -139,6 +141,17 @@ public final class MicrometerObserver implements ClientObserver, RecipeObserver 
   @Override
   public void campaignStarted(String election) {
     var unused = leaderships(election);
+    var unusedToo = candidates(election);
+  }
+
+  @Override
+  public void candidateEntered(String election) {
+    candidates(election).incrementAndGet();
+  }
+
+  @Override
+  public void candidateLeft(String election) {
+    decrement(candidates(election));
   }
 
   @Override
@@ -205,7 +218,13 @@ public final class MicrometerObserver implements ClientObserver, RecipeObserver 
 
   @Override
   public void jobMeasured(String name, Duration sinceSuccess) {
-    JobGauges.record(registry, tags.and("name", name), sinceSuccess);
+    JobGauges.record(
+        registry, "etcd.recipes.job.success.age", tags.and("name", name), sinceSuccess);
+  }
+
+  @Override
+  public void jobDelayMeasured(String name, Duration overdue) {
+    JobGauges.record(registry, "etcd.recipes.job.overdue", tags.and("name", name), overdue);
   }
 
   private AtomicInteger ownedPartitions(String name) {
@@ -220,6 +239,13 @@ public final class MicrometerObserver implements ClientObserver, RecipeObserver 
     return leaderships.computeIfAbsent(
         names.label(ELECTION, election),
         label -> SummedGauges.newPart(registry, "etcd.recipes.leading", tags.and("name", label)));
+  }
+
+  private AtomicInteger candidates(String election) {
+    return candidates.computeIfAbsent(
+        names.label(ELECTION, election),
+        label ->
+            SummedGauges.newPart(registry, "etcd.recipes.candidates", tags.and("name", label)));
   }
 
   private HoldGauges holds(Tags recipe) {

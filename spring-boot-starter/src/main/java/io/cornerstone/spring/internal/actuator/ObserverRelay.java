@@ -39,6 +39,9 @@ final class ObserverRelay implements RecipeObserver {
   @GuardedBy("this")
   private final Set<String> elections = new LinkedHashSet<>();
 
+  @GuardedBy("this")
+  private final Map<String, Integer> candidates = new HashMap<>();
+
   private record Recipe(String kind, String name) {}
 
   synchronized void add(RecipeObserver target) {
@@ -46,6 +49,7 @@ final class ObserverRelay implements RecipeObserver {
     leases.forEach((lease, count) -> repeat(count, () -> target.leaseKept(lease)));
     holds.forEach((held, count) -> repeat(count, () -> target.holdBegan(held.kind(), held.name())));
     elections.forEach(target::campaignStarted);
+    candidates.forEach((name, count) -> repeat(count, () -> target.candidateEntered(name)));
     targets.add(target);
   }
 
@@ -89,6 +93,18 @@ final class ObserverRelay implements RecipeObserver {
       elections.add(election);
     }
     targets.forEach(target -> target.campaignStarted(election));
+  }
+
+  @Override
+  public synchronized void candidateEntered(String election) {
+    candidates.merge(election, 1, Integer::sum);
+    targets.forEach(target -> target.candidateEntered(election));
+  }
+
+  @Override
+  public synchronized void candidateLeft(String election) {
+    decrement(candidates, election);
+    targets.forEach(target -> target.candidateLeft(election));
   }
 
   @Override
@@ -159,5 +175,10 @@ final class ObserverRelay implements RecipeObserver {
   @Override
   public void jobMeasured(String name, Duration sinceSuccess) {
     targets.forEach(target -> target.jobMeasured(name, sinceSuccess));
+  }
+
+  @Override
+  public void jobDelayMeasured(String name, Duration overdue) {
+    targets.forEach(target -> target.jobDelayMeasured(name, overdue));
   }
 }

@@ -3,6 +3,7 @@ package io.cornerstone.recipes.coordinator.internal.schedule;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.lease.LeaseId;
+import io.cornerstone.client.observe.RecipeObserver;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.internal.environment.JobClock;
@@ -145,14 +146,12 @@ final class Job {
     return current != null && current.isOnThisThread();
   }
 
-  /**
-   * Returns the age of the last success. A job on demand is never late, so it reports zero, which
-   * fires no alert.
-   */
-  Duration sinceSuccess() {
-    return planner.schedule().equals(Schedule.onDemand())
-        ? Duration.ZERO
-        : times.sinceSuccess(live, JobClock.now(client));
+  /** Reports how late the job is. A job on demand never is, so it reports zero. */
+  void reportTo(RecipeObserver observer) {
+    boolean isOnDemand = planner.schedule().equals(Schedule.onDemand());
+    Instant now = JobClock.now(client);
+    observer.jobMeasured(keys.name(), isOnDemand ? Duration.ZERO : times.sinceSuccess(live, now));
+    observer.jobDelayMeasured(keys.name(), isOnDemand ? Duration.ZERO : times.overdue(live, now));
   }
 
   void supervise() {

@@ -215,9 +215,7 @@ public final class Scheduler {
     }
     client
         .recipeObserver()
-        .ifPresent(
-            observer ->
-                jobs.forEach((name, job) -> observer.jobMeasured(name, job.sinceSuccess())));
+        .ifPresent(observer -> jobs.forEach((name, job) -> job.reportTo(observer)));
   }
 
   private void logRefusal(Throwable refusal) {

@@ -114,6 +114,28 @@ final class TrustedTimes {
     return max(Duration.ZERO, Duration.between(success, now));
   }
 
+  /** Returns the time since the first due time that no success has followed; zero without one. */
+  Duration overdue(LiveKeys live, Instant now) {
+    Instant succeeded = now.minus(sinceSuccess(live, now));
+    Position reached =
+        live.state()
+            .map(JobState::position)
+            .filter(stored -> !isFarAhead(stored.last(), now))
+            .orElseGet(() -> planner.startAt(succeeded));
+    // The position moves on after a failed or missed run too, so the schedule must tell which was
+    // the first. Otherwise the position knows better, since the schedule may have changed.
+    boolean isBehind = !reached.isNew() && reached.last().isAfter(succeeded);
+    Instant due =
+        isBehind
+            ? planner
+                .schedule()
+                .next(succeeded)
+                .filter(reached.last()::isAfter)
+                .orElse(reached.last())
+            : reached.next().orElse(now);
+    return max(Duration.ZERO, Duration.between(due, now));
+  }
+
   private void warn(Position stored, Instant now) {
     if (now.isBefore(lastWarning) || now.isAfter(lastWarning.plus(WARNING_INTERVAL))) {
       lastWarning = now;
