@@ -7,6 +7,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.internal.environment.LastingData;
 import io.cornerstone.recipes.coordinator.internal.Closer;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.Holders;
@@ -315,7 +316,7 @@ public final class Coordinator implements AutoCloseable {
   }
 
   private RunOnce runOnce(String name) {
-    context.lastingData().noteUse("the record of once(" + name + ")");
+    LastingData.of(client()).noteUse("the record of", "once(" + name + ")");
     return new RunOnce(context, Arguments.requireName(name), lock(OnceRecord.lockName(name)));
   }
 
@@ -325,6 +326,7 @@ public final class Coordinator implements AutoCloseable {
    */
   public <T> CoordinatedConfig<T> config(String key, Codec<T> codec, T defaultValue)
       throws InterruptedException {
+    LastingData.of(client()).noteUse("the configuration", key);
     return CoordinatedConfig.open(context, key, codec, defaultValue);
   }
 
@@ -370,7 +372,7 @@ public final class Coordinator implements AutoCloseable {
   /** The queue with this name. Sends no request. */
   public <T> CoordinatedQueue<T> queue(String name, Codec<T> codec, QueueOptions options) {
     context.lifecycle().requireAdmitted();
-    context.lastingData().noteUse("the queue " + name);
+    LastingData.of(client()).noteUse("the queue", name);
     return new CoordinatedQueue<>(context, name, codec, options);
   }
 
@@ -386,12 +388,13 @@ public final class Coordinator implements AutoCloseable {
    */
   public <T> CoordinatedTimers<T> timers(String name, Codec<T> codec, QueueOptions options) {
     context.lifecycle().requireAdmitted();
-    context.lastingData().noteUse("the timers " + name);
+    LastingData.of(client()).noteUse("the timers", name);
     return new CoordinatedTimers<>(context, name, codec, options);
   }
 
   /** The counter in this key. Sends no request. */
   public CoordinatedCounter counter(String name) {
+    LastingData.of(client()).noteUse("the counter", name);
     return CoordinatedCounter.of(context, Arguments.requireName(name));
   }
 
@@ -402,6 +405,7 @@ public final class Coordinator implements AutoCloseable {
    * @param shards from 1 to 256; at least the number of those instances
    */
   public CoordinatedSum shardedCounter(String name, int shards) {
+    LastingData.of(client()).noteUse("the counter", name);
     ShardedCounter own = new ShardedCounter(client(), name, shards);
     var shared = context.states().handle(List.of(ShardedCounter.class, name, shards), () -> own);
     return new CoordinatedSum(context, own::get, delta -> shared.get().add(delta));
@@ -409,6 +413,7 @@ public final class Coordinator implements AutoCloseable {
 
   /** The barrier with this name. Sends no request. */
   public CoordinatedBarrier barrier(String name) {
+    LastingData.of(client()).noteUse("the barrier", name);
     return new CoordinatedBarrier(context, name);
   }
 

@@ -2,6 +2,7 @@ package io.cornerstone.server;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
+import io.cornerstone.internal.environment.LastingData;
 import io.cornerstone.server.boot.LocalClients;
 import io.cornerstone.server.boot.ServerAccess;
 import io.cornerstone.server.boot.ServerRun;
@@ -134,7 +135,11 @@ public final class EmbeddedServer implements AutoCloseable {
    *     other members only: a user logs in with a password, not with a certificate
    */
   public Client newClient(ClientConfig config) {
-    return LocalClients.of(run, Check.notNull("config", config));
+    final Client client = LocalClients.of(run, Check.notNull("config", config));
+    if (this.config.storage().dataDir().isEmpty()) {
+      LastingData.of(client).markTemporary();
+    }
+    return client;
   }
 
   /** Returns the id of the leader as known to this member; 0 if it knows none, or has stopped. */

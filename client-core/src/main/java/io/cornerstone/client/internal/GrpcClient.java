@@ -44,6 +44,7 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.view.Namespace;
 import io.cornerstone.client.watch.Watch;
+import io.cornerstone.internal.environment.LastingData;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.protocol.library.LibraryCheck;
 import java.time.Duration;
@@ -60,7 +61,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** The client over gRPC: creates the components and closes them. */
-public final class GrpcClient implements Client {
+public final class GrpcClient implements Client, LastingData.Source {
   /** The clients of this JVM that are in use and not closed, without simulated ones. */
   private static final Set<GrpcClient> RUNNING =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
@@ -80,6 +81,7 @@ public final class GrpcClient implements Client {
   private final Txn emptyTxn;
   private final Watch emptyWatch;
   private final OwnThreads threads;
+  private final LastingData lastingData = new LastingData();
   private final AtomicBoolean closed = new AtomicBoolean();
 
   private GrpcClient(
@@ -198,6 +200,11 @@ public final class GrpcClient implements Client {
    */
   public CompletableFuture<Void> expire(Collection<LeaseId> leases) {
     return CompletableFuture.runAsync(() -> keeper.expire(leases), env.loop());
+  }
+
+  @Override
+  public LastingData lastingData() {
+    return lastingData;
   }
 
   @Override

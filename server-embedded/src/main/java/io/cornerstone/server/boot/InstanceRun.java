@@ -2,6 +2,7 @@ package io.cornerstone.server.boot;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
+import io.cornerstone.internal.environment.LastingData;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.library.LibraryCheck;
@@ -181,6 +182,9 @@ public final class InstanceRun {
   /** Returns a client that follows the voters. */
   public Client newClient(ClientConfig settings) {
     final Client client = setup.clients().create(settings);
+    if (setup.plan().config().storage().dataDir().isEmpty() && !setup.join().restoresSnapshot()) {
+      LastingData.of(client).markTemporary();
+    }
     hook.awaits(client);
     return client;
   }

@@ -2,8 +2,8 @@ package io.cornerstone.spring.internal;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
+import io.cornerstone.internal.environment.LastingData;
 import io.cornerstone.recipes.Coordinator;
-import io.cornerstone.recipes.coordinator.internal.LastingData;
 import io.cornerstone.spring.CornerstoneConnectionDetails;
 import java.util.Collections;
 import java.util.List;
@@ -46,28 +46,16 @@ public final class ClusterWarnings implements SmartInitializingSingleton {
   }
 
   /** Checks the starter's coordinator, before anything uses it. */
-  @SuppressWarnings("deprecation") // Attachments are not meant for applications.
   public void check(Coordinator coordinator) {
-    CornerstoneProperties.Embedded embedded = properties.embedded();
-    if (!usesOurClient()) {
-      checkClient(coordinator.client());
-    } else if (context.getBean(CornerstoneConnectionDetails.class) instanceof EmbeddedMember
-        && embedded.dataDir() == null
-        && !embedded.restoreSnapshot()
-        && !isTest()) {
-      coordinator
-          .sessions()
-          .attachment(LastingData.class, LastingData::new)
-          .onFirstUse(ClusterWarnings::warnOfTemporaryData);
+    LastingData warning = LastingData.of(coordinator.client());
+    if (isTest()) {
+      warning.silence();
     }
-  }
-
-  private static void warnOfTemporaryData(String recipe) {
-    LOG.warn(
-        "the embedded member keeps {} in a temporary directory. All queue items, timers and records"
-            + " of once() are gone after the next stop of all instances; to keep them, set"
-            + " cornerstone.embedded.data-dir. This is logged once.",
-        recipe);
+    if (usesOurClient()) {
+      warning.nameSetting("cornerstone.embedded.data-dir");
+    } else {
+      checkClient(coordinator.client());
+    }
   }
 
   private boolean usesOurClient() {

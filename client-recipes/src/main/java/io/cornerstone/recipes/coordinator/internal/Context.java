@@ -107,11 +107,6 @@ public record Context(
     return sessions.attachment(CallerTransactions.class, CallerTransactions::new);
   }
 
-  @SuppressWarnings("deprecation")
-  public LastingData lastingData() {
-    return sessions.attachment(LastingData.class, LastingData::new);
-  }
-
   /** Sends a write after the commit of the caller's transaction; see {@link DeferredWrite}. */
   public void afterCommit(String target, Supplier<? extends CompletableFuture<?>> request) {
     afterCommit(target, request, null);

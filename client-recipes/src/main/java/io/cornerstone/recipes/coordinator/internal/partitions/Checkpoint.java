@@ -8,6 +8,7 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.environment.LastingData;
 import io.cornerstone.recipes.PartitionHold.Conversion;
 import io.cornerstone.recipes.coordinator.internal.partitions.Generations.Generation;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
@@ -110,6 +111,7 @@ public final class Checkpoint {
 
   /** Stores a value under a hold. Repeats the request for one call timeout, also if interrupted. */
   public void save(OwnedPartition hold, Bytes value) {
+    LastingData.of(client).noteUse("the checkpoints of", store.name());
     requireSmall(value);
     Deadline deadline = Deadline.ofCall(client);
     do {
