@@ -1,7 +1,10 @@
 package io.cornerstone.recipes.sync;
 
+import static org.assertj.core.api.Assertions.fail;
+
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.GetResult;
@@ -12,6 +15,7 @@ import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>At most one request is in progress. A write whose condition fails has had no effect, and is
  * repeated together with the additions that have arrived since. A write that fails in another way
- * is never repeated: all its additions fail.
+ * is never repeated: all its additions fail. While rivals change the same key, a write carries
+ * {@link Guesses}.
  */
 final class Additions {
   private final Client client;
@@ -34,6 +39,8 @@ final class Additions {
   private final SerialExecutor serial;
   private final List<Addition> waiting = new ArrayList<>(); // In order; sent ones come first.
   private @Nullable Cell cell; // Null if it must be read.
+  private long drift; // What rivals have added between the last two known states of the cell.
+  private boolean mayGuess = true; // Until a server with a low max-txn-ops has refused that.
 
   /** Where a counter is stored. Pure. */
   interface Layout {
@@ -43,6 +50,11 @@ final class Additions {
     /** Whether a key may hold this number. */
     default boolean fits(long number) {
       return true;
+    }
+
+    /** See {@link Guesses#around}. A layout with guesses has one key, and no {@link #reads}. */
+    default Guesses guess(long known, long drift, long amount) {
+      return Guesses.NONE;
     }
 
     /** The reads that follow a write in its transaction. */
@@ -93,10 +105,12 @@ final class Additions {
       Bytes key = layout.choose(read);
       KeyValue kv = read.kvs().stream().filter(one -> one.key().equals(key)).findAny().orElse(null);
       StoredNumber number = new StoredNumber(key.utf8());
-      cell =
+      Cell found =
           kv == null
               ? new Cell(key, 0, Bytes.EMPTY, 0)
               : new Cell(key, kv.modRevision(), kv.value(), number.decode(kv.value()));
+      drift = cell == null ? 0 : found.number() - cell.number();
+      cell = found;
     } catch (RuntimeException e) {
       fail(waiting.size(), e);
       return;
@@ -105,36 +119,69 @@ final class Additions {
   }
 
   private void write(Cell from) {
-    List<OptionalLong> steps = new ArrayList<>(); // The number after each addition, if it fits.
-    long number = from.number();
-    for (Addition addition : waiting) {
-      OptionalLong sum = sum(number, addition.delta());
-      steps.add(sum);
-      number = sum.orElse(number);
-    }
+    int count = waiting.size();
     Txn txn =
         client.txn().when(Compare.modRevision(from.key(), Relation.EQUAL, from.modRevision()));
     if (from.modRevision() > 0) { // A restored cluster uses revisions again.
       txn = txn.when(Compare.value(from.key(), Relation.EQUAL, from.stored()));
     }
-    long last = number;
-    Bytes stored = Codec.DECIMAL.encode(last);
+    List<OptionalLong> steps = steps(from.number(), count);
     boolean writes = steps.stream().anyMatch(OptionalLong::isPresent);
+    if (writes) {
+      Bytes stored = Codec.DECIMAL.encode(after(from.number(), count));
+      txn = txn.then(Op.put(from.key(), stored)).then(layout.reads());
+    }
+    Guesses guesses =
+        mayGuess ? layout.guess(from.number(), drift, waiting.get(0).delta()) : Guesses.NONE;
     serial.whenDone(
-        (writes ? txn.then(Op.put(from.key(), stored)).then(layout.reads()) : txn)
-            .otherwise(Op.get(range))
-            .commit(),
+        txn.otherwise(guesses.op(from.key(), guess -> after(guess, count), Op.get(range))).commit(),
         result -> {
           if (!result.succeeded()) {
-            read(result.get(0));
+            guesses.resolve(result, guess -> written(from, guess, count, result), this::read);
           } else if (writes) {
-            cell = new Cell(from.key(), result.revision(), stored, last);
-            finish(steps, layout.total(result, last) - last);
+            written(from, from.number(), count, result);
           } else {
             finish(steps, 0);
           }
         },
-        failure -> fail(steps.size(), failure));
+        failure -> {
+          if (mayGuess
+              && failure instanceof EtcdException refused
+              && refused.error().orElse(null) == EtcdError.TOO_MANY_OPS) {
+            mayGuess = false;
+            sendNext();
+          } else {
+            fail(count, failure);
+          }
+        });
+  }
+
+  private void written(Cell from, long replaced, int count, TxnResult result) {
+    long number = after(replaced, count);
+    drift = replaced - from.number();
+    cell = new Cell(from.key(), result.revision(), Codec.DECIMAL.encode(number), number);
+    finish(steps(replaced, count), layout.total(result, number) - number);
+  }
+
+  /** The number after each of the first additions; empty for one that does not fit. */
+  private List<OptionalLong> steps(long start, int count) {
+    List<OptionalLong> steps = new ArrayList<>();
+    long number = start;
+    for (Addition addition : waiting.subList(0, count)) {
+      OptionalLong sum = sum(number, addition.delta());
+      steps.add(sum);
+      number = sum.orElse(number);
+    }
+    return steps;
+  }
+
+  /** The number after all {@link #steps}. */
+  private long after(long start, int count) {
+    long number = start;
+    for (Addition addition : waiting.subList(0, count)) {
+      number = sum(number, addition.delta()).orElse(number);
+    }
+    return number;
   }
 
   private OptionalLong sum(long number, long delta) {

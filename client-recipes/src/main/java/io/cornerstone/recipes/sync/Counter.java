@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
  * 0.
  *
  * <p>Concurrent additions on one object share a request, so use one object per process. If many
- * processes add at the same time, a {@link ShardedCounter} is faster.
+ * processes add different amounts at the same time, a {@link ShardedCounter} is faster.
  *
  * <p>A change that fails with {@link io.cornerstone.client.IndeterminateException} may have taken
  * effect. It is not retried, since the counter might change twice. Thread-safe.
@@ -28,6 +28,11 @@ public final class Counter {
     @Override
     public Bytes choose(GetResult read) {
       return key;
+    }
+
+    @Override
+    public Guesses guess(long known, long drift, long amount) {
+      return Guesses.around(known, drift, amount);
     }
 
     @Override

@@ -14,6 +14,8 @@ import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.TappedClient;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.testkit.cluster.TestCluster;
+import io.cornerstone.testkit.cluster.TestClusterConfig;
 import io.cornerstone.testkit.junit.WithCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +28,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Barriers, latches and shared numbers on a real cluster. */
 @WithCluster
@@ -68,6 +72,25 @@ class SyncIT {
     session.close();
 
     get(waiting);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {128, 5})
+  void rivalsOnOneCounterGetEachNumberOnce(int maxTxnOps) {
+    try (TestCluster cluster =
+        TestCluster.start(
+            TestClusterConfig.DEFAULT.withMembers(1).withFlags("--max-txn-ops=" + maxTxnOps))) {
+      Client client = cluster.newClient();
+      List<Counter> rivals = Stream.generate(() -> new Counter(client, "busy")).limit(4).toList();
+      List<Long> numbers = new ArrayList<>();
+
+      for (int round = 0; round < 5; round++) {
+        rivals.stream().map(Counter::increment).toList().forEach(call -> numbers.add(call.join()));
+      }
+
+      assertThat(numbers)
+          .containsExactlyInAnyOrderElementsOf(LongStream.rangeClosed(1, 20).boxed().toList());
+    }
   }
 
   @Test

@@ -26,6 +26,7 @@ public final class ClientNetwork {
   private final RandomGenerator random;
   private final Log log;
   private final Map<String, Host> hosts = new TreeMap<>();
+  private final Map<String, Long> exactDelays = new TreeMap<>(); // By process.
   private final Set<String> cuts = new TreeSet<>();
   private final Set<Connection> connections = new LinkedHashSet<>();
 
@@ -134,7 +135,16 @@ public final class ClientNetwork {
     return events;
   }
 
-  long delayNanos() {
+  /** Gives each message from and to a process this delay, instead of a random one. */
+  public void setDelay(String process, long nanos) {
+    exactDelays.put(process, nanos);
+  }
+
+  long delayNanos(String from, String to) {
+    final Long exact = exactDelays.get(exactDelays.containsKey(from) ? from : to);
+    if (exact != null) {
+      return exact;
+    }
     final long max = random.nextInt(200) == 0 ? RARE_DELAY_NANOS_MAX : DELAY_NANOS_MAX;
     return random.nextLong(DELAY_NANOS_MIN, max);
   }

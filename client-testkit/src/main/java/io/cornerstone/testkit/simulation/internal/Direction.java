@@ -28,7 +28,7 @@ final class Direction {
   }
 
   void send(Runnable frame) {
-    lastNanos = Math.max(lastNanos, network.events().now() + network.delayNanos());
+    lastNanos = Math.max(lastNanos, network.events().now() + network.delayNanos(from, to));
     network
         .events()
         .at(
