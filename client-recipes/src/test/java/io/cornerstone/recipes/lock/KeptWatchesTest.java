@@ -363,20 +363,22 @@ class KeptWatchesTest {
   }
 
   @Test
-  void aPostponedReadFindsThatThePredecessorHasGivenUp() {
+  void aPostponedReadFindsThatTheWatchedPredecessorHasGivenUp() {
     simulate(
         () -> {
           var older = IntStream.range(0, 5).mapToObj(i -> queue(other, "lock")).toList();
           CompletableFuture<Void> answer = tapped.holdNextAnswer("commit");
           CompletableFuture<Hold> waiter = queue(own, "lock");
-          older.get(4).cancel(true);
+          older.get(3).cancel(true);
           world.advance(MOMENT);
           tapped.calls.clear();
           answer.complete(null);
           world.advance(MOMENT);
           assertThat(tapped.calls).isEmpty();
 
-          older.subList(0, 4).forEach(next -> world.await(world.await(next).release()));
+          Stream.of(0, 1, 2, 4)
+              .map(older::get)
+              .forEach(next -> world.await(world.await(next).release()));
 
           world.advance(Duration.ofSeconds(1)); // A long wait would read again anyway.
           assertThat(waiter).isCompleted();
@@ -384,7 +386,7 @@ class KeptWatchesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {2, 3, 4})
+  @ValueSource(ints = {2, 3, 4, 12})
   void aPredecessorThatGivesUpAdmitsNobody(int predecessors) {
     simulate(
         () -> {
@@ -413,6 +415,24 @@ class KeptWatchesTest {
                   .revision();
 
           holder.release();
+
+          assertThat(world.await(waiter).fencingToken()).isGreaterThan(deletedAt);
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 4, 5})
+  void aWaiterFromFarBackIsNotAdmittedWithADeletedKey(int turnsBefore) {
+    simulate(
+        () -> {
+          var older = IntStream.range(0, 6).mapToObj(i -> queue(other, "lock")).toList();
+          CompletableFuture<Hold> waiter = queue(own, "lock");
+          older.subList(0, turnsBefore).forEach(next -> world.await(world.await(next).release()));
+          world.advance(Duration.ofSeconds(1));
+
+          KeyRange ownKeys = KeyRange.prefix("lock/" + own.leaseId().hex());
+          long deletedAt = world.await(client.kv().delete(ownKeys)).revision();
+          older.subList(turnsBefore, 6).forEach(next -> world.await(world.await(next).release()));
 
           assertThat(world.await(waiter).fencingToken()).isGreaterThan(deletedAt);
         });

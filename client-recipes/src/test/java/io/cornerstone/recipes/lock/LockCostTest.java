@@ -7,9 +7,12 @@ import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.SimulatedEtcd;
 import io.cornerstone.recipes.TappedClient;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.testkit.simulation.ExactLinks;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
+import io.cornerstone.testkit.simulation.SimulatedProcess;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.World;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -21,12 +24,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LockCostTest {
   private static final int HAND_OVERS = 120;
 
-  /** The simulation delays a few messages for so long that a hold begins to watch its key. */
+  /** The simulation delays a few syncs for so long that a hold begins to watch its key. */
   private static final Offset<Double> RARE = Offset.offset(0.25);
 
   @ParameterizedTest
-  @CsvSource({"1, 2, 0", "3, 2, 3", "6, 3, 1", "60, 3, 1"})
-  void aHandOverCreatesNoWatcherAndItsCostDoesNotGrow(int contenders, int requests, int events) {
+  @CsvSource({"1, 2, 0, 0", "3, 2, 0, 3", "6, 3, 2, 4", "60, 3, 2, 4"})
+  void theCostOfAHandOverDoesNotGrow(int contenders, int requests, int watchers, int events) {
     Simulation.run(
         1,
         world -> {
@@ -34,7 +37,9 @@ class LockCostTest {
           SimulatedCluster cluster = world.cluster(1);
           cluster.awaitReady();
           List<Contender> all =
-              IntStream.range(0, contenders).mapToObj(i -> new Contender(world, cluster)).toList();
+              IntStream.range(0, contenders)
+                  .mapToObj(i -> new Contender(world, cluster, i))
+                  .toList();
           all.forEach(Contender::request);
           handOver(world, all, 2 * contenders);
           Cost before = cost(world, all);
@@ -42,7 +47,7 @@ class LockCostTest {
           handOver(world, all, HAND_OVERS);
 
           Cost after = cost(world, all);
-          assertThat(after.watchers() - before.watchers()).isCloseTo(0, RARE);
+          assertThat(after.watchers() - before.watchers()).isCloseTo(watchers, RARE);
           assertThat(after.requests() - before.requests()).isCloseTo(requests, RARE);
           assertThat(after.events() - before.events()).isCloseTo(events, RARE);
         });
@@ -74,6 +79,7 @@ class LockCostTest {
    * Counts for each measured hand-over.
    *
    * @param watchers requests that create or cancel one
+   * @param events with the answers to those requests
    */
   private record Cost(double requests, double watchers, double events) {}
 
@@ -84,9 +90,11 @@ class LockCostTest {
     final Mutex mutex;
     CompletableFuture<Hold> next = new CompletableFuture<>();
 
-    Contender(World world, SimulatedCluster cluster) {
+    Contender(World world, SimulatedCluster cluster, int number) {
       this.world = world;
-      client = cluster.newClient();
+      SimulatedProcess process = world.process("contender-" + number);
+      ExactLinks.setRoundTrip(world, process, Duration.ofMillis(2));
+      client = process.connect(cluster);
       tapped = new TappedClient(client);
       mutex = new Mutex(world.await(Session.open(tapped.client())), "lock");
     }

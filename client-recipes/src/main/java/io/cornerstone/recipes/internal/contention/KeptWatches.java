@@ -126,9 +126,18 @@ final class KeptWatches {
 
     @Override
     public void close() {
+      leave(watch::becomeIdle);
+    }
+
+    /** Closes the subscription, and does not keep the watcher for a later one. */
+    void discard() {
+      leave(watch::remove);
+    }
+
+    private void leave(Runnable ifLast) {
       synchronized (lock) {
         if (watch.subscriptions.remove(this) && watch.subscriptions.isEmpty()) {
-          watch.becomeIdle();
+          ifLast.run();
         }
       }
       watch.closeIfRemoved();

@@ -62,6 +62,7 @@ final class Predecessors {
   private final @Nullable Bytes ownKey;
   private final int room; // The contender is admitted behind at most this many rivals.
   private final Map<Bytes, KeyValue> found = new LinkedHashMap<>(); // Newest first.
+  private Map<Bytes, KeyValue> foundBefore = Map.of(); // By the previous reading of the queue.
   private long readAt; // The revision of the first page; 0 before it.
   private int ownKeys; // How many keys of the contender the first page counts.
   private long otherKeys; // All others under the prefix at the first page, of any age and kind.
@@ -86,6 +87,13 @@ final class Predecessors {
     this.rule = rule;
     this.ownKey = ownKey;
     this.room = rule.permits() - rule.permitsWanted();
+  }
+
+  /** Begins a new reading, in which the rivals of this one are not in doubt while unchanged. */
+  Predecessors again() {
+    Predecessors next = new Predecessors(rule, ownKey);
+    next.foundBefore = found;
+    return next;
   }
 
   /** Reads the newest keys, before those of the contender exist. */
@@ -135,10 +143,20 @@ final class Predecessors {
     return rule.permits() == 1 ? 1 : rule.permits() + 1;
   }
 
-  /** As {@link #needed}, but all rivals if they are so few that no further read is necessary. */
+  /**
+   * As {@link #needed}, but for a lock all rivals if they are so few that no further read is
+   * necessary, and otherwise enough for {@link #rivalToWatch}.
+   */
   private int wanted() {
-    boolean isNear = nextPage == null && found.size() + candidates.size() <= NEAR;
-    return isNear && rule.permits() == 1 && !rule.readsValues() ? NEAR : needed();
+    if (!isExclusive()) {
+      return needed();
+    }
+    return nextPage == null && found.size() + candidates.size() <= NEAR ? NEAR : 2;
+  }
+
+  /** Whether the contender is admitted when all rivals are deleted, and not before. */
+  private boolean isExclusive() {
+    return rule.permits() == 1 && !rule.readsValues();
   }
 
   private static Op read(QueueRule rule, GetOptions filter, int limit) {
@@ -204,7 +222,9 @@ final class Predecessors {
     long end = page.more() ? lastRevision(page) : 0;
     nextRevision = end;
     nextPage = page.more() ? before(end + 1, nextSize) : null;
-    for (KeyValue kv : page.kvs()) {
+    for (KeyValue read : page.kvs()) {
+      KeyValue known = foundBefore.get(read.key());
+      KeyValue kv = known != null && known.modRevision() == read.modRevision() ? known : read;
       hasOtherValues |= !kv.value().equals(rule.value());
       hasSeenData = hasSeenData || !rule.isRival(kv);
       if (kv.createRevision() > end && (rule.isRival(kv) || isInDoubt(kv))) {
@@ -274,9 +294,17 @@ final class Predecessors {
         : Optional.empty();
   }
 
-  /** The rival directly before a blocked contender. */
-  KeyValue newestRival() {
-    return found.values().iterator().next();
+  /** Whether another rival has its turn between {@link #rivalToWatch} and the contender. */
+  boolean looksAhead() {
+    return isExclusive() && found.size() > 1;
+  }
+
+  /**
+   * The rival that a blocked contender for one permit waits for. If possible, that is the second
+   * one before it, so that the contender can read the queue while the first one holds the lock.
+   */
+  KeyValue rivalToWatch() {
+    return found.values().stream().skip(looksAhead() ? 1 : 0).findFirst().orElseThrow();
   }
 
   /** Takes the deletion of a key after {@link #readAt} into account. */
@@ -289,7 +317,7 @@ final class Predecessors {
    * needs one to leave.
    */
   long calmRevisions() {
-    return rule.permits() == 1 ? found.size() - 1 + candidates.size() : 0;
+    return rule.permits() == 1 ? found.size() - (looksAhead() ? 2 : 1) + candidates.size() : 0;
   }
 
   /** The revision of the first page. */
@@ -306,7 +334,7 @@ final class Predecessors {
   List<KeyValue> keysToWatch(Predicate<KeyValue> isOfSameProcess) {
     List<KeyValue> rivals = List.copyOf(found.values());
     if (rule.permits() == 1) { // A rival can also give way by changing its value.
-      return areAllKnown() && !rule.readsValues() ? List.of() : rivals.subList(0, 1);
+      return areAllKnown() && isExclusive() ? List.of() : List.of(rivalToWatch());
     }
     if (rivals.size() > rule.permits() && isOfSameProcess.test(rivals.get(0))) {
       return rivals.subList(0, 1); // It waits, and writes its key again when it is admitted.

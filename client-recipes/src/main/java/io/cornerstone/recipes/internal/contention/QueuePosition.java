@@ -40,6 +40,9 @@ import org.slf4j.LoggerFactory;
  * in order and include its own key, so it needs no read once it knows all predecessors. No wait
  * depends on an action of another process, which may be dead.
  *
+ * <p>A waiter for a lock moves from far to near one turn before its own. So its read overlaps with
+ * that turn, and the hand-over takes one round trip: the release, and its event.
+ *
  * <p>A rival also leaves if someone overwrites its key without the lease. That is rare, and puts
  * would double the events, so the watch includes them only after {@link #LONG_WAIT}.
  *
@@ -103,6 +106,7 @@ final class QueuePosition {
   private @Nullable PredecessorCount count; // If present, it replaces the predecessors.
   private boolean mayCount = true; // Until a count has met a key that may be no rival.
   private boolean isNear; // It watches all deletions.
+  private boolean hasMovedUp; // It has come near from far.
   private @Nullable Registration postponedRead;
   private @Nullable Registration longWaitTimer;
   private boolean isLongWait;
@@ -137,7 +141,7 @@ final class QueuePosition {
     if (count != null) {
       readCount();
     } else {
-      predecessors = new Predecessors(rule, own.key());
+      predecessors = predecessors.again();
       read(readOwnKey().then(predecessors.newestBefore(createRevision)), this::onPage);
     }
   }
@@ -294,7 +298,7 @@ final class QueuePosition {
     List<KeyValue> watched =
         count != null ? List.of() : predecessors.keysToWatch(own::isOfSameProcess);
     if (isLongWait && rule.permits() == 1 && count == null) { // Puts in the range may be data.
-      watched = List.of(predecessors.newestRival());
+      watched = List.of(predecessors.rivalToWatch());
     }
     isNear = watched.isEmpty();
     boolean hasPuts = isLongWait || (!isNear && (rule.permits() > 1 || rule.readsValues()));
@@ -332,7 +336,12 @@ final class QueuePosition {
   }
 
   private void unwatch(Scope scope) {
-    requireNonNull(watches.remove(scope)).close();
+    Subscription subscription = requireNonNull(watches.remove(scope));
+    if (hasMovedUp && scope.range().equals(rule.rivals())) {
+      subscription.discard(); // In a long queue, it would receive the turns of all others.
+    } else {
+      subscription.close();
+    }
   }
 
   private void onUpdate() {
@@ -358,12 +367,23 @@ final class QueuePosition {
 
   private void applyChanges(Update update) {
     long missed = update.after() - readAt();
-    if (missed > predecessors.calmRevisions()
-        || update.events().stream().anyMatch(change -> change.modRevision() > readAt())) {
+    boolean isChanged =
+        update.events().stream().anyMatch(change -> change.modRevision() > readAt());
+    if (isChanged && predecessors.looksAhead()) {
+      moveUp();
+    } else if (isChanged || missed > predecessors.calmRevisions()) {
       recheck();
     } else if (missed > 0 && postponedRead == null) {
       postponedRead = steps.schedule(RECHECK_PAUSE, this::recheck);
     }
+  }
+
+  /** The watcher starts before the read, so that no second read has to cover a gap. */
+  private void moveUp() {
+    hasMovedUp = true;
+    endLongWait();
+    watch(List.of(new Scope(own.session(), rule.rivals(), false, false)));
+    recheck();
   }
 
   private void applyDepartures(Update update) {
@@ -393,11 +413,16 @@ final class QueuePosition {
   private void stop(State next) {
     state = next;
     cancelPostponedRead();
+    endLongWait();
+    List.copyOf(watches.keySet()).forEach(this::unwatch);
+  }
+
+  private void endLongWait() {
+    isLongWait = false;
     if (longWaitTimer != null) {
       longWaitTimer.close();
+      longWaitTimer = null;
     }
-    watches.values().forEach(Subscription::close);
-    watches.clear();
   }
 
   private void cancelPostponedRead() {

@@ -1,0 +1,150 @@
+package io.cornerstone.recipes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+import static org.junit.jupiter.params.provider.Arguments.argumentSet;
+
+import io.cornerstone.client.Client;
+import io.cornerstone.client.codec.Codec;
+import io.cornerstone.recipes.election.Election;
+import io.cornerstone.recipes.lock.Mutex;
+import io.cornerstone.recipes.lock.ReadWriteLock;
+import io.cornerstone.recipes.session.Session;
+import io.cornerstone.testkit.simulation.ExactLinks;
+import io.cornerstone.testkit.simulation.SimulatedCluster;
+import io.cornerstone.testkit.simulation.SimulatedProcess;
+import io.cornerstone.testkit.simulation.Simulation;
+import io.cornerstone.testkit.simulation.World;
+import io.cornerstone.testkit.simulation.internal.etcd.Difference;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** How many round trips each ordinary call waits for, one after the other. */
+class RoundTripsTest {
+  /** So long that the simulated disk and threads hardly count. */
+  private static final Duration TRIP = Duration.ofMillis(40);
+
+  private static final Duration WAIT = Duration.ofMinutes(1);
+  private static final int REPEATS = 15;
+
+  private interface Call {
+    void make(Stage stage, int number) throws Exception;
+  }
+
+  static Stream<Arguments> calls() {
+    return Stream.of(
+        call("get", 1, (s, n) -> s.world.await(s.anna.client().kv().get("key"))),
+        call("free lock", 2, (s, n) -> s.anna.lock("order/" + n).run(WAIT, hold -> {})),
+        call("runIfFree", 2, (s, n) -> s.anna.lock("order/" + n).runIfFree(hold -> {})),
+        call("two names", 2, (s, n) -> s.anna.locks("x/" + n, "y").run(WAIT, hold -> {})),
+        call("read lock", 2, (s, n) -> s.anna.readWriteLock("rw").read().run(WAIT, hold -> {})),
+        call("permit", 2, (s, n) -> s.anna.semaphore("uploads", 5).run(WAIT, hold -> {})),
+        call("increment", 1, (s, n) -> s.anna.counter("visits").increment()),
+        call(
+            "increments in turn",
+            2,
+            (s, n) -> (n % 2 == 0 ? s.anna : s.bert).counter("visits").increment()),
+        call("publish", 1, (s, n) -> s.anna.topic("news", Codec.UTF8).publish("message")),
+        call("put", 1, (s, n) -> s.anna.queue("items", Codec.UTF8).put("item")));
+  }
+
+  private static Arguments call(String name, int trips, Call call) {
+    return argumentSet(name, trips, call);
+  }
+
+  @ParameterizedTest
+  @MethodSource("calls")
+  void aCall(int trips, Call call) {
+    Simulation.run(1, world -> new Stage(world).assertTrips(trips, call));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "lock, 3",
+    "lock, 8",
+    "lock, 50",
+    "election, 8",
+    "election, 50",
+    "write, 8",
+    "write, 50"
+  })
+  void aHandOverTakesOneTrip(String kind, int instances) {
+    Simulation.run(
+        1,
+        world -> {
+          Stage stage = new Stage(world);
+          for (int i = 0; i < instances; i++) {
+            Session session = world.await(Session.open(stage.connect("instance-" + i)));
+            stage.takeTurns(
+                () ->
+                    switch (kind) {
+                      case "lock" -> new Mutex(session, "busy").acquire();
+                      case "election" ->
+                          new Election(session.client(), "busy").campaign(session, "");
+                      default -> new ReadWriteLock(session, "busy").acquireWrite();
+                    });
+          }
+          stage.awaitTurns(instances);
+
+          stage.assertTrips(4, (s, n) -> s.awaitTurns(4));
+        });
+  }
+
+  private static final class Stage {
+    final World world;
+    final SimulatedCluster cluster;
+    final Coordinator anna;
+    final Coordinator bert;
+    int turns;
+
+    Stage(World world) {
+      SimulatedEtcd.only(Difference.KEYS_ONLY_WITHOUT_LEASES); // The one that can cost reads.
+      this.world = world;
+      cluster = world.cluster(1);
+      anna = Coordinator.of(connect("anna"));
+      bert = Coordinator.of(connect("bert"));
+    }
+
+    Client connect(String name) {
+      SimulatedProcess process = world.process(name);
+      ExactLinks.setRoundTrip(world, process, TRIP);
+      return process.connect(cluster);
+    }
+
+    void takeTurns(Supplier<CompletableFuture<? extends Hold>> acquire) {
+      var unused =
+          acquire
+              .get()
+              .thenCompose(
+                  hold -> {
+                    turns++;
+                    return hold.release();
+                  })
+              .thenRun(() -> takeTurns(acquire));
+    }
+
+    void awaitTurns(int count) {
+      int end = turns + count;
+      world.await("the turns", () -> turns >= end);
+    }
+
+    /** Takes the median, which leaves out the first call and the rare slow syncs. */
+    void assertTrips(int expected, Call call) throws Exception {
+      double[] trips = new double[REPEATS];
+      for (int i = 0; i < REPEATS; i++) {
+        Duration start = world.elapsed();
+        call.make(this, i);
+        trips[i] = world.elapsed().minus(start).toNanos() / (double) TRIP.toNanos();
+      }
+      Arrays.sort(trips);
+      assertThat(trips[REPEATS / 2]).as(Arrays.toString(trips)).isCloseTo(expected, within(0.45));
+    }
+  }
+}
