@@ -78,7 +78,8 @@ public final class RecipeComparison {
 
   /** etcd needs no warm-up, so it gets none if the load has had one with our server. */
   private void enter(Contestant contestant) throws IOException {
-    RecipeServer server = RecipeServer.start(contestant, plan.etcd());
+    RecipeServer server =
+        DelayedLink.before(RecipeServer.start(contestant, plan.etcd()), plan.roundTrip());
     stops.push(server.stop());
     if (contestant == Contestant.ETCD && !entrants.isEmpty()) {
       entrants.add(new Entrant(contestant, server, entrants.get(0).load(), new ArrayList<>()));

@@ -8,6 +8,8 @@ enum RecipeLine {
   LOCK_8("fair lock, 8 contenders"),
   LOCK_64("fair lock, 64 contenders"),
   LOCK_THREADS("lock, 4 clients with 8 threads each"),
+  ORDERS("a lock for each order, 1 thread"),
+  ORDERS_THREADS("a lock for each order, 64 threads"),
   SEMAPHORE("semaphore, 16 contenders for 4 permits"),
   COUNTER("counter in one key, 8 clients"),
   SHARDED("sharded counter, 8 clients"),

@@ -88,6 +88,8 @@ public final class RecipeLoad implements AutoCloseable {
           case LOCK_8 -> steps(time, 8, 1, client -> client.lock(name));
           case LOCK_64 -> steps(time, 64, 1, client -> client.lock(name));
           case LOCK_THREADS -> steps(time, 4, THREADS, client -> client.lockOfThreads(name));
+          case ORDERS -> steps(time, 1, 1, client -> lockEachOrder(client, name));
+          case ORDERS_THREADS -> steps(time, 1, 64, client -> lockEachOrder(client, name));
           case SEMAPHORE -> steps(time, 16, 1, client -> client.semaphore(name, 4));
           case COUNTER -> steps(time, CLIENTS, 1, client -> client.counter(name));
           case SHARDED -> steps(time, CLIENTS, 1, client -> client.shardedCounter(name, CLIENTS));
@@ -101,6 +103,11 @@ public final class RecipeLoad implements AutoCloseable {
     runAll(connected.stream().<Step>map(client -> client::close).toList());
     connected.clear();
     return new PeerResult(line.title(), values);
+  }
+
+  private static Step lockEachOrder(RecipeClient client, String name) {
+    AtomicInteger orders = new AtomicInteger();
+    return () -> client.lock(name + "/" + orders.incrementAndGet()).run();
   }
 
   /** The threads of each client repeat one step, as fast as they can. */

@@ -11,6 +11,7 @@ import java.util.Locale;
  *
  * @param warmUp how long each line runs before the first round
  * @param duration how long each line is measured in each round
+ * @param roundTrip of the link between each library and its server
  */
 record RecipePlan(
     List<RecipeLine> lines,
@@ -18,16 +19,19 @@ record RecipePlan(
     int rounds,
     Duration warmUp,
     Duration duration,
+    Duration roundTrip,
     Path etcd) {
   static final String USAGE =
       """
       Usage: RecipeComparison
-        --lines A,B             lock-1, lock-8, lock-64, lock-threads, semaphore, counter, sharded,
-                                sharded-threads, queue, drain, election, cache (all)
+        --lines A,B             lock-1, lock-8, lock-64, lock-threads, orders, orders-threads,
+                                semaphore, counter, sharded, sharded-threads, queue, drain,
+                                election, cache (all)
         --contestants A,B       cornerstone, etcd, curator (all)
         --rounds N              the table shows the medians (3)
         --warm-up SECONDS       for each line, before the first round (10)
         --seconds SECONDS       for each line in each round (2)
+        --round-trip MILLIS     of a link before each server (0: no link)
         --etcd PATH             the etcd to run on (target/etcd/etcd, from tools/etcd/build)\
       """;
 
@@ -60,7 +64,14 @@ record RecipePlan(
   static RecipePlan parse(String... words) {
     CommandLine arguments =
         new CommandLine(
-            List.of("--lines", "--contestants", "--rounds", "--warm-up", "--seconds", "--etcd"),
+            List.of(
+                "--lines",
+                "--contestants",
+                "--rounds",
+                "--warm-up",
+                "--seconds",
+                "--round-trip",
+                "--etcd"),
             words);
     return new RecipePlan(
         arguments.select("--lines", RecipeLine.values(), RecipeLine::argument),
@@ -68,6 +79,7 @@ record RecipePlan(
         arguments.count("--rounds", 3),
         seconds(arguments, "--warm-up", "10"),
         seconds(arguments, "--seconds", "2"),
+        DelayedLink.roundTrip(arguments),
         Path.of(arguments.text("--etcd", "target/etcd/etcd")).toAbsolutePath());
   }
 

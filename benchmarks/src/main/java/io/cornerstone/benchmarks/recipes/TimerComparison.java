@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
@@ -28,6 +29,7 @@ public final class TimerComparison {
         --contestants LIST  of cornerstone, etcd, etcd-old, db-scheduler, db-scheduler-tuned (all)
         --etcd PATH         the program (target/etcd/etcd)
         --postgres PATH     the directory with initdb (/usr/lib/postgresql/15/bin)
+        --round-trip MILLIS of a link before each server (0: no link)
         --timers N          that are set for the next day (100000)
         --earlier-runs N    whose deleted keys the store of etcd-old has (200000)
         --at-once N         timers that are due at the same time (10000)\
@@ -62,6 +64,7 @@ public final class TimerComparison {
   private final List<Scheduler> schedulers;
   private final Path etcd;
   private final Path postgres;
+  private final Duration roundTrip;
   private final int timers;
   private final int atOnce;
   private final int earlierRuns;
@@ -70,12 +73,19 @@ public final class TimerComparison {
     CommandLine arguments =
         new CommandLine(
             List.of(
-                "--contestants", "--etcd", "--postgres", "--timers", "--at-once", "--earlier-runs"),
+                "--contestants",
+                "--etcd",
+                "--postgres",
+                "--timers",
+                "--at-once",
+                "--earlier-runs",
+                "--round-trip"),
             words);
     this.schedulers = arguments.select("--contestants", Scheduler.values(), Scheduler::argument);
     this.etcd = Path.of(arguments.text("--etcd", "target/etcd/etcd")).toAbsolutePath();
     this.postgres =
         Path.of(arguments.text("--postgres", "/usr/lib/postgresql/15/bin")).toAbsolutePath();
+    this.roundTrip = DelayedLink.roundTrip(arguments);
     this.timers = arguments.count("--timers", 100_000);
     this.atOnce = arguments.count("--at-once", 10_000);
     this.earlierRuns = arguments.count("--earlier-runs", 200_000);
@@ -112,7 +122,9 @@ public final class TimerComparison {
   /** The results, each after a space. */
   private String measure(Scheduler one) throws IOException {
     RecipeServer server =
-        one.isOurs() ? RecipeServer.start(one.server(), etcd) : PostgresServer.start(postgres);
+        DelayedLink.before(
+            one.isOurs() ? RecipeServer.start(one.server(), etcd) : PostgresServer.start(postgres),
+            roundTrip);
     try {
       if (one == Scheduler.ETCD_OLD) {
         TimerHistory.write(server.endpoint(), CornerstoneTimers.NAME, earlierRuns);

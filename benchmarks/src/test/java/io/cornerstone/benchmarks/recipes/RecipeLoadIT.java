@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.cornerstone.benchmarks.PeerResult;
+import io.cornerstone.benchmarks.Stopwatch;
 import io.cornerstone.benchmarks.recipes.RecipePlan.Contestant;
+import io.cornerstone.client.Client;
 import io.cornerstone.testkit.cluster.TestCluster;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -23,6 +25,23 @@ class RecipeLoadIT {
         assertThat(result.values().values()).singleElement().matches(Double::isFinite);
         assertThat(RecipePlan.USAGE).contains(line.argument());
       }
+    }
+  }
+
+  @Test
+  void aDelayedLinkCarriesACallNoFasterThanItsRoundTrip() throws Exception {
+    Duration roundTrip = RecipePlan.parse("--round-trip", "50").roundTrip();
+    TestCluster cluster = TestCluster.start(1);
+    RecipeServer server =
+        DelayedLink.before(new RecipeServer(cluster.endpoints().get(0), cluster::close), roundTrip);
+    try (Client client = Client.connect(server.endpoint())) {
+      client.kv().put("key", "value").join();
+      Stopwatch watch = Stopwatch.start();
+
+      assertThat(client.kv().get("key").join().count()).isOne();
+      assertThat(watch.seconds()).isGreaterThanOrEqualTo(0.05);
+    } finally {
+      server.stop().run();
     }
   }
 
