@@ -2,22 +2,19 @@ package io.cornerstone.recipes;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.base.Throwables;
 import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.coordinator.internal.Acquisition;
 import io.cornerstone.recipes.coordinator.internal.AsyncAccess;
 import io.cornerstone.recipes.coordinator.internal.ClusterLock;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.DetachedHold;
-import io.cornerstone.recipes.coordinator.internal.HoldTimer;
-import io.cornerstone.recipes.internal.contention.HeldWork;
+import io.cornerstone.recipes.coordinator.internal.LockedRun;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.thread.BlockingLock;
-import io.cornerstone.recipes.internal.work.Judge;
 import io.cornerstone.recipes.internal.work.RunningWork.Activity;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -164,7 +161,8 @@ public class CoordinatedAccess {
    * Returns the same lock or permits, with a limit on how long work may run under them. Work that
    * takes longer is interrupted, its {@link CurrentWork#onStop} actions run, and its stack is
    * logged. It keeps the lock for as long as it still runs. The call then throws {@link
-   * HoldTimeoutException}, even if the work returns.
+   * HoldTimeoutException}, even if the work returns. If the hold is lost too, it throws {@link
+   * HoldLostException}.
    *
    * @param timeout positive; it counts from the start of the work
    */
@@ -178,35 +176,33 @@ public class CoordinatedAccess {
       throws E, InterruptedException {
     Activity activity = acquisition.activity();
     CoordinatedHold hold = new CoordinatedHold(context.client(), acquisition.hold());
-    HoldTimer timer =
-        holdTimeout == null ? null : new HoldTimer(context, cluster.title(), holdTimeout);
-    Judge judge = new Judge();
-    List<T> result = new ArrayList<>(1);
+    LockedRun run = new LockedRun(context, cluster.title(), holdTimeout);
+    CoordinatedHold.Computation<T, E> watched =
+        same -> {
+          try (run) {
+            run.begin(activity.beginRun(), hold);
+            return work.call(hold);
+          }
+        };
+    T result;
     Registration release = () -> lock.release(acquisition);
-    Registration signal = activity.enter();
+    Registration entered = activity.enter();
     try (release;
-        signal) {
-      result.add(timer == null ? hold.perform(work) : performWithin(timer, hold, work));
-    } catch (HoldLostException lost) {
-      judge.holdLoss(lost).timeout(timer == null ? null : timer.failure(lost.getCause()));
+        entered) {
+      result = hold.perform(watched);
+    } catch (Throwable thrown) {
+      // After a shutdown, the exception of the work says more than an InterruptedException.
+      run.objection(thrown).ifPresent(Throwables::throwIfUnchecked);
+      throw thrown;
     } finally {
       activity.clearInterrupt();
     }
-    judge.interrupted(activity.wasInterrupted()).requireComplete();
-    return result.get(0);
-  }
-
-  /** The timer stops the work through the watchdog of the hold, which reports that as a loss. */
-  private static <T extends @Nullable Object, E extends Exception> T performWithin(
-      HoldTimer timer, CoordinatedHold hold, CoordinatedHold.Computation<T, E> work)
-      throws E, InterruptedException {
-    return hold.<T, E>perform(
-        same -> {
-          try (timer) {
-            timer.start(Thread.currentThread(), HeldWork.innermost()::stop);
-            return work.call(hold);
-          }
-        });
+    Throwable objection = run.objection(null).orElse(null);
+    if (objection != null) {
+      Throwables.throwIfUnchecked(objection);
+      throw (InterruptedException) objection;
+    }
+    return result;
   }
 
   private AsyncAccess withoutThread() {

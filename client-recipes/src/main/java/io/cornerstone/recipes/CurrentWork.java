@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Registration;
-import io.cornerstone.recipes.internal.context.StopSignal;
+import io.cornerstone.recipes.internal.context.Execution;
 
 /** The job, handler, task or work under a {@linkplain Hold#call hold} on the calling thread. */
 public final class CurrentWork {
@@ -29,6 +29,6 @@ public final class CurrentWork {
    */
   @CanIgnoreReturnValue
   public static Registration onStop(AutoCloseable resource) {
-    return StopSignal.closeOnStop(requireNonNull(resource, "resource"));
+    return Execution.closeOnStop(requireNonNull(resource, "resource"));
   }
 }

@@ -3,23 +3,34 @@ package io.cornerstone.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.cornerstone.client.Client;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.observe.RecipeObserver;
 import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.HoldTimeoutException;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.WorkInterceptor;
+import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.testkit.junit.WithCluster;
 import io.cornerstone.testkit.namespace.TestNamespace;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -27,10 +38,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Each annotation, stopped by a shutdown and by its timeout, on both kinds of threads. No method
- * counts as complete, although each one swallows its interrupt.
+ * Each annotation, with each reason for a stop, on both kinds of threads. No method counts as
+ * complete or commits its booking, whatever it does with its interrupt.
  */
 @WithCluster
 @Timeout(120)
@@ -38,22 +56,40 @@ class AnnotatedWorkEndIT {
   private static final String FAILED = "failed";
   private static final String CUT_OFF = "cut off";
 
+  private static final Set<String> LIMITED = Set.of("job", "queue", "timer", "lock", "future");
+
   enum Way {
     RETURNS,
-    THROWS
+    THROWS,
+    OBEYS
   }
+
+  /** When a method loses its hold. */
+  enum Loss {
+    NEVER,
+    AT_ONCE,
+    AFTER_THE_INTERRUPT
+  }
+
+  private final DataSource source =
+      new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+  private final JdbcTemplate db = new JdbcTemplate(source);
+  private final DataSourceTransactionManager manager = new DataSourceTransactionManager(source);
+  private final Set<String> begun = ConcurrentHashMap.newKeySet();
+
+  /** The runs that the meters have not counted as complete. */
+  private final Map<String, String> measured = new ConcurrentHashMap<>();
 
   /** How the first call of each method has ended, for its interceptor or for its caller. */
   private final Map<String, String> ends = new ConcurrentHashMap<>();
 
   /** The first call of each method waits for an interrupt, and later calls return at once. */
+  @Transactional
   static class Methods {
-    private final Way way;
-    private final Set<String> begun;
+    private final BiFunction<String, Hold, String> work;
 
-    Methods(Way way, Set<String> begun) {
-      this.way = way;
-      this.begun = begun;
+    Methods(BiFunction<String, Hold, String> work) {
+      this.work = work;
     }
 
     @ScheduledJob(value = "job", onDemand = true, timeout = "${limit}")
@@ -62,8 +98,8 @@ class AnnotatedWorkEndIT {
     }
 
     @QueueListener(value = "queue", timeout = "${limit}")
-    public void queue(String item) {
-      work("queue");
+    public void queue(Delivery<String> item) {
+      var unused = work.apply("queue", item);
     }
 
     @TimerListener(value = "timer", timeout = "${limit}")
@@ -92,27 +128,83 @@ class AnnotatedWorkEndIT {
     }
 
     private String work(String name) {
-      if (begun.add(name)) {
-        var unused = catchThrowable(new CountDownLatch(1)::await);
-        if (way == Way.THROWS) {
-          throw new UnsupportedOperationException("the statement was cancelled");
-        }
-      }
-      return "a partial result";
+      return work.apply(name, CurrentHold.get());
     }
+  }
+
+  @EnableTransactionManagement
+  static class Transactions {}
+
+  @BeforeEach
+  void createTables() {
+    db.execute("create table bookings(who varchar); create table progress(who varchar)");
+  }
+
+  private Methods methods(Way way, Loss loss, Client client) {
+    return new Methods(
+        (name, hold) -> {
+          if (!begun.contains(name)) {
+            db.update("insert into bookings values (?)", name);
+            begun.add(name);
+            awaitStop(LIMITED.contains(name) ? loss : Loss.NEVER, hold, client);
+            saveProgress(name);
+            if (way == Way.THROWS) {
+              throw new UnsupportedOperationException("the statement was cancelled");
+            } else if (way == Way.OBEYS) {
+              Thread.currentThread().interrupt();
+            }
+          }
+          return "a partial result";
+        });
+  }
+
+  private static void awaitStop(Loss loss, Hold hold, Client client) {
+    if (loss == Loss.AT_ONCE) {
+      client.kv().delete(hold.key()).join();
+    }
+    var unused = catchThrowable(new CountDownLatch(1)::await);
+    if (loss == Loss.AFTER_THE_INTERRUPT) {
+      CompletableFuture<?> lost = hold.lost();
+      client.kv().delete(hold.key()).join();
+      lost.join();
+    }
+  }
+
+  /** Tries a transaction that begins after the stop. */
+  private void saveProgress(String name) {
+    TransactionTemplate separate = new TransactionTemplate(manager);
+    separate.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+    var unused =
+        catchThrowable(
+            () ->
+                separate.executeWithoutResult(
+                    status -> db.update("insert into progress values (?)", name)));
+  }
+
+  private List<String> rows(String table) {
+    return db.queryForList("select who from " + table, String.class);
+  }
+
+  private void assertRolledBackAndMeasuredAs(String end) {
+    assertThat(rows("bookings")).isEmpty();
+    Contexts.until(() -> measured.keySet().containsAll(Set.of("job", "queue", "timer")));
+    assertThat(measured).containsAllEntriesOf(Map.of("job", end, "queue", end, "timer", end));
   }
 
   static Stream<Arguments> cells() {
     Stream<Boolean> isVirtual =
         Runtime.version().feature() >= 21 ? Stream.of(false, true) : Stream.of(false);
-    return isVirtual.flatMap(kind -> Stream.of(Way.values()).map(way -> Arguments.of(way, kind)));
+    List<Way> ways =
+        Boolean.getBoolean("cornerstone.long")
+            ? List.of(Way.values())
+            : List.of(Way.RETURNS, Way.THROWS);
+    return isVirtual.flatMap(kind -> ways.stream().map(way -> Arguments.of(way, kind)));
   }
 
   @ParameterizedTest
   @MethodSource("cells")
-  void aShutdownCutsEachMethodOff(Way way, boolean isVirtual, TestNamespace keys) {
-    Set<String> begun = ConcurrentHashMap.newKeySet();
-    contexts(keys, new Methods(way, begun), isVirtual, "1h")
+  void aShutdownCutsEachMethodOff(Way way, boolean isVirtual, TestNamespace keys, Client client) {
+    contexts(keys, methods(way, Loss.NEVER, client), isVirtual, "1h")
         .withPropertyValues(
             "cornerstone.close-timeout=6s") // A quarter is for the interrupted work.
         .run(
@@ -133,22 +225,59 @@ class AnnotatedWorkEndIT {
                 "lock", thrown,
                 "future", thrown,
                 "leader", thrown));
+    assertRolledBackAndMeasuredAs(CUT_OFF);
+    assertThat(rows("progress")).containsAll(LIMITED);
   }
 
   @ParameterizedTest
   @MethodSource("cells")
-  void aTimeoutFailsEachMethodThatHasOne(Way way, boolean isVirtual, TestNamespace keys) {
-    String late = HoldTimeoutException.class.getSimpleName();
-    Map<String, String> expected =
-        Map.of("job", FAILED, "queue", FAILED, "timer", FAILED, "lock", late, "future", late);
-    contexts(keys, new Methods(way, ConcurrentHashMap.newKeySet()), isVirtual, "200ms")
-        .run(
-            context -> {
-              startAll(context, isVirtual);
+  void aTimeoutFailsEachMethodThatHasOne(
+      Way way, boolean isVirtual, TestNamespace keys, Client client) {
+    contexts(keys, methods(way, Loss.NEVER, client), isVirtual, "200ms")
+        .run(context -> check(context, isVirtual, FAILED, HoldTimeoutException.class));
+  }
 
-              Contexts.until(() -> ends.keySet().containsAll(expected.keySet()));
-              assertThat(ends).isEqualTo(expected);
-            });
+  @ParameterizedTest
+  @MethodSource("cells")
+  void aLossCutsEachMethodOff(Way way, boolean isVirtual, TestNamespace keys, Client client) {
+    contexts(keys, methods(way, Loss.AT_ONCE, client), isVirtual, "1h")
+        .run(context -> check(context, isVirtual, CUT_OFF, HoldLostException.class));
+  }
+
+  @ParameterizedTest
+  @MethodSource("cells")
+  void aTimeoutHidesNoLaterLossFromACaller(
+      Way way, boolean isVirtual, TestNamespace keys, Client client) {
+    contexts(keys, methods(way, Loss.AFTER_THE_INTERRUPT, client), isVirtual, "200ms")
+        .run(context -> check(context, isVirtual, FAILED, HoldLostException.class));
+  }
+
+  private void check(ApplicationContext context, boolean isVirtual, String end, Class<?> ofCaller)
+      throws InterruptedException {
+    begun.add("leader"); // It has no timeout, and the shutdown would wait for it.
+    startAll(context, isVirtual);
+    Contexts.until(() -> ends.keySet().containsAll(LIMITED));
+    String thrown = ofCaller.getSimpleName();
+    assertThat(ends)
+        .containsAllEntriesOf(
+            Map.of("job", end, "queue", end, "timer", end, "lock", thrown, "future", thrown))
+        .doesNotContainKey("partition");
+    assertRolledBackAndMeasuredAs(end);
+    assertThat(rows("progress")).isEmpty();
+  }
+
+  private final class Meter implements RecipeObserver {
+    @Override
+    public void handlerEnded(String kind, String name, Duration took, boolean hasFailed) {
+      if (hasFailed) {
+        measured.put(name, FAILED);
+      }
+    }
+
+    @Override
+    public void handlerCutOff(String kind, String name, Duration took) {
+      measured.put(name, CUT_OFF);
+    }
   }
 
   private ApplicationContextRunner contexts(
@@ -158,6 +287,8 @@ class AnnotatedWorkEndIT {
             "cornerstone.close-timeout=1s",
             "limit=" + limit,
             "spring.threads.virtual.enabled=" + isVirtual)
+        .withUserConfiguration(Transactions.class)
+        .withBean(DataSourceTransactionManager.class, () -> manager)
         .withBean(Methods.class, () -> methods)
         .withBean(WorkInterceptor.class, () -> this::observe);
   }
@@ -168,7 +299,8 @@ class AnnotatedWorkEndIT {
       work.proceed();
       end = "complete";
     } finally {
-      if (!work.kind().equals("leader")) { // That task only keeps the leadership for the calls.
+      // The task of a leader only keeps the leadership for the calls.
+      if (!work.kind().equals("leader") && work.attempt() == 1) {
         ends.putIfAbsent(work.name(), work.isCutOff() ? CUT_OFF : end);
       }
     }
@@ -176,6 +308,7 @@ class AnnotatedWorkEndIT {
 
   private void startAll(ApplicationContext context, boolean isVirtual) throws InterruptedException {
     Coordinator coordinator = context.getBean(Coordinator.class);
+    var unused = coordinator.client().observe(new Meter());
     coordinator.queue("queue", Codec.UTF8).put("\"7\"");
     coordinator.timers("timer", Codec.UTF8).set("key", Schedule.at(Instant.now()), "\"7\"");
     Contexts.until(() -> coordinator.job("job").status().isPresent());

@@ -49,7 +49,8 @@ import org.jspecify.annotations.Nullable;
  *           refused                         OPEN, for another attempt
  * </pre>
  */
-final class TakenItem<T> extends AbstractHold implements Delivery<T>, QueueHold {
+final class TakenItem<T> extends AbstractHold
+    implements Delivery<T>, QueueHold, HeldWork.TimeLimited {
   private final QueueSpec<T> spec;
   private final Session session;
   private final OwnedKey hold;
@@ -324,7 +325,8 @@ final class TakenItem<T> extends AbstractHold implements Delivery<T>, QueueHold 
   }
 
   /** Work is stopped a margin before the visibility timeout. */
-  boolean isOverdue() {
+  @Override
+  public boolean isOverdue() {
     Duration left = visibility.remaining();
     return left.compareTo(HeldWork.MARGIN_MAX) <= 0 && left.compareTo(hold.remaining()) <= 0;
   }

@@ -158,7 +158,7 @@ public final class Worker<T> implements AutoCloseable {
     Handling(TakenItem<T> item) {
       this.item = item;
       WorkId id = WorkId.ofItem(queue.name(), item.itemId(), item.deliveries());
-      this.task = tasks.create(id, timeout, item::isOverdue);
+      this.task = tasks.create(id, timeout);
     }
 
     @Override

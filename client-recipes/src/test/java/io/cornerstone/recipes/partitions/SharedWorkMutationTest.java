@@ -119,7 +119,7 @@ class SharedWorkMutationTest extends PlantedBugs {
         "interrupted work counts as complete",
         OnceSimulationTest.class,
         "internal/work/Task",
-        "isStoppedHere() || ",
+        "stops.isStopped() || ",
         "");
     plant(
         "a waiter runs the work again",

@@ -35,8 +35,8 @@ class JobMutationTest extends PlantedBugs {
             new Mutation(
                 "a job runs without the watchdog of its hold",
                 "src/main/java/io/cornerstone/recipes/internal/work/Task.java",
-                "hold.call(() -> watched(call))",
-                "watched(call)"),
+                "hold.call(() -> begun.add(watched(code)))",
+                "begun.add(watched(code))"),
             new Mutation(
                 "a job that was cut off is not repeated",
                 SOURCES + "Change.java",

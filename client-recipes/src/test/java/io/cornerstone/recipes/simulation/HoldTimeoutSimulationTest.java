@@ -18,6 +18,8 @@ import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CurrentWork;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.HoldTimeoutException;
+import io.cornerstone.recipes.coordinator.internal.AsyncAccess;
+import io.cornerstone.recipes.coordinator.internal.AsyncEntry;
 import io.cornerstone.recipes.recovery.CapturedLog;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -113,6 +115,60 @@ class HoldTimeoutSimulationTest {
           assertThatThrownBy(
                   () -> timed.run(WAIT, outer -> anna.lock("b").run(WAIT, inner -> hang(anna))))
               .isInstanceOf(HoldTimeoutException.class);
+        });
+  }
+
+  @Test
+  void aFutureIsNotSaidToBeInterruptedAndKeepsTheLock() {
+    Pair.run(
+        pair -> {
+          AsyncAccess access = AsyncAccess.of(pair.anna.lock("a").withHoldTimeout(SECOND));
+          AsyncEntry entry = pair.world.await(access.enterAlone(WAIT)).orElseThrow();
+          try (CapturedLog log = new CapturedLog()) {
+            var unused = entry.begin(() -> {});
+            pair.world.advance(WAIT);
+            assertThat(log.lines("WARN")).hasSize(2).noneMatch(line -> line.contains("interrupt"));
+          }
+          assertThat(isFree(pair.bert.lock("a"))).isFalse();
+          assertThat(pair.world.await(entry.leave(null)))
+              .containsInstanceOf(HoldTimeoutException.class);
+        });
+  }
+
+  @Test
+  void workThatHasReleasedItsLockHasNoTimeout() {
+    Pair.run(
+        pair -> {
+          CoordinatedHold.Work<RuntimeException> work =
+              hold -> {
+                hold.close();
+                sleep(pair.anna, WAIT);
+              };
+          assertThat(pair.anna.lock("a").withHoldTimeout(SECOND).runIfFree(work)).isTrue();
+        });
+  }
+
+  @Test
+  void anErrorOfAStopActionIsLoggedAndAnErrorOfTheWorkIsTheCause() {
+    Pair.run(
+        pair -> {
+          CoordinatedHold.Work<RuntimeException> work =
+              hold -> {
+                CompletableFuture<Void> cancelled = new CompletableFuture<>();
+                CurrentWork.onStop(
+                    () -> {
+                      throw new LinkageError("of the action");
+                    });
+                CurrentWork.onStop(() -> cancelled.complete(null));
+                blockUntil(pair.anna, cancelled);
+                throw new LinkageError("of the work");
+              };
+          try (CapturedLog log = new CapturedLog()) {
+            assertThatThrownBy(() -> pair.anna.lock("a").withHoldTimeout(SECOND).run(WAIT, work))
+                .isInstanceOf(HoldTimeoutException.class)
+                .hasRootCauseMessage("of the work");
+            assertThat(log.lines("could not be closed")).hasSize(1);
+          }
         });
   }
 

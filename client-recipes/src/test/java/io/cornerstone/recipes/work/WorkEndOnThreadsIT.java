@@ -12,7 +12,7 @@ import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.CurrentWork;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.HoldTimeoutException;
-import io.cornerstone.recipes.internal.context.StopSignal;
+import io.cornerstone.recipes.internal.context.Execution;
 import io.cornerstone.recipes.work.SimulatedWorker.Threads;
 import io.cornerstone.recipes.work.WorkKind.Limits;
 import io.cornerstone.testkit.junit.WithCluster;
@@ -118,8 +118,8 @@ class WorkEndOnThreadsIT implements RecipeObserver {
     CurrentWork.onStop(testEnded::join);
     CurrentWork.onStop(() -> cancelled.complete(null));
     CompletableFuture<Long> stoppedAt = new CompletableFuture<>();
-    StopSignal.onStop(() -> stoppedAt.complete(System.nanoTime()));
-    boolean isStoppedAlready = StopSignal.isRaisedHere(); // The interrupt then has not waited.
+    Execution.onStop(() -> stoppedAt.complete(System.nanoTime()));
+    boolean isStoppedAlready = Execution.isStoppedHere(); // The interrupt then has not waited.
     begun.complete(null);
     var unused = catchThrowable(new CountDownLatch(1)::await);
     interruptDelay.complete(

@@ -1,6 +1,8 @@
 package io.cornerstone.recipes.work;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.observe.RecipeObserver;
@@ -11,6 +13,7 @@ import io.cornerstone.recipes.HoldTimeoutException;
 import io.cornerstone.recipes.JobRecord;
 import io.cornerstone.recipes.JobRecord.Outcome;
 import io.cornerstone.recipes.WorkInterceptor;
+import io.cornerstone.recipes.internal.context.Execution;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.queue.PermanentFailureException;
 import io.cornerstone.recipes.work.SimulatedWorker.Threads;
@@ -56,7 +59,11 @@ class WorkEndSimulationTest {
     SHORT_OUTAGE(1_000, End.RETURNED, End.FAILED, End.RETURNED, End.RETURNED),
     SESSION_LOST(15_000, End.CUT_OFF, End.CUT_OFF, End.CUT_OFF, End.CUT_OFF),
     TIMED_OUT(15_000, End.FAILED, End.FAILED, End.FAILED, End.FAILED),
-    VISIBILITY_OVER(15_000, End.FAILED, End.FAILED, End.FAILED, End.FAILED);
+    VISIBILITY_OVER(15_000, End.FAILED, End.FAILED, End.FAILED, End.FAILED),
+
+    TIMED_OUT_THEN_LOST(15_000, End.FAILED, End.FAILED, End.FAILED, End.FAILED),
+    TIMED_OUT_THEN_CLOSED(3_000, End.FAILED, End.FAILED, End.FAILED, End.FAILED),
+    LOST_THEN_CLOSED(3_000, End.CUT_OFF, End.CUT_OFF, End.CUT_OFF, End.CUT_OFF);
 
     final int millis;
     final List<End> ends;
@@ -67,22 +74,34 @@ class WorkEndSimulationTest {
     }
 
     boolean isClosing() {
-      return this == UNREGISTERING || this == GRACE || this == GRACE_OVER;
+      return this == UNREGISTERING || this == GRACE || this == GRACE_OVER || closesLater();
+    }
+
+    boolean closesLater() {
+      return this == TIMED_OUT_THEN_CLOSED || this == LOST_THEN_CLOSED;
+    }
+
+    boolean losesSession() {
+      return this == SESSION_LOST || this == TIMED_OUT_THEN_LOST || this == LOST_THEN_CLOSED;
+    }
+
+    boolean exceedsTimeout() {
+      return this == TIMED_OUT || this == TIMED_OUT_THEN_LOST || this == TIMED_OUT_THEN_CLOSED;
     }
 
     boolean isTimeout() {
-      return this == TIMED_OUT || this == VISIBILITY_OVER;
+      return exceedsTimeout() || this == VISIBILITY_OVER;
     }
 
     boolean appliesTo(WorkKind kind) {
-      return this == TIMED_OUT
+      return exceedsTimeout()
           ? kind.hasTimeout()
           : this != VISIBILITY_OVER || kind == WorkKind.ITEM;
     }
 
     Limits limits() {
       return new Limits(
-          this == TIMED_OUT ? Optional.of(TIMEOUT) : Optional.empty(),
+          exceedsTimeout() ? Optional.of(TIMEOUT) : Optional.empty(),
           this == VISIBILITY_OVER ? TIMEOUT : Duration.ZERO);
     }
   }
@@ -92,6 +111,10 @@ class WorkEndSimulationTest {
     for (WorkKind kind : WorkKind.values()) {
       for (Moment moment : Moment.values()) {
         for (Way way : moment.appliesTo(kind) ? Way.values() : new Way[0]) {
+          if (way == Way.OBEYS_THE_INTERRUPT
+              && (moment.closesLater() || moment == Moment.TIMED_OUT_THEN_LOST)) {
+            continue; // It has ended before the second reason comes.
+          }
           cells.add(Arguments.of(kind, moment, way, Threads.PLATFORM));
           // The kind of thread only matters for when the interrupt comes.
           boolean awaitsInterrupt =
@@ -128,6 +151,9 @@ class WorkEndSimulationTest {
             assertThat(cell.measured).containsExactly(expected);
             assertThat(cell.measuredRuns).isEqualTo(cell.runs);
           }
+          if (way != Way.THROWS) {
+            assertThat(cell.mayCommit).as("may commit").isEqualTo(expected == End.RETURNED);
+          }
           cell.checkWhatFollows(expected);
           if (way == Way.OBEYS_THE_INTERRUPT && expected != End.RETURNED) {
             assertThat(cell.stop)
@@ -145,7 +171,7 @@ class WorkEndSimulationTest {
 
   /** Only work that outlasts its session, or the visibility timeout of its item. */
   private static boolean mayOverlap(Moment moment, Way way) {
-    boolean losesItsHold = moment == Moment.SESSION_LOST || moment == Moment.VISIBILITY_OVER;
+    boolean losesItsHold = moment.losesSession() || moment == Moment.VISIBILITY_OVER;
     return (losesItsHold && way != Way.OBEYS_THE_INTERRUPT)
         || (moment.isClosing() && way == Way.IGNORES_THE_INTERRUPT);
   }
@@ -163,6 +189,7 @@ class WorkEndSimulationTest {
     int runs;
     int measuredRuns;
     boolean hasOverlapped;
+    boolean mayCommit;
 
     private final World world;
     private final SimulatedCluster cluster;
@@ -236,10 +263,17 @@ class WorkEndSimulationTest {
       var unusedSecondCall = start(second);
       world.advance(Duration.ofMillis(500));
 
+      if (moment.exceedsTimeout()) {
+        world.advance(TIMEOUT);
+      }
+      if (moment == Moment.SHORT_OUTAGE || moment.losesSession()) {
+        world.cut(first.process(), cluster.members().get(0));
+      }
+      if (moment == Moment.LOST_THEN_CLOSED) {
+        world.advance(Duration.ofMillis(Moment.SESSION_LOST.millis));
+      }
       if (moment.isClosing()) {
         var unused = first.run(first.coordinator()::close);
-      } else if (moment == Moment.SHORT_OUTAGE || moment == Moment.SESSION_LOST) {
-        world.cut(first.process(), cluster.members().get(0));
       }
       world.advance(Duration.ofMillis(moment.millis));
       momentCame.complete(null);
@@ -280,6 +314,8 @@ class WorkEndSimulationTest {
         stop.add("interrupted");
         throw e;
       } finally {
+        Execution run = requireNonNull(Execution.current());
+        mayCommit = catchThrowable(() -> run.requireMayCommit(false, kind)) == null;
         isFirstRunning = false;
       }
     }
@@ -299,8 +335,8 @@ class WorkEndSimulationTest {
       assertThat(thrownAtFirstCaller)
           .containsInstanceOf(
               switch (moment) {
-                case TIMED_OUT -> HoldTimeoutException.class;
-                case SESSION_LOST -> HoldLostException.class;
+                case TIMED_OUT, TIMED_OUT_THEN_CLOSED -> HoldTimeoutException.class;
+                case SESSION_LOST, TIMED_OUT_THEN_LOST, LOST_THEN_CLOSED -> HoldLostException.class;
                 default -> ofWork;
               });
     }
@@ -325,7 +361,7 @@ class WorkEndSimulationTest {
     }
 
     private List<Outcome> newestFirst(End end) {
-      if (moment == Moment.TIMED_OUT) {
+      if (moment.exceedsTimeout()) {
         return List.of(Outcome.SUCCEEDED, Outcome.TIMED_OUT);
       }
       return switch (end) {

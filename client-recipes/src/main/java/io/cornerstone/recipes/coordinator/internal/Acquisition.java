@@ -5,7 +5,7 @@ import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.internal.contention.JointHold;
-import io.cornerstone.recipes.internal.context.StopSignal;
+import io.cornerstone.recipes.internal.context.Execution;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.work.RunningWork.Activity;
@@ -58,8 +58,8 @@ public final class Acquisition {
   }
 
   /** The work of the calling thread under a hold that its owner releases. */
-  static Acquisition lent(Context context, String title, Hold hold, StopSignal signal) {
-    return new Acquisition(context, hold, context.work().begin(title, signal));
+  static Acquisition lent(Context context, String title, Hold hold, Execution execution) {
+    return new Acquisition(context, hold, context.work().begin(title, execution));
   }
 
   /** A view of several locks that one thread holds. It is never released: its parts are. */

@@ -7,14 +7,13 @@ import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.contention.HeldWork;
-import io.cornerstone.recipes.internal.context.StopSignal;
+import io.cornerstone.recipes.internal.context.Execution;
+import io.cornerstone.recipes.internal.context.Execution.Reason;
 import io.cornerstone.recipes.internal.context.WorkContext;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.FairGate;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.plumbing.Timeouts;
-import io.cornerstone.recipes.internal.work.Judge;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -39,11 +38,10 @@ public final class AsyncEntry {
   /** Concurrent parts of the work that enter the lock again exclude each other here. */
   private final FairGate nestedGate = new FairGate(1);
 
-  private final StopSignal signal;
+  private final Execution execution;
   private final Slot closing = new Slot();
-  private final @Nullable HoldTimer timer;
-  private volatile Runnable stop = () -> {};
-  private volatile boolean isStoppedByClosing;
+  private final LockedRun run;
+
   private volatile boolean hasLeft;
   private volatile CompletableFuture<Void> watched = CompletableFuture.completedFuture(null);
 
@@ -58,7 +56,7 @@ public final class AsyncEntry {
     @Override
     public boolean cancel(boolean mayInterruptIfRunning) {
       if (!isDone()) {
-        stop.run();
+        execution.stop(Reason.HOLD_LOST);
         unsafe.complete(null);
       }
       return false;
@@ -81,10 +79,8 @@ public final class AsyncEntry {
     this.hold = hold;
     this.taken = taken;
     this.release = release;
-    this.signal = new StopSignal(Environment.of(access.context().client()));
-    Duration limit = access.holdTimeout();
-    this.timer =
-        limit == null ? null : new HoldTimer(access.context(), access.cluster().title(), limit);
+    this.execution = new Execution(Environment.of(access.context().client()), HeldWork.MARGIN_MAX);
+    this.run = new LockedRun(access.context(), access.cluster().title(), access.holdTimeout());
   }
 
   /** Takes over a hold. Releases it and throws if the coordinator is closing. */
@@ -181,39 +177,15 @@ public final class AsyncEntry {
    * @throws HoldLostException if the work must not begin
    */
   public CoordinatedHold begin(Runnable onStop) {
-    stop =
-        () -> {
-          try {
-            onStop.run(); // First, so that the work is cancelled when its resource fails.
-          } finally {
-            signal.raise();
-          }
-        };
+    execution.whenStopped(onStop);
     watched = hold.callAsync(() -> running);
     if (watched.isDone()) {
       throw new HoldLostException("the hold was not certain before the work began", false);
     }
+    run.begin(execution, hold);
     closing.put(
-        access
-            .context()
-            .lifecycle()
-            .onRefusal(
-                true,
-                () -> {
-                  isStoppedByClosing = true;
-                  stop.run();
-                }));
-    if (timer != null) {
-      timer.start(null, this::stopFirst);
-    }
+        access.context().lifecycle().onRefusal(true, () -> execution.stop(Reason.CANCELLED)));
     return access.wrap().apply(hold);
-  }
-
-  /** Returns false if a loss or the closing has stopped the work before. */
-  private boolean stopFirst() {
-    boolean isFirst = !signal.isRaised();
-    stop.run();
-    return isFirst;
   }
 
   /** Runs an action when the work is stopped because its hold is lost or about to be. */
@@ -228,13 +200,13 @@ public final class AsyncEntry {
 
   /**
    * The context of the calling thread with this work inside it. A thread that enters it sees the
-   * stop signal, and closing admits its calls, until the work has ended.
+   * execution, and closing admits its calls, until the work has ended.
    */
   public WorkContext context() {
     BooleanSupplier hasEnded = () -> hasLeft;
     return WorkContext.current()
         .with(access.context().work(), hasEnded)
-        .with(signal, hasEnded)
+        .with(execution, hasEnded)
         .with(this, hasEnded);
   }
 
@@ -243,17 +215,17 @@ public final class AsyncEntry {
    * result. Its blocking calls enter the lock again, and a stop interrupts it.
    */
   public Registration lendToThread() {
-    Acquisition lent = Acquisition.lent(access.context(), access.cluster().title(), hold, signal);
+    Acquisition lent =
+        Acquisition.lent(access.context(), access.cluster().title(), hold, execution);
     Registration owner = access.lock().adopt(lent);
     Registration entered = context().enter();
     borrower = Thread.currentThread();
-    Registration interrupts = StopSignal.onStop(lent.activity()::interrupt);
-    if (signal.isRaised()) { // The listener has run on this thread, where it does nothing.
+    if (execution.isStopped()) { // The stop may have come before this thread.
       Thread.currentThread().interrupt();
     }
     return () -> {
       borrower = null;
-      interrupts.close();
+
       entered.close();
       owner.close();
       lent.activity().end();
@@ -270,31 +242,21 @@ public final class AsyncEntry {
   public CompletableFuture<Optional<Throwable>> leave(@Nullable Throwable failure) {
     hasLeft = true;
     closing.close();
-    if (timer != null) {
-      timer.close();
-    }
-    signal.end();
+    run.close();
+    execution.end();
     if (failure == null) {
       running.complete(null);
     } else {
       running.completeExceptionally(failure);
     }
     return watched
-        .handle((done, thrown) -> verdict(thrown, failure))
+        .handle(
+            (done, thrown) -> run.objection(thrown instanceof HoldLostException ? thrown : failure))
         .thenCompose(
             verdict ->
                 release
                     .get()
                     .handle((done, refusal) -> verdict.or(() -> ofRelease(refusal, failure))));
-  }
-
-  private Optional<Throwable> verdict(@Nullable Throwable ofWatchdog, @Nullable Throwable ofWork) {
-    // Closing reaches a lent thread before it tells this entry, and then only the signal shows it.
-    return new Judge()
-        .timeout(timer == null ? null : timer.failure(ofWork))
-        .holdLoss(ofWatchdog instanceof HoldLostException ? ofWatchdog : null)
-        .interrupted(isStoppedByClosing || signal.isRaised())
-        .objection();
   }
 
   private Optional<Throwable> ofRelease(@Nullable Throwable refusal, @Nullable Throwable ofWork) {

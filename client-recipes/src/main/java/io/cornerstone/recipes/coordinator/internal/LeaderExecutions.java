@@ -4,7 +4,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.coordinator.internal.LeaderWork.Code;
-import io.cornerstone.recipes.internal.context.StopSignal;
+import io.cornerstone.recipes.internal.context.Execution;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Once;
 import io.cornerstone.recipes.internal.work.CallbackTerm;
@@ -101,7 +101,7 @@ final class LeaderExecutions {
       long startNanos = environment.nanos();
       code.run(term);
       boolean isShort = environment.nanos() - startNanos < SHORT_RUN.toNanos();
-      boolean isByItself = term.isLasting() && !term.isLoopOver() && !StopSignal.isRaisedHere();
+      boolean isByItself = term.isLasting() && !term.isLoopOver() && !Execution.isStoppedHere();
       if (isShort && isByItself && warnings.isFirst(name)) {
         LOG.warn(
             "the leader task of {} has returned at once, so its leadership has ended, and another"

@@ -7,13 +7,14 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
-import io.cornerstone.recipes.internal.context.Interrupter;
-import io.cornerstone.recipes.internal.context.StopSignal;
+import io.cornerstone.recipes.internal.context.Execution;
+import io.cornerstone.recipes.internal.context.Execution.Reason;
 import io.cornerstone.recipes.internal.context.WorkContext;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.plumbing.Threads;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -43,8 +44,7 @@ public final class HeldWork {
   private final Hold hold;
   private final Duration margin;
   private final Environment environment;
-  private final StopSignal signal;
-  private final Interrupter interrupter;
+  private final Execution execution;
 
   /** Stops asynchronous work. It is null for work on a thread, which is interrupted. */
   private final @Nullable Runnable cancel;
@@ -81,15 +81,21 @@ public final class HeldWork {
     boolean isOnCallingThread();
   }
 
+  /** A hold that also ends at a time limit of its own. */
+  public interface TimeLimited {
+    /** Whether that limit is the reason why too little time remains. */
+    boolean isOverdue();
+  }
+
   private HeldWork(
       Hold hold, List<WorkGroup> groups, @Nullable Runnable cancel, Environment environment) {
     this.hold = hold;
     this.groups = groups;
     this.margin = marginFor(hold.remaining());
     this.cancel = cancel;
-    this.interrupter = new Interrupter(environment);
+
     this.environment = environment;
-    this.signal = new StopSignal(environment);
+    this.execution = new Execution(environment, Collections.min(List.of(margin, MARGIN_MAX)));
   }
 
   /**
@@ -113,49 +119,30 @@ public final class HeldWork {
       throws Exception {
     HeldWork watchdog = new HeldWork(hold, groups, null, environment);
     Registration entered = WorkContext.current().with(watchdog).enter();
+    watchdog.execution.attachThread();
     try (entered) {
       return watch(watchdog, work);
-    }
-  }
-
-  /** Innermost first. A context that has come from another thread also has that thread's work. */
-  private static List<HeldWork> ofThisThread() {
-    List<HeldWork> all = WorkContext.current().all(HeldWork.class);
-    all.removeIf(work -> !work.isCaller());
-    return all;
-  }
-
-  /**
-   * Clears the interrupt that has stopped some work of the calling thread, which has now ended.
-   * Interrupts merge, so the flag is set if work around it was stopped too.
-   */
-  public static void clearInterrupt() {
-    Thread.interrupted();
-    if (ofThisThread().stream().anyMatch(work -> work.isStopped() && !work.left.isDone())) {
-      Thread.currentThread().interrupt();
+    } finally {
+      watchdog.execution.detachThread();
+      watchdog.execution.clearInterrupt();
     }
   }
 
   /** Whether the calling thread is inside {@link #call}. */
   public static boolean isOnThisThread() {
-    return !ofThisThread().isEmpty();
-  }
-
-  /** The watchdog of the innermost {@link #call}, which the calling thread must be in. */
-  public static HeldWork innermost() {
-    return ofThisThread().get(0);
+    // A context that has come from another thread also has that thread's work.
+    return WorkContext.current().all(HeldWork.class).stream().anyMatch(HeldWork::isCaller);
   }
 
   private static <T> T watch(HeldWork watchdog, Callable<? extends T> work) throws Exception {
     watchdog.start();
     if (watchdog.isStopped()) {
       watchdog.end();
-      clearInterrupt();
       throw watchdog.lostBeforeWork();
     }
     T result;
-    Registration signal = watchdog.signal.enter();
-    try (signal) {
+    Registration entered = watchdog.execution.enter();
+    try (entered) {
       result = work.call();
     } catch (Throwable e) {
       if (watchdog.end()) {
@@ -164,13 +151,11 @@ public final class HeldWork {
         }
         throw e;
       }
-      clearInterrupt(); // The watchdog's, which has done its work.
       throw watchdog.lost(e);
     }
     if (watchdog.end()) {
       return result;
     }
-    clearInterrupt();
     throw watchdog.lost(null);
   }
 
@@ -258,25 +243,21 @@ public final class HeldWork {
     end();
   }
 
-  /** Stops the work, and returns false if it was stopped before or has ended. */
-  @CanIgnoreReturnValue
-  public boolean stop() {
+  /** Stops the work, unless the watchdog has done that before or the work has ended. */
+  void stop() {
+    boolean isOverdue = hold instanceof TimeLimited limited && limited.isOverdue();
     lock.lock();
     try {
-      if (state != State.RUNNING) {
-        return false;
-      }
-      state = State.STOPPED;
-      try {
-        signal.raise();
-      } finally {
+      if (state == State.RUNNING) {
+        state = State.STOPPED;
+        if (isOverdue) {
+          execution.note(Reason.TIMEOUT);
+        }
+        execution.stop(Reason.HOLD_LOST);
         if (cancel != null) {
           cancel.run();
-        } else {
-          interrupter.interrupt(List.of(signal), margin);
         }
       }
-      return true;
     } finally {
       lock.unlock();
     }
@@ -304,7 +285,7 @@ public final class HeldWork {
       if (state == State.RUNNING) {
         state = State.FINISHED;
       }
-      interrupter.close();
+
       return state == State.FINISHED;
     } finally {
       lock.unlock();

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Says which work a thread is in: a list of parts, from the innermost to the outermost. A part is
- * any object that some work wants to find again, such as a {@link StopSignal}, the watchdog of a
+ * any object that some work wants to find again, such as an {@link Execution}, the watchdog of a
  * hold, or the call of an annotated method.
  *
  * <p>A context is immutable, so work that moves to another thread takes its context along and

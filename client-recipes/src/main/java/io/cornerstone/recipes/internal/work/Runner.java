@@ -48,7 +48,7 @@ public record Runner(
 
   /** As {@link #task(WorkId)}, for work that is stopped and fails if it exceeds a timeout. */
   public Task task(WorkId id, Optional<Duration> timeout) {
-    return new Task(this, id, Task.Role.RUN, timeout, () -> false);
+    return new Task(this, id, Task.Role.RUN, timeout);
   }
 
   WorkMeter startMeter(WorkId id) {

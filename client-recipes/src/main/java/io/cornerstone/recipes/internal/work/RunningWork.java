@@ -1,5 +1,7 @@
 package io.cornerstone.recipes.internal.work;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -7,8 +9,8 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.internal.contention.HeldWork;
-import io.cornerstone.recipes.internal.context.Interrupter;
-import io.cornerstone.recipes.internal.context.StopSignal;
+import io.cornerstone.recipes.internal.context.Execution;
+import io.cornerstone.recipes.internal.context.Execution.Reason;
 import io.cornerstone.recipes.internal.context.WorkContext;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Threads;
@@ -55,12 +57,13 @@ public final class RunningWork {
    * @param title names the work in a warning
    */
   public Activity begin(String title) {
-    return begin(title, new StopSignal(environment()));
+    return begin(title, new Execution(environment(), HeldWork.MARGIN_MAX));
   }
 
-  /** As {@link #begin(String)}, for a part of work that has a stop signal already. */
-  public Activity begin(String title, StopSignal signal) {
-    Activity activity = new Activity(title, signal);
+  /** As {@link #begin(String)}, for a part of work that has an execution already. */
+  public Activity begin(String title, Execution execution) {
+    Activity activity = new Activity(title, execution);
+    execution.attachThread();
     locked(() -> byThread.put(activity.thread, activity));
     return activity;
   }
@@ -157,12 +160,12 @@ public final class RunningWork {
     private final String title;
     private final Thread thread = Thread.currentThread();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
-    private final StopSignal signal;
-    private final Interrupter interrupter = new Interrupter(environment());
+    private final Execution execution;
+
     private volatile boolean isSpared;
 
-    private Activity(String title, StopSignal signal) {
-      this.signal = signal;
+    private Activity(String title, Execution execution) {
+      this.execution = execution;
       this.title = title;
     }
 
@@ -202,40 +205,39 @@ public final class RunningWork {
      * or after this activity has ended.
      */
     public void interrupt() {
-      interrupt(true);
-    }
-
-    /** As {@link #interrupt()}, but the work around this one goes on when this one has ended. */
-    void interruptAlone() {
-      interrupt(false);
-    }
-
-    private void interrupt(boolean stopsOuterWork) {
       locked(
           () -> {
-            List<Activity> ofThread = List.copyOf(byThread.get(thread));
+            List<Activity> ofThread = byThread.get(thread);
             boolean isReached = !isOfCaller() && ofThread.contains(this);
             if (isReached) {
-              int first = stopsOuterWork ? 0 : ofThread.indexOf(this);
-              List<StopSignal> signals =
-                  ofThread.stream().skip(first).map(work -> work.signal).toList();
-              try {
-                signals.forEach(StopSignal::raise);
-              } finally {
-                interrupter.interrupt(signals, HeldWork.MARGIN_MAX);
-              }
+              execution.stop(
+                  Reason.CANCELLED, ofThread.stream().map(work -> work.execution).toList());
             }
             return isReached;
           });
     }
 
-    Throwable stack() {
-      return Threads.stackOf(thread);
+    Optional<Throwable> stack() {
+      return execution.stack();
     }
 
-    /** Lets the work see its {@link StopSignal} until it closes the result. */
+    /**
+     * Returns the execution of the code that the calling thread is about to run within this
+     * activity. Under a hold it is that of the watchdog, which from now on also records all other
+     * stops.
+     */
+    public Execution beginRun() {
+      Execution run = requireNonNull(Execution.current());
+      run.followOuterWork();
+      if (wasInterrupted()) {
+        run.note(Reason.CANCELLED);
+      }
+      return run;
+    }
+
+    /** Lets the work see its {@link Execution} until it closes the result. */
     public Registration enter() {
-      return signal.enter();
+      return execution.enter();
     }
 
     boolean hasEnded() {
@@ -245,22 +247,20 @@ public final class RunningWork {
     /** Reports that the work has ended. The call can be repeated. */
     public void end() {
       locked(() -> byThread.remove(thread, this));
-      interrupter.close();
+      execution.detachThread();
       ended.complete(null);
     }
 
     /** Whether the work was told to stop. It may then have returned before it was complete. */
-    public boolean wasInterrupted() {
-      return signal.isRaised();
+    private boolean wasInterrupted() {
+      return execution.isStopped();
     }
 
     /** Clears the interrupt of this work, unless it was also meant for work that still runs. */
     public void clearInterrupt() {
-      if (wasInterrupted()) {
-        HeldWork.clearInterrupt();
-        if (locked(() -> byThread.get(thread).stream().anyMatch(Activity::wasInterrupted))) {
-          Thread.currentThread().interrupt();
-        }
+      if (execution.clearInterrupt()
+          && locked(() -> byThread.get(thread).stream().anyMatch(Activity::wasInterrupted))) {
+        Thread.currentThread().interrupt();
       }
     }
   }

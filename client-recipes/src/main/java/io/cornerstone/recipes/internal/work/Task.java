@@ -7,8 +7,9 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.WorkInterceptor;
+import io.cornerstone.recipes.internal.context.Execution;
+import io.cornerstone.recipes.internal.context.Execution.Reason;
 import io.cornerstone.recipes.internal.context.LogContext;
-import io.cornerstone.recipes.internal.context.StopSignal;
 import io.cornerstone.recipes.internal.context.WorkContext;
 import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.TraceParent;
@@ -19,11 +20,12 @@ import io.cornerstone.recipes.internal.work.RunningWork.Activity;
 import io.cornerstone.recipes.internal.work.WorkEnd.Cause;
 import io.cornerstone.recipes.internal.work.WorkEnd.CutOff;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,8 +33,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One piece of the user's work, which runs once. This is the only place that calls such work. It
- * also enforces the timeout, asks the {@link Judge} how the work has ended, and counts that in the
- * meters. Any thread can stop a task.
+ * also enforces the timeout, reads from the {@link Execution} how the work has ended, and counts
+ * that in the meters. Any thread can stop a task.
  */
 public final class Task {
   private static final Logger LOG = LoggerFactory.getLogger(Task.class);
@@ -44,17 +46,14 @@ public final class Task {
   private final WorkId id;
   private final Role role;
   private final Optional<Duration> timeout;
-  private final BooleanSupplier isOverdue;
-  private final CompletableFuture<TimeoutException> timedOut = new CompletableFuture<>();
 
-  /** Counts the stops that came before this task, and do not apply to it. Its thread owns this. */
-  private long earlierStops;
+  private final CompletableFuture<TimeoutException> timedOut = new CompletableFuture<>();
 
   /** This is null until the task has started on its thread. */
   private volatile @Nullable Activity activity;
 
-  /** The watchdog of the hold raises this signal. It is null until the work runs under a hold. */
-  private volatile @Nullable StopSignal holdSignal;
+  /** This is null until the work is called. */
+  private volatile @Nullable Execution execution;
 
   private volatile @Nullable WorkMeter meter;
   private volatile boolean isStopped;
@@ -76,12 +75,11 @@ public final class Task {
     LOOP
   }
 
-  Task(Runner runner, WorkId id, Role role, Optional<Duration> timeout, BooleanSupplier isOverdue) {
+  Task(Runner runner, WorkId id, Role role, Optional<Duration> timeout) {
     this.runner = runner;
     this.id = id;
     this.role = role;
     this.timeout = timeout;
-    this.isOverdue = isOverdue;
   }
 
   WorkId id() {
@@ -137,14 +135,13 @@ public final class Task {
 
   /** Whether a timeout, a shutdown, an uncertain hold or {@link #stop} has interrupted the work. */
   public boolean wasInterrupted() {
-    Activity begun = activity;
-    StopSignal ofHold = holdSignal;
-    return (begun != null && begun.wasInterrupted()) || (ofHold != null && ofHold.isRaised());
+    Execution run = execution;
+    return run != null && run.isStopped();
   }
 
   /** Returns where the work is now. The result is empty unless the work is running. */
   public Optional<Throwable> stack() {
-    return Optional.ofNullable(activity).filter(begun -> !begun.hasEnded()).map(Activity::stack);
+    return Optional.ofNullable(activity).flatMap(Activity::stack);
   }
 
   public boolean isOfCaller() {
@@ -163,15 +160,7 @@ public final class Task {
    * work off, also one that the application has sent. The flag of such an interrupt stays set.
    */
   public WorkEnd runHere(Code code) {
-    return asActivity(
-        () -> {
-          if (isInterrupted()) {
-            return CutOff.NOT_BEGUN;
-          }
-          Call call = new Call(code);
-          Throwable thrown = call.run();
-          return call.end(isInterrupted() || thrown instanceof InterruptedException, null);
-        });
+    return Execution.isStoppedHere() ? CutOff.NOT_BEGUN : runStepHere(code);
   }
 
   /**
@@ -179,16 +168,18 @@ public final class Task {
    * run this task while it cleans up.
    */
   public WorkEnd runStepHere(Code code) {
-    earlierStops = StopSignal.countRaisedHere();
-    return runHere(code);
-  }
-
-  private boolean isInterrupted() {
-    return isStoppedHere() || Thread.currentThread().isInterrupted();
-  }
-
-  private boolean isStoppedHere() {
-    return StopSignal.countRaisedHere() > earlierStops;
+    return asActivity(
+        () -> {
+          Call call = new Call(code);
+          if (Thread.currentThread().isInterrupted()) {
+            return CutOff.NOT_BEGUN;
+          }
+          if (call.run() instanceof InterruptedException
+              || Thread.currentThread().isInterrupted()) {
+            call.stops.note(Reason.CANCELLED);
+          }
+          return call.end(null);
+        });
   }
 
   /**
@@ -209,7 +200,7 @@ public final class Task {
               timer) {
             var unused = call.run();
           }
-          return call.end(isStoppedHere(), null);
+          return call.end(null);
         });
   }
 
@@ -219,16 +210,15 @@ public final class Task {
           if (isStopped || isClosing()) {
             return CutOff.NOT_BEGUN;
           }
-          Call call = new Call(code);
+          List<Call> begun = new ArrayList<>(1);
           try {
-            hold.call(() -> watched(call));
+            hold.call(() -> begun.add(watched(code)));
           } catch (Exception lost) { // Only the watchdog of the hold throws.
-            call.thrown().ifPresent(lost::initCause);
-            return hasBegun()
-                ? call.end(true, lost)
-                : new CutOff(Cause.NOT_BEGUN, Optional.empty(), Optional.of(lost));
+            return begun.isEmpty()
+                ? new CutOff(Cause.NOT_BEGUN, Optional.empty(), Optional.of(lost))
+                : begun.get(0).end(lost);
           }
-          return call.end(isStoppedHere(), null);
+          return begun.get(0).end(null);
         });
   }
 
@@ -254,8 +244,8 @@ public final class Task {
     Activity begun = runner.work().begin(id.toString());
     try {
       activity = begun;
-      Registration signal = begun.enter();
-      try (signal) {
+      Registration entered = begun.enter();
+      try (entered) {
         WorkEnd end = run.get();
         count(end);
         return end;
@@ -267,12 +257,13 @@ public final class Task {
   }
 
   /** Runs the work, and logs where it is if it ignores a stop. */
-  private Optional<Throwable> watched(Call call) {
+  private Call watched(Code code) {
     Thread thread = Thread.currentThread();
-    holdSignal = StopSignal.innermost();
+    Call call = new Call(code);
     try (Slot timer = new Slot()) {
-      StopSignal.onStop(() -> timer.put(warnIfStuck(thread, "its interrupt")));
-      return Optional.ofNullable(call.run());
+      Execution.onStop(() -> timer.put(warnIfStuck(thread, "its interrupt")));
+      var unused = call.run();
+      return call;
     }
   }
 
@@ -298,6 +289,7 @@ public final class Task {
   /** The call of the work through the interceptor. */
   private final class Call implements WorkInterceptor.Invocation {
     private final Code code;
+    private final Execution stops = requireNonNull(activity).beginRun();
     private final Thread thread = Thread.currentThread();
     private volatile LogContext context = LogContext.ofThisThread().with(LOG_KEY, id.toString());
     private @Nullable Throwable thrown;
@@ -310,6 +302,7 @@ public final class Task {
     }
 
     @Nullable Throwable run() {
+      execution = stops;
       meter = startMeter();
       Registration logging = context.enter();
       Registration limit = timeout.map(this::startLimit).orElse(() -> {});
@@ -330,13 +323,9 @@ public final class Task {
       return thrown;
     }
 
-    Optional<Throwable> thrown() {
-      return Optional.ofNullable(thrown);
-    }
-
     private Registration startLimit(Duration duration) {
       TimeLimit limit = new TimeLimit(runner.environment());
-      limit.start(duration, thread, stack -> timeOut(duration, stack.orElseThrow()));
+      limit.start(duration, stops, stack -> timeOut(duration, stack.orElseThrow()));
       return limit;
     }
 
@@ -347,34 +336,44 @@ public final class Task {
       failure.setStackTrace(stack.getStackTrace());
       if (!isComplete) {
         late = failure;
+        stops.note(Reason.TIMEOUT);
         count(new WorkEnd.Failed(failure, context, true));
       }
       timedOut.complete(failure);
-      requireNonNull(activity).interruptAlone();
+      stops.stop(late == null ? Reason.CANCELLED : Reason.TIMEOUT);
     }
 
-    /** Whether the work has exceeded its own timeout, or the time limit of its hold. */
-    private boolean hasTimedOut() {
-      return late != null || (isStoppedHere() && isOverdue.getAsBoolean());
-    }
-
-    WorkEnd end(boolean wasInterrupted, @Nullable Throwable holdLoss) {
-      if (wasInterrupted && thrown != null && !StopSignal.innermost().hasStartedAction()) {
-        AbandonedStatements.check(id, thrown);
+    /**
+     * Decides how the work has ended. A timeout comes first, because it was counted when it passed.
+     *
+     * @param holdLoss is what the watchdog of the hold has thrown
+     */
+    WorkEnd end(@Nullable Throwable holdLoss) {
+      if (thrown != null) {
+        explain(thrown, holdLoss);
       }
-      Throwable ofTimeout = late;
-      if (ofTimeout == null) {
-        ofTimeout = holdLoss != null && isOverdue.getAsBoolean() ? holdLoss : null;
-      } else if (thrown != null && Failures.causes(thrown).noneMatch(ofTimeout::equals)) {
-        // It is not made the cause, because a permanent failure as the cause would end all
-        // attempts.
-        ofTimeout.addSuppressed(thrown);
+      if (stops.has(Reason.TIMEOUT)) {
+        return new WorkEnd.Failed(late != null ? late : requireNonNull(holdLoss), context, true);
+      } else if (holdLoss != null) {
+        return new CutOff(Cause.HOLD_LOST, Optional.ofNullable(thrown), Optional.of(holdLoss));
+      } else if (isCutOff()) {
+        Cause cause = stops.isStopped() ? Cause.INTERRUPTED : Cause.THREW_AT_SHUTDOWN;
+        return new CutOff(cause, Optional.ofNullable(thrown), Optional.empty());
       }
-      return judge(wasInterrupted).timeout(ofTimeout).holdLoss(holdLoss).decide();
+      return thrown == null ? new WorkEnd.Returned() : new WorkEnd.Failed(thrown, context);
     }
 
-    private Judge judge(boolean wasInterrupted) {
-      return new Judge().thrown(thrown, context).interrupted(wasInterrupted).closing(isClosing());
+    /** Attaches the exception of the work to those that report its stop. */
+    private void explain(Throwable ofWork, @Nullable Throwable holdLoss) {
+      if (stops.isStopped() && !stops.hasStartedAction()) {
+        AbandonedStatements.check(id, ofWork);
+      }
+      if (holdLoss != null) {
+        holdLoss.initCause(ofWork);
+      }
+      if (late != null && Failures.causes(ofWork).noneMatch(late::equals)) {
+        late.addSuppressed(ofWork); // As the cause, a permanent failure would end all attempts.
+      }
     }
 
     @Override
@@ -387,7 +386,7 @@ public final class Task {
       thrown = null;
       try {
         code.run();
-        if (hasTimedOut()) {
+        if (stops.has(Reason.TIMEOUT)) {
           throw requireNonNullElseGet(
               late,
               () -> new TimeoutException("the work of " + id + " has returned after its timeout"));
@@ -401,7 +400,7 @@ public final class Task {
 
     @Override
     public boolean isCutOff() {
-      return !hasTimedOut() && judge(isStoppedHere()).decide() instanceof CutOff;
+      return !stops.has(Reason.TIMEOUT) && (stops.isStopped() || (thrown != null && isClosing()));
     }
 
     @Override

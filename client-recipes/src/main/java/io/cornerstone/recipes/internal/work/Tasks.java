@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -43,22 +42,13 @@ public final class Tasks implements Executor {
     return runner.task(id, timeout);
   }
 
-  /**
-   * As {@link #create(WorkId, Optional)}, for a hold that also has a time limit of its own.
-   *
-   * @param isOverdue tells whether that limit is the reason why the hold has stopped the work
-   */
-  public Task create(WorkId id, Optional<Duration> timeout, BooleanSupplier isOverdue) {
-    return new Task(runner, id, Task.Role.RUN, timeout, isOverdue);
-  }
-
   /** Creates the task for a loop of ours, which runs the work of the user as tasks of their own. */
   public Task createLoop(WorkId id) {
-    return new Task(runner, id, Task.Role.LOOP, Optional.empty(), () -> false);
+    return new Task(runner, id, Task.Role.LOOP, Optional.empty());
   }
 
   Task createCallback(WorkId id) {
-    return new Task(runner, id, Task.Role.CALLBACK, Optional.empty(), () -> false);
+    return new Task(runner, id, Task.Role.CALLBACK, Optional.empty());
   }
 
   WorkMeter startMeter(WorkId id) {

@@ -2,13 +2,12 @@ package io.cornerstone.recipes.internal.work;
 
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.recipes.internal.context.Execution;
 import io.cornerstone.recipes.internal.plumbing.Slot;
-import io.cornerstone.recipes.internal.plumbing.Threads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Stops one piece of work that runs for too long. This is the timeout of jobs, of handlers and of
@@ -30,16 +29,16 @@ public final class TimeLimit implements Registration {
   /**
    * Starts to measure.
    *
-   * @param thread runs the work; it is null if the work has no thread of its own
-   * @param stop gets the stack of that thread, and stops the work without blocking
+   * @param stop gets the stack of the work if that has a thread, and stops the work without
+   *     blocking
    */
-  public void start(Duration limit, @Nullable Thread thread, Consumer<Optional<Throwable>> stop) {
-    timer.put(environment.after(limit, () -> expire(thread, stop)));
+  public void start(Duration limit, Execution run, Consumer<Optional<Throwable>> stop) {
+    timer.put(environment.after(limit, () -> expire(run, stop)));
   }
 
-  private void expire(@Nullable Thread thread, Consumer<Optional<Throwable>> stop) {
+  private void expire(Execution run, Consumer<Optional<Throwable>> stop) {
     // The stack is taken first, because the interrupt makes the thread leave the place.
-    Optional<Throwable> stack = Optional.ofNullable(thread).map(Threads::stackOf);
+    Optional<Throwable> stack = run.stack();
     lock.lock();
     try {
       if (!isClosed) {

@@ -191,7 +191,7 @@ final class AsyncLocks {
       var unused = entry.begin(() -> {});
       try (Registration unusedCaller = caller.enter();
           Registration unusedLock = entry.lendToThread()) {
-        request.prepare(call);
+
         call.run(request.client(), entry.hold(), method);
       }
       if (!(call.outcome() instanceof CompletionStage<?> stage)) {

@@ -8,7 +8,7 @@ import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.HoldTimeoutException;
-import io.cornerstone.recipes.internal.context.StopSignal;
+import io.cornerstone.recipes.internal.context.Execution;
 import io.cornerstone.recipes.internal.context.WorkContext;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
@@ -48,7 +48,7 @@ public final class HeldCall {
   private volatile boolean isReportedLost;
   private boolean hasWorkElsewhere;
   private volatile boolean isGivenUp;
-  private volatile @Nullable StopSignal timeLimit;
+  private volatile @Nullable Execution execution;
 
   /** A method, with the guards that are still to come. */
   interface Body {
@@ -120,7 +120,10 @@ public final class HeldCall {
           if (method.getName().equals("equals")) {
             return proxy == arguments[0];
           }
-          if (ENDINGS.contains(method.getName()) && target.isHeld()) {
+          // An acknowledged item never comes again, so its transaction commits even after a stop.
+          if (ENDINGS.contains(method.getName())
+              && target.isHeld()
+              && (!isStopped() || method.getName().equals("ack"))) {
             isGivenUp = true;
           }
           return AopUtils.invokeJoinpointUsingReflection(target, method, arguments);
@@ -166,6 +169,7 @@ public final class HeldCall {
    */
   WorkContext begin(Hold hold, @Nullable HeldCall caller) {
     this.hold = hold;
+    execution = Execution.current();
     outer = caller;
     return WorkContext.current().with(this);
   }
@@ -175,24 +179,24 @@ public final class HeldCall {
     failure = thrown;
   }
 
-  /** Throws unless a transaction of this call may commit. */
-  void requireHeld() {
+  boolean isStopped() {
+    Execution run = execution;
+    return run != null && run.isStopped();
+  }
+
+  /**
+   * Throws unless a transaction of this call may commit; see {@link Execution#requireMayCommit}.
+   */
+  void requireMayCommit(boolean isCleanUp) {
     Hold own = requireNonNull(hold);
+    Execution run = execution;
+    // The transaction of a caller outlasts the method, and so the watchdog of the hold.
     if (isReportedLost || (!own.isHeld() && !isGivenUp)) {
       throw new HoldLostException(
           "the transaction is rolled back, because its hold has ended: " + own.key());
+    } else if (run != null && !isGivenUp) {
+      run.requireMayCommit(isCleanUp, own.key());
     }
-    StopSignal limit = timeLimit;
-    if (limit != null && limit.isRaised()) {
-      throw new HoldTimeoutException(
-          "the transaction is rolled back, because work with a hold timeout was stopped: "
-              + own.key());
-    }
-  }
-
-  /** For a call with a hold timeout, whose method may swallow the interrupt and try to commit. */
-  void rollBackAfterStop() {
-    timeLimit = StopSignal.innermost();
   }
 
   /** Notes that the call has had an effect, or may have had one. */
@@ -229,7 +233,7 @@ public final class HeldCall {
       isReportedLost = true;
       throw failure == null ? ofHold : ofHold.initCause(failure);
     }
-    if (ofHold instanceof HoldTimeoutException) {
+    if (ofHold instanceof HoldTimeoutException && !(failure instanceof HoldLostException)) {
       throw failure == null ? ofHold : ofHold.initCause(failure);
     }
     if (failure != null) {

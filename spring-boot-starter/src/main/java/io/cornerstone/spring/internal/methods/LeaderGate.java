@@ -5,7 +5,6 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.HoldLostException;
-import io.cornerstone.recipes.internal.work.Judge;
 import io.cornerstone.recipes.internal.work.RunningWork;
 import io.cornerstone.recipes.internal.work.RunningWork.Activity;
 import java.lang.reflect.Method;
@@ -77,10 +76,11 @@ final class LeaderGate {
       return Methods.skipped(method);
     }
     HeldCall call = new HeldCall(List.of(election));
-    Judge judge = new Judge();
+
     try (Registration unused = admitted.activity.enter()) {
       admitted.hold.call(
           () -> {
+            var unusedRun = admitted.activity.beginRun();
             call.run(
                 client,
                 admitted.hold,
@@ -91,18 +91,14 @@ final class LeaderGate {
             return true;
           });
     } catch (HoldLostException lost) {
-      judge.holdLoss(lost);
+      return call.outcome(lost);
     } finally {
       leave(admitted);
     }
-    try {
-      judge.interrupted(admitted.activity.wasInterrupted()).requireComplete();
-    } catch (InterruptedException e) {
-      return call.outcomeAfterInterrupt(method, e);
-    } catch (HoldLostException e) {
-      return call.outcome(e);
-    }
-    return call.outcome();
+    return call.isStopped()
+        ? call.outcomeAfterInterrupt(
+            method, new InterruptedException("the coordinator has stopped the work"))
+        : call.outcome();
   }
 
   /**

@@ -3,7 +3,6 @@ package io.cornerstone.spring.internal.methods;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.Coordinator;
-import io.cornerstone.recipes.internal.context.StopSignal;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.Worker;
@@ -176,7 +175,7 @@ final class ListenerMethod implements BackgroundMethod {
       if (e instanceof Exception failure
           && !(e instanceof InterruptedException)
           && !Thread.currentThread().isInterrupted()
-          && !StopSignal.isRaisedHere()
+          && !call.isStopped()
           && !shutdown.hasBegun()
           && item.isHeld()) {
         onError.handle(item, failure);

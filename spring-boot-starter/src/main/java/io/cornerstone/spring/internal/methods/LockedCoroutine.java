@@ -72,7 +72,7 @@ public final class LockedCoroutine {
   /** Reports that the lock is held. In the result, it is the current hold. */
   public WorkContext begin(CoordinatedHold hold) {
     hasBegun = true;
-    request.prepare(call);
+
     if (caller.hasReactiveTransactions()) {
       call.markWorkElsewhere();
     }

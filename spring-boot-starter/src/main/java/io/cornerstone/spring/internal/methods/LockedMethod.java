@@ -90,13 +90,6 @@ final class LockedMethod {
       return skipsIfHeld;
     }
 
-    /** Runs under the lock, right before the method. */
-    void prepare(HeldCall call) {
-      if (holdTimeout.isPresent()) {
-        call.rollBackAfterStop();
-      }
-    }
-
     /** Runs the body on this thread, under the lock. */
     @Nullable Object invoke(HeldCall call, CallerTransaction transaction, HeldCall.Body body)
         throws Throwable {
@@ -106,7 +99,6 @@ final class LockedMethod {
                   client(),
                   hold,
                   () -> {
-                    prepare(call);
                     transaction.join(call, () -> retain(coordinator, names));
                     return body.run();
                   });

@@ -3,6 +3,7 @@ package io.cornerstone.spring.internal.methods;
 import io.cornerstone.spring.internal.SetupException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -72,7 +73,8 @@ final class Transactions {
   private static void join(HeldCall call, Supplier<Runnable> retain) {
     if (TransactionSynchronizationManager.isSynchronizationActive()
         && TransactionSynchronizationManager.isActualTransactionActive()) {
-      TransactionSynchronizationManager.registerSynchronization(new Guard(call, retain.get()));
+      TransactionSynchronizationManager.registerSynchronization(
+          new Guard(call, false, retain.get()));
     }
   }
 
@@ -89,11 +91,12 @@ final class Transactions {
         && context.isActualTransactionActive();
   }
 
-  /** Refuses the commit of one transaction after the loss of one call's hold. */
-  private record Guard(HeldCall call, Runnable atEnd) implements TransactionSynchronization {
+  /** Refuses the commit of one transaction after one call has been stopped or has lost its hold. */
+  private record Guard(HeldCall call, boolean isCleanUp, Runnable atEnd)
+      implements TransactionSynchronization {
     @Override
     public void beforeCommit(boolean readOnly) {
-      call.requireHeld();
+      call.requireMayCommit(isCleanUp);
     }
 
     @Override
@@ -110,8 +113,11 @@ final class Transactions {
     @Override
     public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
       if (failure == null && isOutermost(transaction) && !transaction.isReadOnly()) {
-        for (HeldCall call : HeldCall.running()) {
-          TransactionSynchronizationManager.registerSynchronization(new Guard(call, () -> {}));
+        List<HeldCall> calls = HeldCall.running();
+        Collections.reverse(calls); // The outermost call that was stopped knows the reason.
+        for (HeldCall call : calls) {
+          TransactionSynchronizationManager.registerSynchronization(
+              new Guard(call, call.isStopped(), () -> {}));
         }
       }
     }
@@ -122,7 +128,7 @@ final class Transactions {
       if (isOutermost(transaction)) {
         for (var each : TransactionSynchronizationManager.getSynchronizations()) {
           if (each instanceof Guard guard) {
-            guard.call().requireHeld();
+            guard.beforeCommit(false);
           }
         }
       }

@@ -15,8 +15,8 @@ import io.cornerstone.recipes.JobOptions;
 import io.cornerstone.recipes.JobRecord.Outcome;
 import io.cornerstone.recipes.JobRun;
 import io.cornerstone.recipes.coordinator.internal.Context;
+import io.cornerstone.recipes.internal.context.Execution;
 import io.cornerstone.recipes.internal.context.LogContext;
-import io.cornerstone.recipes.internal.context.StopSignal;
 import io.cornerstone.recipes.internal.layout.JobKeys;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Retry;
@@ -456,7 +456,7 @@ final class RunningJob implements JobRun {
           "this run of the job " + keys.name() + " is complete already");
     }
     // The work may have stopped half-way, also if only a lock inside the run has stopped it.
-    if (task.wasInterrupted() || StopSignal.isRaisedHere() || !hold.isHeld()) {
+    if (task.wasInterrupted() || Execution.isStoppedHere() || !hold.isHeld()) {
       throw new HoldLostException(
           "nothing was written, because this run of the job " + keys.name() + " was told to stop");
     }
