@@ -62,7 +62,7 @@
     <protobuf.version>3.25.9</protobuf.version>
     <!-- gRPC asks for this version for Android. That flavor lacks methods, and must not replace the Guava of an application. -->
     <guava.version>33.6.0-jre</guava.version>
-    <resilience4j.version>2.3.0</resilience4j.version>
+    <resilience4j.version>2.4.0</resilience4j.version>
     <micrometer.version>1.15.0</micrometer.version>
     <opentelemetry.version>1.50.0</opentelemetry.version>
     <slf4j.version>2.0.18</slf4j.version>
@@ -191,6 +191,11 @@
       <dependency>
         <groupId>io.github.resilience4j</groupId>
         <artifactId>resilience4j-core</artifactId>
+        <version>${resilience4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.resilience4j</groupId>
+        <artifactId>resilience4j-retry</artifactId>
         <version>${resilience4j.version}</version>
       </dependency>
       <dependency>

@@ -61,6 +61,12 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- For the package resilience4j alone. -->
+      <groupId>io.github.resilience4j</groupId>
+      <artifactId>resilience4j-retry</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <!-- For configuration in YAML only: who has none of it needs no library. -->
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>

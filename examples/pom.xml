@@ -80,7 +80,6 @@
         <dependency>
           <groupId>io.github.resilience4j</groupId>
           <artifactId>resilience4j-retry</artifactId>
-          <version>2.3.0</version>
           <scope>test</scope>
         </dependency>
         <!-- The manual's advice on fencing is tested on these databases. -->

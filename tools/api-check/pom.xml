@@ -66,7 +66,12 @@
       <version>${shedlock.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- Optional for the client, but part of the signatures of its observers and codecs. -->
+    <!-- Optional for the client, but part of the signatures of its adapters. -->
+    <dependency>
+      <groupId>io.github.resilience4j</groupId>
+      <artifactId>resilience4j-retry</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>

@@ -14,6 +14,7 @@ module io.cornerstone.client {
   requires static com.fasterxml.jackson.databind;
   requires static com.google.errorprone.annotations;
   requires static com.google.gson;
+  requires static io.github.resilience4j.retry;
   requires static io.opentelemetry.api;
   requires static io.opentelemetry.context;
   requires static micrometer.core;
@@ -35,6 +36,7 @@ module io.cornerstone.client {
   exports io.cornerstone.client.observe;
   exports io.cornerstone.client.observe.micrometer;
   exports io.cornerstone.client.observe.opentelemetry;
+  exports io.cornerstone.client.resilience4j;
   exports io.cornerstone.client.stm;
   exports io.cornerstone.client.txn;
   exports io.cornerstone.client.view;

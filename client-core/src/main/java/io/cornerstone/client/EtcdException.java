@@ -6,6 +6,8 @@ import io.cornerstone.client.internal.retry.Transience;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,12 +47,27 @@ public class EtcdException extends CornerstoneException {
    * False if the server refused the request itself or the size of its response, if the client is
    * closed, and for {@code NO_SPACE}, which an operator must resolve.
    *
-   * <p>For a write, also check that it is safe to repeat: an {@link IndeterminateException} can be
-   * transient too.
+   * <p>Before you repeat a write, use {@link #isSafeToRetry}: an {@link IndeterminateException} can
+   * be transient too.
    */
   public boolean isTransient() {
     return Transience.isTransient(code, String.valueOf(getMessage()))
         && error != EtcdError.NO_SPACE;
+  }
+
+  /**
+   * Whether a request that has failed in this way has had no effect, and may succeed if it is sent
+   * again. This is the predicate for a library of retries. It also accepts the exceptions of {@code
+   * join()} and {@code get()}.
+   */
+  public static boolean isSafeToRetry(Throwable failure) {
+    Throwable cause = requireNonNull(failure, "failure");
+    while (cause instanceof CompletionException || cause instanceof ExecutionException) {
+      cause = cause.getCause();
+    }
+    return cause instanceof EtcdException failed
+        && failed.isTransient()
+        && !(failed instanceof IndeterminateException);
   }
 
   /** The etcd error; empty if the failure did not come from an etcd server. */

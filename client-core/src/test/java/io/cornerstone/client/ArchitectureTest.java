@@ -27,6 +27,7 @@ class ArchitectureTest {
   private static final JavaClasses CLASSES = PublicApi.ALL_CLASSES;
 
   private static final String MICROMETER = "io.cornerstone.client.observe.micrometer";
+  private static final String RESILIENCE4J = "io.cornerstone.client.resilience4j";
   private static final String JSON = "io.cornerstone.client.json";
   private static final String OPEN_TELEMETRY = "io.cornerstone.client.observe.opentelemetry";
 
@@ -37,7 +38,7 @@ class ArchitectureTest {
   void publicSignaturesUseNoLibraryTypes() {
     classes()
         .that()
-        .resideOutsideOfPackages("..internal..", MICROMETER, OPEN_TELEMETRY, JSON)
+        .resideOutsideOfPackages("..internal..", MICROMETER, OPEN_TELEMETRY, JSON, RESILIENCE4J)
         .and()
         .arePublic()
         .should(haveCleanSignatures())
@@ -46,6 +47,13 @@ class ArchitectureTest {
 
   @Test
   void onlyOnePackageUsesEachOptionalLibrary() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage(RESILIENCE4J)
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("io.github.resilience4j.retry..", RESILIENCE4J)
+        .check(CLASSES);
     noClasses()
         .that()
         .resideOutsideOfPackage(JSON)
@@ -87,7 +95,7 @@ class ArchitectureTest {
             "io.grpc..",
             "com.google.protobuf..",
             "com.google.common..",
-            "io.github.resilience4j..",
+            "io.github.resilience4j.core..",
             "org.snakeyaml..")
         .check(CLASSES);
   }

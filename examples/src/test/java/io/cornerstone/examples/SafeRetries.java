@@ -1,7 +1,7 @@
 package io.cornerstone.examples;
 
 import io.cornerstone.client.EtcdException;
-import io.cornerstone.client.IndeterminateException;
+import io.cornerstone.client.resilience4j.SafeRetry;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.CoordinatedLock;
 import io.cornerstone.recipes.HoldLostException;
@@ -9,7 +9,6 @@ import io.github.resilience4j.retry.Retry;
 import io.github.resilience4j.retry.RetryConfig;
 import java.time.Duration;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
@@ -23,14 +22,8 @@ final class SafeRetries {
 
   /** Sends one request. With two, a failure of the second would repeat the first. */
   static <T> T request(Callable<T> request) throws Exception {
-    return retryIf(SafeRetries::wasNotApplied).executeCallable(request);
-  }
-
-  static boolean wasNotApplied(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    return cause instanceof EtcdException refused
-        && refused.isTransient()
-        && !(cause instanceof IndeterminateException);
+    Retry retry = Retry.of("etcd", SafeRetry.config());
+    return retry.executeCallable(request);
   }
 
   static Retry retryIf(Predicate<Throwable> isSafe) {
@@ -54,6 +47,6 @@ final class SafeRetries {
   static boolean mayGetTheLockLater(Throwable failure) {
     return failure instanceof TimeoutException
         || failure instanceof HoldLostException
-        || wasNotApplied(failure);
+        || EtcdException.isSafeToRetry(failure);
   }
 }
