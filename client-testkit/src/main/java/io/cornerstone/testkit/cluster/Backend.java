@@ -76,8 +76,9 @@ public sealed interface Backend {
   }
 
   /**
-   * Containers on a shared network, each with one member. Tests are skipped if the library
-   * Testcontainers, an engine or the image is missing.
+   * Containers on a shared network, each with one member. If the library Testcontainers, an engine
+   * or the image is missing, tests that name this backend are skipped, and tests that get it from
+   * the system property fail.
    *
    * @param image an image of etcd, or of another server that takes its flags
    * @param mayPull whether a missing image is downloaded
@@ -106,7 +107,7 @@ public sealed interface Backend {
         case NO_ENGINE ->
             Optional.of(
                 "the backend container finds no container engine: start Docker, or set"
-                    + " DOCKER_HOST");
+                    + " DOCKER_HOST. Docker 29 needs Testcontainers 1.21.4, 2.0.2 or later");
         case NO_IMAGE ->
             mayPull
                 ? Optional.empty()

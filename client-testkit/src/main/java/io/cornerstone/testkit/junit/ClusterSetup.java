@@ -59,13 +59,19 @@ record ClusterSetup(Isolation isolation, TestClusterConfig config, Set<Capabilit
     return flags.toArray(String[]::new);
   }
 
-  /** Returns the reason why the backend cannot run the test; empty if it can. */
+  /** Returns the reason to skip the test; empty if it must run. */
   Optional<String> obstacle() {
     Set<Capability> all = EnumSet.noneOf(Capability.class);
     all.addAll(needs);
     if (isolation == Isolation.CLUSTER) {
       all.add(Capability.START);
     }
-    return config.obstacle(all);
+    Optional<String> obstacle = config.obstacle(all);
+    // A build that has chosen containers must not pass without them. The start names the cause.
+    boolean mustStart =
+        obstacle.isPresent()
+            && config.requestedBackend().isEmpty()
+            && obstacle.equals(TestClusterConfig.DEFAULT.obstacle(Set.of()));
+    return mustStart ? Optional.empty() : obstacle;
   }
 }

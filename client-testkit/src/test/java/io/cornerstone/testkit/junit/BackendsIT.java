@@ -9,13 +9,13 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.testkit.cluster.Backend;
 import io.cornerstone.testkit.cluster.Capability;
 import io.cornerstone.testkit.cluster.TestCluster;
+import io.cornerstone.testkit.cluster.TestClusterConfig;
 import io.cornerstone.testkit.cluster.TestMember;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -135,15 +135,22 @@ class BackendsIT {
   }
 
   @Test
-  void aMissingImageSkipsTheTestsWithTheReason() {
+  void aMissingImageSkipsATestThatNamesIt() {
+    TestClusterConfig named =
+        TestClusterConfig.DEFAULT.withBackend(Backend.parse("container:no/such/image:1"));
+
+    assertThat(new ClusterSetup(Isolation.NAMESPACE, named, Set.of()).obstacle()).isPresent();
+  }
+
+  @Test
+  void aMissingImageFailsABuildThatHasChosenIt() {
     Map<String, TestExecutionResult> results = new HashMap<>();
     Map<String, String> skipped = new HashMap<>();
 
     run("container:no/such/image:1", results, skipped);
 
-    assertThat(results).isEmpty();
-    assertThat(skipped.values())
-        .singleElement(InstanceOfAssertFactories.STRING)
+    assertThat(skipped.values()).isNotEmpty().allMatch(reason -> reason.contains(" cannot "));
+    assertThat(requireNonNull(results.get("writes")).getThrowable().orElseThrow().getMessage())
         .doesNotContain("\n")
         .containsAnyOf(
             "needs the library org.testcontainers:testcontainers",
