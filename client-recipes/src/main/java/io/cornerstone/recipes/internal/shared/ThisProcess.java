@@ -5,6 +5,8 @@ import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ProcessFacts;
 import io.cornerstone.recipes.internal.layout.Identity;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -18,7 +20,7 @@ public final class ThisProcess {
   private static final ProcessFacts REAL =
       new ProcessFacts(
           program(System.getProperty("sun.java.command", "")),
-          host(System.getenv(), Path.of("/proc/sys/kernel/hostname")),
+          host(System.getenv(), Path.of("/proc/sys/kernel/hostname"), Path.of("/bin/hostname")),
           ProcessHandle.current().pid(),
           ProcessHandle.current().info().startInstant().orElseGet(InstantSource.system()::instant));
 
@@ -60,13 +62,22 @@ public final class ThisProcess {
     return instance.matches("process [0-9]+( on .*)?");
   }
 
-  static String host(Map<String, String> environment, Path kernelFile) {
+  static String host(Map<String, String> environment, Path kernelFile, Path program) {
     String named =
         environment.getOrDefault("HOSTNAME", environment.getOrDefault("COMPUTERNAME", ""));
     try {
       return named.isEmpty() ? Files.readString(kernelFile).strip() : named;
     } catch (IOException e) {
-      return ""; // Only Linux has the file.
+      return outputOf(program); // Only Linux has the file.
+    }
+  }
+
+  /** The JDK cannot tell the name of a Mac without looking up its address. */
+  private static String outputOf(Path program) {
+    try (InputStream output = new ProcessBuilder(program.toString()).start().getInputStream()) {
+      return new String(output.readAllBytes(), StandardCharsets.UTF_8).strip();
+    } catch (IOException | SecurityException e) {
+      return "";
     }
   }
 

@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class ThisProcessTest {
@@ -22,9 +24,17 @@ class ThisProcessTest {
   @Test
   void theHostComesFromTheEnvironmentOrTheKernel(@TempDir Path folder) throws IOException {
     Path file = Files.writeString(folder.resolve("hostname"), "web-2\n");
+    Path missing = folder.resolve("missing");
 
-    assertThat(ThisProcess.host(Map.of("HOSTNAME", "web-1"), file)).isEqualTo("web-1");
-    assertThat(ThisProcess.host(Map.of(), file)).isEqualTo("web-2");
-    assertThat(ThisProcess.host(Map.of(), folder.resolve("missing"))).isEmpty();
+    assertThat(ThisProcess.host(Map.of("HOSTNAME", "web-1"), file, missing)).isEqualTo("web-1");
+    assertThat(ThisProcess.host(Map.of(), file, missing)).isEqualTo("web-2");
+    assertThat(ThisProcess.host(Map.of(), missing, missing)).isEmpty();
+  }
+
+  @Test
+  @EnabledOnOs({OS.LINUX, OS.MAC})
+  void withoutThoseTheHostComesFromAProgram(@TempDir Path folder) {
+    assertThat(ThisProcess.host(Map.of(), folder.resolve("missing"), Path.of("uname")))
+        .isIn("Linux", "Darwin");
   }
 }
