@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All forms of endpoints, and the handling of a slow member. */
@@ -38,6 +40,9 @@ class EndpointsIT {
   }
 
   @Test
+  @EnabledOnOs(
+      value = {OS.LINUX, OS.WINDOWS},
+      disabledReason = "macOS has no 127.0.0.2")
   void usesAllAddressesOfANameInTurn() {
     try (FakeDns dns = new FakeDns();
         FakeEtcd one = new FakeEtcd();
@@ -54,6 +59,9 @@ class EndpointsIT {
   }
 
   @Test
+  @EnabledOnOs(
+      value = {OS.LINUX, OS.WINDOWS},
+      disabledReason = "macOS has no 127.0.0.2")
   void resolvesANameAgainWhenItsMemberFails() {
     try (FakeDns dns = new FakeDns();
         FakeEtcd before = new FakeEtcd();

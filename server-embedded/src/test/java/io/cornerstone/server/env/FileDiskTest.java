@@ -19,6 +19,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 final class FileDiskTest extends DiskContract {
@@ -141,6 +143,9 @@ final class FileDiskTest extends DiskContract {
   }
 
   @Test
+  @EnabledOnOs(
+      value = {OS.LINUX, OS.MAC},
+      disabledReason = "a link needs a privilege on Windows")
   void deleteRemovesALinkAndNotWhatItPointsTo() throws IOException {
     Files.createDirectory(path("target"));
     Files.createFile(path("target/kept"));
