@@ -16,7 +16,29 @@ permissions:
   contents: read
 
 jobs:
+  # The long run takes hours, so each of its steps gets a job.
+  plan:
+    runs-on: ubuntu-24.04
+    outputs:
+      steps: ${{ steps.list.outputs.steps }}
+    steps:
+      - uses: actions/checkout@v7
+      - id: list
+        env:
+          STEPS: ${{ github.event_name == 'schedule' && 'long' || inputs.steps }}
+        run: |
+          long_steps=()
+          source .ci/steps
+          jobs=("$STEPS")
+          [[ $STEPS != long ]] || jobs=("${long_steps[@]}")
+          echo "steps=$(jq -cn '$ARGS.positional' --args "${jobs[@]}")" >>"$GITHUB_OUTPUT"
+
   run:
+    needs: plan
+    strategy:
+      fail-fast: false
+      matrix:
+        steps: ${{ fromJSON(needs.plan.outputs.steps) }}
     runs-on: ubuntu-24.04
     # The script installs Debian's packages: Ubuntu's Chromium is a snap, and its etcd has another version.
     container:
@@ -26,19 +48,20 @@ jobs:
     steps:
       - name: Install the JDK and Maven
         run: apt-get update -qq && apt-get install -y -qq openjdk-17-jdk-headless maven
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # The releases are built from the history.
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
           node-version: 20
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: |
             25
             17
-      - uses: gradle/actions/setup-gradle@v4
+          cache: maven
+      - uses: gradle/actions/setup-gradle@v5
         with:
           gradle-version: current
       - uses: mamba-org/setup-micromamba@v2 # For the API server of Kubernetes.
@@ -48,16 +71,44 @@ jobs:
         shell: bash
         env:
           FAIL_ON_SKIP: 1
-          STEPS: ${{ github.event_name == 'schedule' && 'long' || inputs.steps }}
+          STEPS: ${{ matrix.steps }}
         run: |
           git config --global --add safe.directory "$PWD"
           export JAVA_25_HOME=$JAVA_HOME_25_X64
+          # In a container, Java's home folder is not the one that the cache restores.
+          mkdir -p "$HOME/.m2" && ln -sT "$HOME/.m2" ~root/.m2
           read -ra steps <<<"$STEPS"
           .ci/run "${steps[@]}"
       - if: failure() || cancelled()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
-          name: logs
+          name: logs-${{ strategy.job-index }}
           path: |
             target/ci
             **/target/*-reports
+
+  readme-on-macos:
+    runs-on: macos-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: mvn -B -ntp verify -Dquickstart -pl examples -am
+      - run: tools/test
+
+  containers:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: mvn -B -ntp -Dquick -DskipTests verify
+      - run: tools/it client-testkit WithClusterIT,SharedClusterIT -Dcornerstone.backend=container -Dcornerstone.pull=true
