@@ -65,8 +65,8 @@
     <resilience4j.version>2.4.0</resilience4j.version>
     <micrometer.version>1.15.0</micrometer.version>
     <opentelemetry.version>1.50.0</opentelemetry.version>
-    <slf4j.version>2.0.18</slf4j.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <errorprone.version>2.42.0</errorprone.version>
     <errorprone-annotations.version>2.50.0</errorprone-annotations.version>
     <nullaway.version>0.12.10</nullaway.version>
@@ -75,7 +75,7 @@
     <testcontainers.version>2.0.5</testcontainers.version>
     <docker-java.version>3.7.1</docker-java.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <google-java-format.version>1.28.0</google-java-format.version>
     <!-- The newest version that runs on JDK 17. -->
     <checkstyle.version>12.3.1</checkstyle.version>
@@ -108,7 +108,7 @@
     <gson.version>2.14.0</gson.version>
     <shedlock.version>6.9.2</shedlock.version>
     <picocli.version>4.7.7</picocli.version>
-    <jose4j.version>0.9.6</jose4j.version>
+    <jose4j.version>0.9.7</jose4j.version>
     <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>
     <build-helper-maven-plugin.version>3.6.1</build-helper-maven-plugin.version>
     <exec-maven-plugin.version>3.5.1</exec-maven-plugin.version>
@@ -794,11 +794,25 @@
         </property>
       </activation>
       <properties>
-        <errorprone.flags>-XepDisableAllChecks -XepExcludedPaths:.*</errorprone.flags>
         <spotless.check.skip>true</spotless.check.skip>
         <enforcer.skip>true</enforcer.skip>
         <protobuf.compiler.incremental>true</protobuf.compiler.incremental>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- ErrorProne uses internals of the compiler, so it cannot even be loaded on every JDK. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.self="override">
+                <arg>-XDstringConcat=inline</arg>
+              </compilerArgs>
+              <annotationProcessorPaths combine.self="override"/>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

@@ -67,7 +67,7 @@
     <dependency>
       <groupId>org.springframework.security</groupId>
       <artifactId>spring-security-crypto</artifactId>
-      <version>6.5.9</version>
+      <version>7.2.0</version>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
