@@ -188,7 +188,7 @@ class CoordinatorRecipesIT {
       assertThat(message)
           .contains(
               "TimeoutException: not acquired within " + Durations.text(timeout) + ": report");
-    } while (!message.endsWith("(held by session " + holder + ")"));
+    } while (!message.endsWith("(behind session " + holder + ")"));
 
     Session session = bert.sessions().current().orElseThrow();
     assertThatThrownBy(new MultiLock(session, List.of("free", "report")).acquire(timeout)::join)

@@ -7,8 +7,10 @@ import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.contention.Contention;
 import io.cornerstone.recipes.internal.contention.JointAcquirer;
 import io.cornerstone.recipes.internal.contention.QueueRule;
+import io.cornerstone.recipes.internal.layout.ContenderNames;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
+import io.cornerstone.recipes.internal.shared.Describer;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.Collection;
@@ -27,8 +29,9 @@ import java.util.concurrent.CompletableFuture;
  * }</pre>
  *
  * <p>The order of the names does not matter, and there are no deadlocks: one transaction joins all
- * queues at the same position. The hold is lost when any of the names is lost. For threads,
- * failures and cancelling see {@link Mutex}.
+ * queues at the same position. A waiting request gives way to code that nests the same locks, by
+ * joining all queues again at their ends. The hold is lost when any of the names is lost. For
+ * threads, failures and cancelling see {@link Mutex}.
  */
 public final class MultiLock {
   /** The greatest number of names; a server accepts 128 operations in a request by default. */
@@ -43,12 +46,11 @@ public final class MultiLock {
    */
   public MultiLock(Session session, Collection<String> names) {
     requireNonNull(session, "session");
+    Bytes value = ContenderNames.describeOneOfSeveral(Describer.of(session).instanceName());
     List<QueueRule> rules =
         requireNonNull(names, "names").stream()
             .distinct()
-            .map(
-                name ->
-                    QueueRule.exclusive(RecipeKind.LOCK, Arguments.requireName(name), Bytes.EMPTY))
+            .map(name -> QueueRule.exclusive(RecipeKind.LOCK, Arguments.requireName(name), value))
             .toList();
     if (rules.isEmpty() || rules.size() > NAMES_MAX) {
       throw new IllegalArgumentException(

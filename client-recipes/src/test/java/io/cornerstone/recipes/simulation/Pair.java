@@ -96,6 +96,10 @@ final class Pair {
     return world.await(admin.kv().get(KeyRange.prefix(prefix))).count();
   }
 
+  long revision() {
+    return world.await(admin.kv().get("any")).revision();
+  }
+
   void endSessionOf(Coordinator coordinator) {
     world.await(admin.leases().revoke(coordinator.sessions().current().orElseThrow().leaseId()));
   }

@@ -9,12 +9,15 @@ import static io.cornerstone.recipes.simulation.Pair.sleep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.txn.Op;
+import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.CoordinatedAccess;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.ReleaseOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -171,6 +174,51 @@ class SeveralNamesSimulationTest {
 
           assertThatThrownBy(() -> pair.anna.locks()).hasMessageContaining("from 1 to 100");
           assertThatThrownBy(() -> pair.anna.locks("a", "")).hasMessageContaining("empty");
+        });
+  }
+
+  @Test
+  void aHundredNamesAreReleasedOrWithdrawnWithOneWrite() {
+    Pair.run(
+        pair -> {
+          List<String> names = IntStream.range(0, 100).mapToObj(i -> "accounts/" + i).toList();
+          CoordinatedHold held = pair.anna.locks(names).acquire(WAIT);
+
+          assertThatThrownBy(() -> pair.bert.locks(names).acquire(SECOND))
+              .isInstanceOf(TimeoutException.class);
+          assertThat(pair.world.await(held.release())).isEqualTo(ReleaseOutcome.RELEASED);
+
+          assertThat(pair.revision()).isEqualTo(held.fencingToken() + 3);
+          assertThat(pair.keys("accounts/")).isZero();
+        });
+  }
+
+  @Test
+  void namesAreReleasedOneByOneIfTheJointWriteFails() {
+    Pair.run(
+        pair -> {
+          for (StatusCode code : List.of(StatusCode.INVALID_ARGUMENT, StatusCode.UNAVAILABLE)) {
+            CoordinatedHold held = pair.anna.locks("n1", "n2").acquire(WAIT);
+            pair.annasTap.failNext("commit", new EtcdException(code, null, "no"));
+
+            assertThat(pair.world.await(held.release())).isEqualTo(ReleaseOutcome.RELEASED);
+
+            assertThat(pair.revision()).isEqualTo(held.fencingToken() + 2);
+            assertThat(pair.keys("n")).isZero();
+          }
+        });
+  }
+
+  @Test
+  void aTimeoutDoesNotCallAWaiterTheHolder() {
+    Pair.run(
+        pair -> {
+          Pair.coordinator(pair.admin, "carl").lock("a").asLock().lock();
+          var unused = onThread(pair.bert, () -> pair.bert.locks("a", "b").run(WAIT, hold -> {}));
+          pair.world.advance(SECOND);
+
+          assertThatThrownBy(() -> pair.anna.lock("b").acquire(Duration.ofMillis(50)))
+              .hasMessageContaining("it is held or awaited by bert, together with other names");
         });
   }
 }

@@ -7,6 +7,7 @@ import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.election.Election;
 import io.cornerstone.recipes.election.Leader;
 import io.cornerstone.recipes.internal.contention.Contenders;
+import io.cornerstone.recipes.internal.layout.ContenderNames;
 import io.cornerstone.recipes.internal.layout.KeyParts;
 import io.cornerstone.recipes.internal.layout.Note;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
@@ -62,7 +63,7 @@ public final class Holders {
     }
     String session = "session " + holder.lease().hex();
     return (names.size() == 1 ? "it" : name)
-        + " is held by "
+        + (ContenderNames.isOneOfSeveral(holder) ? " is held or awaited by " : " is held by ")
         + (description.isEmpty() ? session : description + " (" + session + ")")
         + other.map(kind -> ", which uses the name for " + kind.title()).orElse("")
         + (outlivesItsLease(context, holder) ? NOT_REVOKED : "");

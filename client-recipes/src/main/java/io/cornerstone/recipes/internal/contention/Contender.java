@@ -49,6 +49,7 @@ import org.jspecify.annotations.Nullable;
  * ENTERING    keys created                      QUEUED
  * QUEUED      room in all queues                DONE, admitted; several keys: CONFIRMING
  *             key deleted                       ENTERING; several keys: DONE, failed
+ *             a DeadlockCheck says: give way    DONE, failed
  * CONFIRMING  all keys are intact, or not       DONE, admitted or failed
  * PROBING, ENTERING   cancelled, late, session ended   WITHDRAWING, until the response; then DONE
  * others      the same, a refusal, or a try without room   DONE
@@ -92,6 +93,8 @@ final class Contender<T> {
   private List<QueuePosition> positions = List.of(); // In the order of the queues.
   private long createRevision; // Of the keys, from QUEUED on.
   private int probes;
+  private @Nullable Patience patience; // Null for a request that has only one key.
+  private @Nullable DeadlockCheck deadlockCheck;
   private @Nullable Throwable lastFailure; // Of a request that is repeated.
 
   /**
@@ -123,13 +126,19 @@ final class Contender<T> {
     return false;
   }
 
-  /**
-   * Starts to contend. Call it once. If there are several keys and one is deleted before the
-   * admission, the result fails with {@link HoldLostException}.
-   */
+  /** Starts to contend with one key. Call it once. */
   @CanIgnoreReturnValue
   CompletableFuture<T> start() {
     Meters.request(client, this::subjects, result, whenBlocked);
+    return startAttempt(null);
+  }
+
+  /**
+   * Starts one attempt of a request, which the caller measures. If one of several keys is deleted,
+   * or the request gives way, the result fails with {@link HoldLostException}.
+   */
+  CompletableFuture<T> startAttempt(@Nullable Patience ofRequest) {
+    patience = ofRequest;
     steps.execute(this::begin);
     steps.whenDone(result, () -> withdraw());
     result.markOwnStages();
@@ -155,11 +164,11 @@ final class Contender<T> {
     steps.execute(() -> step.accept(Timeouts.notAcquired(timeout, subject(), lastFailure)));
   }
 
-  private List<Subject> subjects() {
+  List<Subject> subjects() {
     return keys.stream().flatMap(key -> key.subject().stream()).toList();
   }
 
-  /** The name of each queue, with its holder where that is known without a request. */
+  /** The name of each queue, with its first session where that is known without a request. */
   private String subject() {
     List<String> names = new ArrayList<>();
     for (Part queue : queues) {
@@ -168,7 +177,7 @@ final class Contender<T> {
           positions.isEmpty() ? Optional.empty() : positions.get(names.size()).holder();
       names.add(
           prefix.substring(0, prefix.length() - 1)
-              + holder.map(kv -> " (held by session " + kv.lease().hex() + ")").orElse(""));
+              + holder.map(kv -> " (behind session " + kv.lease().hex() + ")").orElse(""));
     }
     return String.join(", ", names);
   }
@@ -223,6 +232,11 @@ final class Contender<T> {
   private void entered(TxnResult entered, boolean hasPages) {
     createRevision = ContenderKey.createRevision(entered);
     follow(State.QUEUED);
+    if (patience != null && queues.size() > 1) {
+      Runnable giveWay = () -> fail(new HoldLostException("the request has given way", false));
+      deadlockCheck =
+          new DeadlockCheck(client, steps, positions, createRevision, patience, giveWay);
+    }
     for (int i = 0; i < queues.size() && state == State.QUEUED; i++) {
       if (hasPages) {
         positions.get(i).start(entered.get(i), entered.revision());
@@ -353,7 +367,7 @@ final class Contender<T> {
     steps.deliver(
         () -> {
           if (result.isDone() || !result.complete(whenAdmitted.apply(revision))) {
-            keys.forEach(ContenderKey::abandon);
+            JointDeletion.abandon(keys);
           }
         });
   }
@@ -392,13 +406,15 @@ final class Contender<T> {
   @CanIgnoreReturnValue
   private CompletableFuture<Void> removeKeys() {
     moveTo(State.DONE);
-    return CompletableFuture.allOf(
-        keys.stream().map(ContenderKey::abandon).toArray(CompletableFuture<?>[]::new));
+    return JointDeletion.abandon(keys);
   }
 
   private void moveTo(State next) {
     state = next;
     positions.forEach(QueuePosition::close);
+    if (deadlockCheck != null) {
+      deadlockCheck.close();
+    }
     if (isOver()) {
       sessionEnds.forEach(Registration::close);
     }
@@ -423,6 +439,8 @@ final class Contender<T> {
     public void onRoom() {
       if (isEverywhere(QueuePosition::hasRoom)) {
         hasRoomEverywhere();
+      } else if (deadlockCheck != null) {
+        deadlockCheck.start();
       }
     }
 

@@ -30,6 +30,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -356,25 +358,30 @@ public final class ContenderKey {
    *     may have deleted it
    */
   public CompletableFuture<Boolean> remove() {
-    return remove(client.callbackExecutor());
+    return remove(client.callbackExecutor(), null);
   }
 
   /**
    * @param answers see {@link WaiterFuture#completeOn}
+   * @param joint null to delete this key alone
    */
-  CompletableFuture<Boolean> remove(Executor answers) {
+  CompletableFuture<Boolean> remove(Executor answers, @Nullable JointDeletion joint) {
     CompletableFuture<Boolean> removed = new CompletableFuture<>();
-    steps.execute(() -> remove(removed, answers));
+    steps.execute(() -> remove(removed, answers, joint));
     return removed;
   }
 
-  private void remove(CompletableFuture<Boolean> removed, Executor answers) {
+  private void remove(
+      CompletableFuture<Boolean> removed, Executor answers, @Nullable JointDeletion joint) {
     if (state != State.PRESENT || isSessionOver()) {
+      JointDeletion.skip(joint);
       gone(removed, false);
       return;
     }
+    Supplier<CompletableFuture<DeleteResult>> alone = () -> deleteWithNote(answers);
+    var attempts = joint == null ? alone : joint.join(deletions(), alone);
     steps.whenDone(
-        Retry.outcome(client, () -> deleteWithNote(answers), failure -> isSessionOver()),
+        Retry.outcome(client, attempts, failure -> isSessionOver()),
         outcome -> deleted(outcome, removed));
     if (isPutInDoubt) {
       LateDeletion.start(session, () -> deleteWithNote(client.callbackExecutor()));
@@ -393,6 +400,13 @@ public final class ContenderKey {
             steps.deliver(() -> removed.completeExceptionally(failure));
           }
         });
+  }
+
+  /** Leaves out a note that did not fit into the entry, so that all deletions fit as well. */
+  private List<Op> deletions() {
+    return note.filter(Describer.Draft::mayExist)
+        .map(written -> List.<Op>of(Op.delete(key), written.delete()))
+        .orElse(List.of(Op.delete(key)));
   }
 
   private boolean hasNote() {
@@ -425,7 +439,11 @@ public final class ContenderKey {
   /** Deletes the key. The returned future never fails: a failure is logged. */
   @CanIgnoreReturnValue
   public CompletableFuture<Void> abandon() {
-    return remove()
+    return abandon(null);
+  }
+
+  CompletableFuture<Void> abandon(@Nullable JointDeletion joint) {
+    return remove(client.callbackExecutor(), joint)
         .handle(
             (done, failure) -> {
               if (failure != null) {

@@ -4,6 +4,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.internal.meters.Meters;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.plumbing.Timeouts;
@@ -22,8 +23,9 @@ import org.jspecify.annotations.Nullable;
  * Acquires a hold that consists of several keys, all of them or none.
  *
  * <p>One transaction creates all keys, so they have the same create revision. Two contenders are
- * therefore in the same order in all queues that they share, and there is no deadlock. If a key is
- * deleted during the wait, the request starts again with a new entry, at the end of the queues.
+ * therefore in the same order in all queues that they share, and cannot deadlock each other. If a
+ * key is deleted during the wait, or the request {@linkplain DeadlockCheck gives way} to nested
+ * locks, the request starts again with a new entry, at the end of the queues.
  */
 public final class JointAcquirer implements Contention<Hold> {
   private final Client client;
@@ -82,6 +84,7 @@ public final class JointAcquirer implements Contention<Hold> {
    * OPENING     entry opened                             CONTENDING
    *             entry failed, or opened too late         DONE
    * CONTENDING  a key or a further session was lost      OPENING
+   *             the request has given way                OPENING
    *             admitted, blocked, failed, cancelled     DONE
    * </pre>
    */
@@ -92,6 +95,7 @@ public final class JointAcquirer implements Contention<Hold> {
     private final CompletableFuture<T> result = new CompletableFuture<>();
 
     private final CompletableFuture<Void> blocked = new CompletableFuture<>();
+    private final Patience patience = new Patience(Environment.of(client)::nanos);
     private State state = State.OPENING;
     private @Nullable Contender<Long> contender; // The last one.
     private @Nullable CompletableFuture<Long> admission; // Of the last contender.
@@ -132,14 +136,18 @@ public final class JointAcquirer implements Contention<Hold> {
 
     private void contend(Entry entry, List<Part> parts) {
       if (result.isDone()) {
-        parts.forEach(part -> part.key().abandon());
+        JointDeletion.abandon(parts.stream().map(Part::key).toList());
         end(entry, null);
         return;
       }
       state = State.CONTENDING;
+      boolean isFirst = contender == null;
       contender = new Contender<>(parts, revision -> revision, whenBlocked == null ? null : 0L);
       contender.whenBlocked(() -> blocked.complete(null));
-      admission = contender.start();
+      if (isFirst) {
+        Meters.request(client, contender::subjects, result, whenBlocked);
+      }
+      admission = contender.startAttempt(patience);
       steps.whenDone(
           admission,
           revision -> {
@@ -154,7 +162,7 @@ public final class JointAcquirer implements Contention<Hold> {
 
     private void admit(Entry entry, List<Part> parts, long revision) {
       if (result.isDone()) {
-        parts.forEach(part -> part.key().abandon());
+        JointDeletion.abandon(parts.stream().map(Part::key).toList());
         end(entry, null);
         return;
       }

@@ -131,8 +131,9 @@ public final class JointHold extends AbstractHold {
 
   @Override
   public CompletableFuture<ReleaseOutcome> release() {
+    JointDeletion joint = JointDeletion.of(client, keys.size());
     List<CompletableFuture<ReleaseOutcome>> releases =
-        keys.stream().map(OwnedKey::release).toList();
+        keys.stream().map(key -> key.release(joint)).toList();
     return CompletableFuture.allOf(releases.toArray(CompletableFuture<?>[]::new))
         .whenComplete((done, failure) -> afterRelease.run())
         .thenApply(

@@ -213,23 +213,29 @@ public class OwnedKey extends AbstractHold {
 
   @Override
   public CompletableFuture<ReleaseOutcome> release() {
+    return release(null);
+  }
+
+  final CompletableFuture<ReleaseOutcome> release(@Nullable JointDeletion joint) {
     work.detachCaller();
     lossListeners.close();
-    return stopAndDelete();
+    return stopAndDelete(joint);
   }
 
   /** The work of the calling thread is neither stopped nor awaited. */
-  private CompletableFuture<ReleaseOutcome> stopAndDelete() {
+  private CompletableFuture<ReleaseOutcome> stopAndDelete(@Nullable JointDeletion joint) {
     State before = state();
     if (before instanceof Released released) {
+      JointDeletion.skip(joint);
       return CompletableFuture.completedFuture(released.outcome());
     }
     if (before instanceof Releasing releasing) {
+      JointDeletion.skip(joint);
       return releasing.outcome().whenCompleteAsync((outcome, refusal) -> {}, environment);
     }
     Releasing next = new Releasing(before.loss(), new CompletableFuture<>());
     if (!state.compareAndSet(before, next)) {
-      return stopAndDelete();
+      return stopAndDelete(joint);
     }
     watchTimer.close();
     watch.close();
@@ -238,7 +244,7 @@ public class OwnedKey extends AbstractHold {
     Executor answers = over.getNumberOfDependents() == 0 ? result::dispatch : environment;
     var unused =
         work.stopOthers()
-            .thenCompose(stopped -> place.remove(answers))
+            .thenCompose(stopped -> place.remove(answers, joint))
             .whenComplete(
                 (existed, refusal) -> {
                   if (refusal == null) {
@@ -303,7 +309,7 @@ public class OwnedKey extends AbstractHold {
   /** Acknowledges a forced release. The key goes last, when the work has stopped. */
   private void giveWay() {
     var unused =
-        stopAndDelete()
+        stopAndDelete(null)
             .exceptionally(
                 refusal -> {
                   LOG.warn("a forced release cannot be acknowledged: {}", key(), refusal);

@@ -146,6 +146,10 @@ final class QueuePosition {
     }
   }
 
+  QueueRule rule() {
+    return rule;
+  }
+
   boolean hasRoom() {
     return state == State.HAS_ROOM;
   }

@@ -24,6 +24,7 @@ public final class ContenderNames {
   private static final Pattern NAME = Pattern.compile("/(-?[0-9a-f]{1,16})(?:-[0-9]+)?\\z");
   private static final Bytes FIRST = Bytes.of("-");
   private static final Bytes AFTER_LAST = Bytes.of("g");
+  private static final String OF_SEVERAL = ", together with other names";
 
   private ContenderNames() {}
 
@@ -50,6 +51,19 @@ public final class ContenderNames {
     String name = kv.key().substring(prefix.size()).utf8();
     return isNameOf(kv.lease().hex(), name)
         || isNameOf(Long.toString(kv.lease().value(), 16), name); // As Go writes a negative id.
+  }
+
+  /** Returns the description that each key of a request for several names has as its value. */
+  public static Bytes describeOneOfSeveral(String instanceName) {
+    return Bytes.of(instanceName + OF_SEVERAL);
+  }
+
+  /**
+   * Whether a key belongs to a request for several names. It may wait even at the front of its
+   * queue.
+   */
+  public static boolean isOneOfSeveral(KeyValue kv) {
+    return kv.value().utf8().endsWith(OF_SEVERAL);
   }
 
   /** The lease that a key must be attached to in order to be a contender; none if it cannot be. */

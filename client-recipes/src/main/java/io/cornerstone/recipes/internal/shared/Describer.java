@@ -84,6 +84,10 @@ public final class Describer {
       return mayExist || mayDescribe(subject);
     }
 
+    public boolean mayExist() {
+      return mayExist;
+    }
+
     /** For a request that is sent now. */
     public Op put() {
       mayExist = true;
