@@ -151,7 +151,7 @@ public class CoordinatedAccess {
     try {
       DetachedHold own = cluster.acquireDetached(deadline);
       return new CoordinatedHold(
-          context.client(), own.hold(), new CoordinatedHold.Ending(own::release, own::close));
+          context, own.hold(), new CoordinatedHold.Ending(own::release, own::close));
     } catch (TimeoutException e) {
       throw cluster.late(timeout, lock.localHolder());
     }

@@ -9,7 +9,10 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.recipes.coordinator.internal.Context;
+import io.cornerstone.recipes.internal.context.WorkContext;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
+import io.cornerstone.recipes.internal.work.RunningWork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +31,9 @@ public sealed class CoordinatedHold implements Hold permits PartitionHold {
   private final Writer writer;
   private final Hold hold;
   private final Ending ending;
+
+  /** This is set if the coordinator does not otherwise know which threads work under the hold. */
+  private final @Nullable RunningWork visited;
 
   /**
    * Work that needs a hold.
@@ -76,18 +82,23 @@ public sealed class CoordinatedHold implements Hold permits PartitionHold {
   }
 
   CoordinatedHold(Client client, Hold hold, boolean canRelease) {
-    this(client, hold, Ending.of(hold, canRelease));
+    this(writerOf(client, hold), hold, canRelease);
   }
 
-  CoordinatedHold(Client client, Hold hold, Ending ending) {
-    this(ops -> Blocking.get(client, commit(client, hold, ops)), hold, ending);
+  /**
+   * Creates a hold that belongs to no thread. Closing treats the code in its {@link #call} as
+   * running work.
+   */
+  CoordinatedHold(Context context, Hold hold, Ending ending) {
+    this(writerOf(context.client(), hold), hold, ending, context.work());
   }
 
   CoordinatedHold(Writer writer, Hold hold, boolean canRelease) {
-    this(writer, hold, Ending.of(hold, canRelease));
+    this(writer, hold, Ending.of(hold, canRelease), null);
   }
 
-  private CoordinatedHold(Writer writer, Hold hold, Ending ending) {
+  private CoordinatedHold(Writer writer, Hold hold, Ending ending, @Nullable RunningWork visited) {
+    this.visited = visited;
     this.ending = ending;
     this.writer = writer;
     this.hold = hold;
@@ -115,6 +126,10 @@ public sealed class CoordinatedHold implements Hold permits PartitionHold {
       throw new HoldLostException("nothing was written, because the hold has ended: " + key());
     }
     return result;
+  }
+
+  private static Writer writerOf(Client client, Hold hold) {
+    return ops -> Blocking.get(client, commit(client, hold, ops));
   }
 
   static CompletableFuture<TxnResult> commit(Client client, Hold hold, Op[] ops) {
@@ -189,12 +204,22 @@ public sealed class CoordinatedHold implements Hold permits PartitionHold {
 
   @Override
   public <T> T call(Callable<? extends T> work) throws Exception {
-    return hold.call(work);
+    Registration visit = visit();
+    try (visit) {
+      return hold.call(work);
+    }
   }
 
   @Override
   public <T> CompletableFuture<T> callAsync(Supplier<? extends CompletableFuture<T>> work) {
-    return hold.callAsync(work);
+    Registration visit = visit();
+    try (visit) {
+      return hold.callAsync(work);
+    }
+  }
+
+  private Registration visit() {
+    return visited == null ? () -> {} : WorkContext.current().with(visited).enter();
   }
 
   @Override

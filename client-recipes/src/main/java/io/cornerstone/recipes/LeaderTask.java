@@ -65,7 +65,7 @@ public final class LeaderTask implements AutoCloseable {
    */
   private static CoordinatedHold holdOf(Context context, LeaderLoop.Term term) {
     return new CoordinatedHold(
-        context.client(),
+        context,
         term.hold(),
         new CoordinatedHold.Ending(term::resignAsync, term::awaitResignation));
   }

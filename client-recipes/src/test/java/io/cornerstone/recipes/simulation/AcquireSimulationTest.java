@@ -63,7 +63,7 @@ class AcquireSimulationTest {
           assertThat(isFree(kind.rival.apply(pair.bert))).isFalse();
           assertThatThrownBy(() -> kind.rival.apply(pair.anna).acquire(SECOND))
               .isInstanceOf(TimeoutException.class)
-              .hasMessageContaining("held by");
+              .hasMessageContaining(kind == Kind.SEVERAL ? "held or awaited by" : "held by");
           hold.write(Op.put("result", "1"));
 
           hold.close();
@@ -198,6 +198,52 @@ class AcquireSimulationTest {
               .isInstanceOf(IllegalStateException.class)
               .hasMessageContaining("use run or call");
           assertThat(pair.keys("a/")).isZero();
+        });
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aTimeoutSaysWhichThreadHasForgottenAHold(Kind kind) {
+    Pair.run(
+        pair -> {
+          CoordinatedHold forgotten = kind.own.apply(pair.anna).acquire(WAIT);
+          pair.world.advance(WAIT);
+
+          assertThatThrownBy(() -> kind.rival.apply(pair.anna).run(SECOND, never -> {}))
+              .hasMessageContainingAll(
+                  "the thread " + Thread.currentThread().getName(), "with acquire 31 s ago");
+
+          forgotten.close();
+          var unused = kind.own.apply(pair.bert).acquire(WAIT);
+          assertThatThrownBy(() -> kind.rival.apply(pair.anna).run(SECOND, never -> {}))
+              .hasMessageNotContaining("with acquire");
+        });
+  }
+
+  @Test
+  void workUnderAHoldCanTakeLocksWhileClosingWaitsForIt() {
+    Pair.run(
+        pair -> {
+          CompletableFuture<Void> work =
+              onThread(
+                  pair.anna,
+                  () -> {
+                    try (CoordinatedHold hold = pair.anna.lock("a").acquire(WAIT)) {
+                      hold.call(
+                          () -> {
+                            sleep(pair.anna, SECOND.multipliedBy(2));
+                            return pair.anna
+                                .lock("b")
+                                .call(SECOND, inner -> inner.write(Op.put("done", "")));
+                          });
+                    }
+                  });
+          pair.world.advance(SECOND);
+
+          pair.anna.close();
+
+          pair.world.await(work);
+          assertThat(pair.keys("done")).isOne();
         });
   }
 }

@@ -164,8 +164,11 @@ public final class ClusterLock implements LockSource<Acquisition> {
       throw new InterruptedException();
     }
     requireNoSelfWait();
-    return send(deadline::left, deadline.withAttempt(), DetachedHold::new)
-        .orElseThrow(TimeoutException::new);
+    DetachedHold hold =
+        send(deadline::left, deadline.withAttempt(), DetachedHold::new)
+            .orElseThrow(TimeoutException::new);
+    context.openHolds().add(this, hold);
+    return hold;
   }
 
   /** Takes over a hold and the claim of its names. */
@@ -216,8 +219,11 @@ public final class ClusterLock implements LockSource<Acquisition> {
    * Semaphores are left out, since their permits are not reentrant.
    */
   boolean overlaps(ClusterLock held) {
-    return use != NameUse.SEMAPHORE
-        && use == held.use
+    return use != NameUse.SEMAPHORE && sharesNameWith(held);
+  }
+
+  boolean sharesNameWith(ClusterLock held) {
+    return use == held.use
         && !Collections.disjoint(names, held.names)
         && context.equals(held.context);
   }
@@ -300,6 +306,7 @@ public final class ClusterLock implements LockSource<Acquisition> {
             + " not acquired within "
             + Durations.text(timeout)
             + ": "
-            + obstacle);
+            + obstacle
+            + context.openHolds().describeOldest(this).map(origin -> "; " + origin).orElse(""));
   }
 }

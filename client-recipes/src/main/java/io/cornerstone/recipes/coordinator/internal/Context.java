@@ -3,6 +3,7 @@ package io.cornerstone.recipes.coordinator.internal;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.WorkInterceptor;
 import io.cornerstone.recipes.coordinator.internal.quota.Compactor;
@@ -34,7 +35,8 @@ public record Context(
     Runner runner,
     Lifecycle lifecycle,
     Waits waits,
-    NameClaims names) {
+    NameClaims names,
+    OpenHolds openHolds) {
   public static Context of(Client client, CoordinatorOptions options) {
     SessionKeeper sessions = startSessions(client, options);
     PutTracer.attach(sessions, options.interceptor());
@@ -66,7 +68,8 @@ public record Context(
         runner,
         lifecycle,
         new Waits(sessions, lifecycle, quota),
-        new NameClaims(sessions.client()));
+        new NameClaims(sessions.client()),
+        new OpenHolds(Environment.of(client)));
   }
 
   @SuppressWarnings("deprecation") // Attachments are meant for the recipes.

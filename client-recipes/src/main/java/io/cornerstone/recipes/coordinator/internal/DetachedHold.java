@@ -49,6 +49,10 @@ public final class DetachedHold {
             });
   }
 
+  void whenEnded(Runnable action) {
+    var unused = workEnded.thenRun(action);
+  }
+
   public Hold hold() {
     return hold;
   }

@@ -1,0 +1,62 @@
+package io.cornerstone.recipes.coordinator.internal;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.text.Durations;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Remembers where each open {@link DetachedHold} came from, for the message of a timeout.
+ * Thread-safe.
+ */
+public final class OpenHolds {
+  private final Environment environment;
+
+  @GuardedBy("this")
+  private final Map<DetachedHold, Origin> origins = new LinkedHashMap<>();
+
+  private record Origin(ClusterLock lock, String thread, Instant time, long nanos) {}
+
+  OpenHolds(Environment environment) {
+    this.environment = environment;
+  }
+
+  /** Adds a hold that the calling thread has just acquired. */
+  synchronized void add(ClusterLock lock, DetachedHold hold) {
+    origins.put(
+        hold,
+        new Origin(
+            lock,
+            Thread.currentThread().getName(),
+            environment.clock().instant(),
+            environment.nanos()));
+    hold.whenEnded(() -> remove(hold));
+  }
+
+  private synchronized void remove(DetachedHold hold) {
+    origins.remove(hold);
+  }
+
+  /** Describes the oldest hold on one of the names of a lock, as a part of a sentence. */
+  synchronized Optional<String> describeOldest(ClusterLock wanted) {
+    return origins.values().stream()
+        .filter(origin -> wanted.sharesNameWith(origin.lock()))
+        .findFirst()
+        .map(this::describe);
+  }
+
+  private String describe(Origin origin) {
+    Duration age = Duration.ofNanos(environment.nanos() - origin.nanos());
+    return "the thread %s of this process took %s with acquire %s ago, at %s, and that hold is not closed"
+        .formatted(
+            origin.thread(),
+            origin.lock().title(),
+            Durations.text(age.truncatedTo(ChronoUnit.SECONDS)),
+            origin.time().truncatedTo(ChronoUnit.MILLIS));
+  }
+}
