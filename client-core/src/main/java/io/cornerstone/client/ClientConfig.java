@@ -116,11 +116,11 @@ public final class ClientConfig {
    * {@code token}, {@code token-file}, {@code call-timeout}, {@code connect-timeout}, {@code
    * ping-interval}, {@code ping-timeout}, {@code backoff-first}, {@code backoff-max}, {@code
    * member-sync-interval}, {@code token-ttl}, {@code watch-streams-max}, {@code key-prefix}, {@code
-   * trusted-ca-file}, {@code cert-file}, {@code key-file}, {@code secret-file} and {@code
-   * accepted-secret-file}. A missing name or an empty value means the default, but empty {@code
-   * endpoints} are an error. Spaces and quotes around a value are ignored, except in the password.
-   * A duration is written as {@code 500ms}, {@code 1.5s}, {@code 1h30m} or {@code 0}, or in the
-   * format of {@link Duration#parse}.
+   * trusted-ca-file}, {@code cert-file}, {@code key-file}, {@code server-name}, {@code secret-file}
+   * and {@code accepted-secret-file}. A missing name or an empty value means the default, but empty
+   * {@code endpoints} are an error. Spaces and quotes around a value are ignored, except in the
+   * password. A duration is written as {@code 500ms}, {@code 1.5s}, {@code 1h30m} or {@code 0}, or
+   * in the format of {@link Duration#parse}.
    *
    * @throws IllegalArgumentException if a name is unknown, or a value is malformed or out of
    *     bounds. The message has the name and the bounds
@@ -312,9 +312,9 @@ public final class ClientConfig {
   }
 
   /**
-   * Sets the files for TLS connections. With a CA, a certificate or a secret, endpoints without a
-   * scheme and {@code srv} endpoints always use TLS. {@code http} and {@code dns} endpoints never
-   * do.
+   * Sets the files for TLS connections. With a CA, a certificate, a server name or a secret,
+   * endpoints without a scheme and {@code srv} endpoints always use TLS. {@code http} and {@code
+   * dns} endpoints never do.
    */
   public ClientConfig withTls(TlsFiles tls) {
     Draft draft = draft();

@@ -33,6 +33,7 @@ final class ConfigReader {
                   "key-file",
                   "secret-file",
                   "accepted-secret-file",
+                  "server-name",
                   "key-prefix",
                   "watch-streams-max"),
               Stream.of(DurationBounds.values()).map(DurationBounds::key))
@@ -185,6 +186,16 @@ final class ConfigReader {
   }
 
   private TlsFiles tls() {
+    TlsFiles files = tlsFiles();
+    String name = source.values().get("server-name");
+    try {
+      return name == null ? files : files.withServerName(name);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(source.label("server-name") + ": " + e.getMessage(), e);
+    }
+  }
+
+  private TlsFiles tlsFiles() {
     Path ca = path("trusted-ca-file");
     Path certificate = path("cert-file");
     Path key = path("key-file");

@@ -34,9 +34,10 @@ public final class TlsFiles {
   private final @Nullable Supplier<X509ExtendedKeyManager> keyManager;
   private final Handshake handshake;
 
-  /** What the client offers; an empty list stands for the default. */
-  private record Handshake(List<String> protocols, List<String> ciphers) {
-    static final Handshake ANY = new Handshake(List.of(), List.of());
+  /** What the client offers and expects; an empty list stands for the default. */
+  private record Handshake(
+      List<String> protocols, List<String> ciphers, Optional<String> serverName) {
+    static final Handshake ANY = new Handshake(List.of(), List.of(), Optional.empty());
   }
 
   /**
@@ -170,7 +171,8 @@ public final class TlsFiles {
    */
   public TlsFiles withProtocols(List<String> protocols) {
     requireNonNull(protocols, "protocols");
-    return new TlsFiles(this, new Handshake(TlsNames.protocols(protocols), handshake.ciphers()));
+    return new TlsFiles(
+        this, new Handshake(TlsNames.protocols(protocols), ciphers(), serverName()));
   }
 
   /**
@@ -181,7 +183,26 @@ public final class TlsFiles {
    */
   public TlsFiles withCiphers(List<String> ciphers) {
     requireNonNull(ciphers, "ciphers");
-    return new TlsFiles(this, new Handshake(handshake.protocols(), TlsNames.ciphers(ciphers)));
+    return new TlsFiles(this, new Handshake(protocols(), TlsNames.ciphers(ciphers), serverName()));
+  }
+
+  /**
+   * Sets the name that the certificate of every server must be valid for, as is needed behind a
+   * balancer or a tunnel. By default it is the host of each endpoint. The client also sends the
+   * name in the handshake and as the authority of its calls. A shared secret needs no name, and
+   * ignores it.
+   *
+   * @param serverName a host name or an IP address, without a port; an IPv6 address is in brackets
+   * @throws IllegalArgumentException if it has another form
+   */
+  public TlsFiles withServerName(String serverName) {
+    String name = TlsNames.serverName(requireNonNull(serverName, "serverName"));
+    return new TlsFiles(this, new Handshake(protocols(), ciphers(), Optional.of(name)));
+  }
+
+  /** See {@link #withServerName}; empty for the host of each endpoint. */
+  public Optional<String> serverName() {
+    return handshake.serverName();
   }
 
   private TlsFiles keepingHandshake(TlsFiles identity) {
@@ -252,6 +273,7 @@ public final class TlsFiles {
   @Override
   public String toString() {
     return (secretKey == null ? "TlsFiles" + settings() : "TlsFiles[shared secret]")
-        + (handshake.equals(Handshake.ANY) ? "" : " " + protocols() + ciphers());
+        + (protocols().isEmpty() && ciphers().isEmpty() ? "" : " " + protocols() + ciphers())
+        + serverName().map(name -> " for " + name).orElse("");
   }
 }

@@ -26,6 +26,9 @@ class IdleCostTest {
   /** The simulated connection has three timers for a ping, every 10 s. */
   private static final int TIMERS_OF_PINGS = 19;
 
+  /** A connection with watchers has a timer for a probe every 5 s, and one for its deadline. */
+  private static final int TIMERS_OF_PROBES = 25;
+
   /** A session is renewed three times per TTL, and compares the clocks at least once a second. */
   private static final int TIMERS_OF_A_SESSION = 74;
 
@@ -83,21 +86,21 @@ class IdleCostTest {
   }
 
   @Test
-  void aClientWithAWatcherOnlyPings() {
+  void aClientWithAWatcherOnlyPingsAndProbes() {
     run(
         bench -> {
           bench.world.await(bench.client.kv().put("key", "value"));
           bench.world.await(bench.client.watch().listen(event -> {}).created());
-          bench.checkIdleMinute(0);
+          bench.checkIdleMinute(TIMERS_OF_PROBES);
         });
   }
 
   @Test
-  void aHeldLockCostsOnlyItsSession() {
+  void aHeldLockCostsOnlyItsSessionAndTheWatchOfItsKey() {
     run(
         bench -> {
           bench.world.await(Coordinator.of(bench.client, OPTIONS).lock("held").async().acquire());
-          bench.checkIdleMinute(TIMERS_OF_A_SESSION);
+          bench.checkIdleMinute(TIMERS_OF_A_SESSION + TIMERS_OF_PROBES);
         });
   }
 
@@ -106,7 +109,7 @@ class IdleCostTest {
     run(
         bench -> {
           Coordinator.of(bench.client, OPTIONS).lock("held").asLock().lock();
-          bench.checkIdleMinute(TIMERS_OF_A_SESSION + 61);
+          bench.checkIdleMinute(TIMERS_OF_A_SESSION + TIMERS_OF_PROBES + 61);
         });
   }
 
@@ -121,7 +124,7 @@ class IdleCostTest {
             coordinator.schedule("job" + i, Schedule.cron("0 3 * * *", ZoneOffset.UTC), run -> {});
             var unused = coordinator.queue("queue" + i, Codec.UTF8).onItem(2, item -> {});
           }
-          bench.checkIdleMinute(TIMERS_OF_A_SESSION + TIMERS_OF_JOBS);
+          bench.checkIdleMinute(TIMERS_OF_A_SESSION + TIMERS_OF_JOBS + TIMERS_OF_PROBES);
         });
   }
 }

@@ -30,6 +30,10 @@ public interface ElectionService {
    * <p>If the call fails as indeterminate, for example because the deadline has passed, the
    * election may still be won later, and the leadership then lasts until the lease ends.
    *
+   * <p>The call also fails as indeterminate if its member hangs or is cut off. Revoke the lease
+   * then, and try again with a new one: that member may still delete the key that belongs to the
+   * old lease.
+   *
    * @param name the name of the election
    * @param lease the lease that the leadership ends with
    * @param value the value to proclaim
@@ -62,8 +66,9 @@ public interface ElectionService {
    * Observes the leader and its proclaimed values, starting with the current leader. Cancel the
    * returned future to stop.
    *
-   * <p>The future never completes normally. It fails when the stream is lost; observe again to
-   * continue. Leaders that came and went in between are not reported.
+   * <p>If its member fails, the observation continues at another one. Leaders that came and went in
+   * between are not reported. The future never completes normally. It fails if a server refuses the
+   * call, the listener throws, or the client is closed.
    *
    * @param listener called on the callback executor, one call at a time
    */

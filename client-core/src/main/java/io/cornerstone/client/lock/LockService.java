@@ -30,6 +30,10 @@ public interface LockService {
    * <p>If the call fails as indeterminate, for example because the deadline has passed, the lock
    * may still be acquired later, and is then held until the lease ends.
    *
+   * <p>The call also fails as indeterminate if its member hangs or is cut off. Revoke the lease
+   * then, and try again with a new one: that member may still delete the key that belongs to the
+   * old lease.
+   *
    * @param name the name of the lock
    * @param lease the lease that the lock ends with; for {@link LeaseId#NONE} the server grants one
    *     with a TTL of 60 s

@@ -14,15 +14,26 @@ public final class HostChannels {
    *
    * @param lookupTimeout after which calls no longer wait for the addresses of the host
    */
-  @SuppressWarnings("deprecation") // The alternative registers a resolver for the whole JVM.
   public static NettyChannelBuilder builder(
       String host,
       int port,
       ChannelCredentials credentials,
       HostLookups lookups,
       Duration lookupTimeout) {
+    return builder(host, port, credentials, lookups, lookupTimeout, new HostAddresses());
+  }
+
+  /** Returns a builder whose channels try the addresses of the host in the given order. */
+  @SuppressWarnings("deprecation") // The alternative registers a resolver for the whole JVM.
+  public static NettyChannelBuilder builder(
+      String host,
+      int port,
+      ChannelCredentials credentials,
+      HostLookups lookups,
+      Duration lookupTimeout,
+      HostAddresses addresses) {
     return NettyChannelBuilder.forTarget(HostResolver.TARGET, credentials)
-        .nameResolverFactory(HostResolver.factory(host, port, lookups, lookupTimeout));
+        .nameResolverFactory(HostResolver.factory(host, port, lookups, lookupTimeout, addresses));
   }
 
   /** Whether a call has failed because the lookup of its host has failed or timed out. */

@@ -31,12 +31,19 @@ final class HostResolver extends NameResolver {
   private final Args args;
   private final HostLookups lookups;
   private final Duration timeout;
+  private final HostAddresses addresses;
   private final HostLookups.Waiter waiter;
   private @Nullable Listener2 listener;
   private @Nullable ScheduledHandle deadline; // Null while no lookup is in progress.
-  private boolean hasAddresses;
 
-  private HostResolver(String host, int port, Args args, HostLookups lookups, Duration timeout) {
+  private HostResolver(
+      String host,
+      int port,
+      Args args,
+      HostLookups lookups,
+      Duration timeout,
+      HostAddresses addresses) {
+    this.addresses = addresses;
     this.authority = port < 0 ? host : host + ":" + port;
     this.target =
         InetSocketAddress.createUnresolved(
@@ -48,11 +55,11 @@ final class HostResolver extends NameResolver {
   }
 
   static NameResolver.Factory factory(
-      String host, int port, HostLookups lookups, Duration timeout) {
+      String host, int port, HostLookups lookups, Duration timeout, HostAddresses addresses) {
     return new NameResolver.Factory() {
       @Override
       public NameResolver newNameResolver(URI target, Args args) {
-        return new HostResolver(host, port, args, lookups, timeout);
+        return new HostResolver(host, port, args, lookups, timeout, addresses);
       }
 
       @Override
@@ -70,6 +77,9 @@ final class HostResolver extends NameResolver {
   @Override
   public void start(Listener2 listener) {
     this.listener = listener;
+    if (!addresses.inOrder().isEmpty()) {
+      passOn();
+    }
     refresh();
   }
 
@@ -116,12 +126,18 @@ final class HostResolver extends NameResolver {
    * Passes on a result. A failed lookup keeps earlier addresses. Without any, the empty list fails
    * the waiting calls; unlike an error, gRPC does not log it.
    */
-  @SuppressWarnings("deprecation") // The successor of setAddresses is missing in gRPC 1.63.
   private void report(List<EquivalentAddressGroup> found) {
+    addresses.update(found);
+    if (!found.isEmpty() || addresses.inOrder().isEmpty()) {
+      passOn();
+    }
+  }
+
+  @SuppressWarnings("deprecation") // The successor of setAddresses is missing in gRPC 1.63.
+  private void passOn() {
     Listener2 channel = listener;
-    if (channel != null && !(found.isEmpty() && hasAddresses)) {
-      hasAddresses = !found.isEmpty();
-      channel.onResult(ResolutionResult.newBuilder().setAddresses(found).build());
+    if (channel != null) {
+      channel.onResult(ResolutionResult.newBuilder().setAddresses(addresses.inOrder()).build());
     }
   }
 }

@@ -286,7 +286,7 @@ class KeptWatchesTest {
         () -> {
           heldByOther("lock");
           queue(own, "lock");
-          world.advance(Duration.ofSeconds(10));
+          world.advance(Duration.ofSeconds(12)); // Between two requests for progress.
           long before = world.await(ownClient.diagnose()).watches().received();
 
           world.await(client.txn().then(Op.put("lock/42", "data")).commit());

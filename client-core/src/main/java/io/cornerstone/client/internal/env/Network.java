@@ -2,7 +2,10 @@ package io.cornerstone.client.internal.env;
 
 import io.grpc.ManagedChannel;
 
-/** Connects a client to members without sockets. */
+/**
+ * Connects a client to members without sockets. If it implements {@code Names}, it replaces DNS
+ * too.
+ */
 @FunctionalInterface
 public interface Network {
   /**

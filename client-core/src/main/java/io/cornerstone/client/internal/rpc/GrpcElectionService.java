@@ -3,7 +3,6 @@ package io.cornerstone.client.internal.rpc;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
-import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Header;
 import io.cornerstone.client.election.CampaignResult;
 import io.cornerstone.client.election.ElectionService;
@@ -25,17 +24,15 @@ import io.cornerstone.protocol.ProclaimRequest;
 import io.cornerstone.protocol.ProclaimResponse;
 import io.cornerstone.protocol.ResignRequest;
 import io.cornerstone.protocol.ResignResponse;
-import io.cornerstone.protocol.StatusCode;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** {@link ElectionService} over gRPC. */
 public record GrpcElectionService(Transport transport, Duration timeout, KeyPrefix prefix)
     implements ElectionService {
-  /** No limit: an election may not change for years. Pings detect a dead connection. */
-  private static final Duration ANY_SILENCE = Duration.ofDays(36_500);
-
   private static final CallSpec<ProclaimRequest, ProclaimResponse, Header> PROCLAIM =
       CallSpec.write(ElectionGrpc.getProclaimMethod(), a -> KvWire.header(a.getHeader()));
   private static final CallSpec<ResignRequest, ResignResponse, Header> RESIGN =
@@ -50,7 +47,7 @@ public record GrpcElectionService(Transport transport, Duration timeout, KeyPref
             .setValue(ByteStrings.of(requireNonNull(value, "value")))
             .build();
     return transport.call(
-        CallSpec.write(ElectionGrpc.getCampaignMethod(), this::won), request, timeout);
+        CallSpec.waitingWrite(ElectionGrpc.getCampaignMethod(), this::won), request, timeout);
   }
 
   @Override
@@ -75,24 +72,17 @@ public record GrpcElectionService(Transport transport, Duration timeout, KeyPref
   @Override
   public CompletableFuture<Void> observe(Bytes name, Consumer<? super LeaderResult> listener) {
     requireNonNull(listener, "listener");
-    return transport.receive(
-        null,
+    AtomicReference<@Nullable KeyValue> last = new AtomicReference<>();
+    return transport.follow(
         ElectionGrpc.getObserveMethod(),
         leaderRequest(requireNonNull(name, "name")),
-        ANY_SILENCE,
-        new Transport.Receiver<LeaderResponse, Void>() {
-          @Override
-          public void onMessage(LeaderResponse message) {
-            listener.accept(leads(message));
+        () -> leader(name),
+        message -> {
+          LeaderResult leader = leads(message);
+          // Each new stream begins with the current leader, which the listener may know.
+          if (!leader.kv().equals(last.getAndSet(leader.kv()))) {
+            listener.accept(leader);
           }
-
-          @Override
-          public Void onEnd() {
-            throw new EtcdException(StatusCode.UNAVAILABLE, null, "the server ended the stream");
-          }
-
-          @Override
-          public void onFailed() {}
         });
   }
 

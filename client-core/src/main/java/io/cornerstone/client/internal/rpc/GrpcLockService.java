@@ -33,7 +33,8 @@ public record GrpcLockService(Transport transport, Duration timeout, KeyPrefix p
             .setName(ByteStrings.of(prefix.add(requireNonNull(name, "name"))))
             .setLease(requireNonNull(lease, "lease").value())
             .build();
-    return transport.call(CallSpec.write(LockGrpc.getLockMethod(), this::locked), request, timeout);
+    return transport.call(
+        CallSpec.waitingWrite(LockGrpc.getLockMethod(), this::locked), request, timeout);
   }
 
   private LockResult locked(LockResponse answer) {

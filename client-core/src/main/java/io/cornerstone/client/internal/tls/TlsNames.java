@@ -1,5 +1,7 @@
 package io.cornerstone.client.internal.tls;
 
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.function.Function;
@@ -7,7 +9,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 
-/** Checks names of protocols and cipher suites against those of this JVM. */
+/** Checks the names of servers, protocols and cipher suites. */
 public final class TlsNames {
   private TlsNames() {}
 
@@ -19,6 +21,19 @@ public final class TlsNames {
   /** Returns the supported ones; throws {@link IllegalArgumentException} if that drops all. */
   public static List<String> ciphers(List<String> wanted) {
     return supported("ciphers", wanted, SSLParameters::getCipherSuites);
+  }
+
+  /** Returns the name; throws {@link IllegalArgumentException} unless it is a host alone. */
+  public static String serverName(String name) {
+    try {
+      if (name.equals(new URI("https://" + name).getHost())) {
+        return name;
+      }
+    } catch (URISyntaxException e) {
+      // Its message would quote the text, which may contain a password.
+    }
+    throw new IllegalArgumentException(
+        "the server name must be a host name or an IP address, without a scheme or a port, such as etcd.example.com");
   }
 
   private static List<String> supported(

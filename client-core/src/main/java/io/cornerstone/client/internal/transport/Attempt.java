@@ -2,6 +2,7 @@ package io.cornerstone.client.internal.transport;
 
 import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.client.internal.history.History;
+import io.cornerstone.client.internal.retry.Failure;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -11,8 +12,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** One attempt of a {@link UnaryCall} at one endpoint. */
-final class Attempt<Q, P> extends ClientCall.Listener<P> {
+final class Attempt<Q, P> extends ClientCall.Listener<P> implements ConnectionCheck.Waiter {
   final Endpoint endpoint;
+  final Connection connection;
+  final long startedAt;
   final SentMark mark = new SentMark();
   final @Nullable String token;
   final History history;
@@ -45,12 +48,14 @@ final class Attempt<Q, P> extends ClientCall.Listener<P> {
       OnClosed<Q, P> onClosed) {
     this.transport = transport;
     this.endpoint = endpoint;
+    this.connection = endpoint.connection();
+    this.startedAt = transport.env().clock().nanos();
     this.token = token;
     this.timeoutNanos = timeoutNanos;
     this.onClosed = onClosed;
     this.history = transport.history().current();
     this.floor = history.revision();
-    this.due = transport.env().clock().nanos() + timeoutNanos;
+    this.due = startedAt + timeoutNanos;
     this.deadline = transport.deadlines().in(timeoutNanos, () -> cancelCall("late"));
   }
 
@@ -58,7 +63,7 @@ final class Attempt<Q, P> extends ClientCall.Listener<P> {
     Metadata headers = Tokens.headers(token);
     Timeouts.put(headers, timeoutNanos);
     boolean connected = endpoint.isConnected();
-    ClientCall<Q, P> call = endpoint.newCall(method, mark);
+    ClientCall<Q, P> call = connection.newCall(method, mark);
     openStream = method.getType().clientSendsOneMessage() ? null : call;
     created = call;
     call.start(this, headers);
@@ -92,6 +97,15 @@ final class Attempt<Q, P> extends ClientCall.Listener<P> {
 
   void cancel() {
     cancelCall("cancelled by the caller");
+  }
+
+  /**
+   * The outcome is then unknown, so the call is not sent again. The old member could later delete
+   * the key of the repeated call, which has the same name.
+   */
+  @Override
+  public void onMemberFailed(Failure failure) {
+    cancelCall(failure.text());
   }
 
   boolean isLate() {

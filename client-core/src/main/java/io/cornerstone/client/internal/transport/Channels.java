@@ -3,13 +3,13 @@ package io.cornerstone.client.internal.transport;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.internal.address.Address;
 import io.cornerstone.client.internal.tls.Tls;
+import io.cornerstone.internal.input.HostAddresses;
 import io.cornerstone.internal.input.HostChannels;
 import io.cornerstone.internal.input.SecretCertificates;
 import io.cornerstone.protocol.library.ConnectDeadline;
 import io.cornerstone.protocol.library.DialingCredentials;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
-import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the channel to one member, over TCP or a Unix socket. */
+/** Creates the channels to one address, over TCP or a Unix socket. */
 final class Channels {
   /**
    * The flow-control window of a connection. It is fixed, because gRPC adapts a window by sending
@@ -28,26 +28,34 @@ final class Channels {
    */
   private static final int FLOW_CONTROL_WINDOW_BYTES = 4 << 20;
 
+  /**
+   * A connection without calls is closed after this time. A NAT may forget it after 30 s without a
+   * reset, and the next write would have an unknown outcome. Pings cannot keep it alive, since etcd
+   * closes a connection that sends them without a call.
+   */
+  private static final long IDLE_SECONDS = 25;
+
   private Channels() {}
 
   /**
-   * Creates a channel. It connects on first use.
+   * Reads the TLS files, and returns the source of the channels.
    *
    * @param tls replaces the TLS settings of the configuration; null for none
    * @throws IllegalArgumentException if the TLS files cannot be used, or the platform does not
    *     support Unix sockets
    */
-  static ManagedChannel open(
+  static Dialer dialer(
       Address address,
       NetworkThreads threads,
       ClientConfig config,
       @Nullable ChannelCredentials tls) {
     ConnectDeadline deadline = new ConnectDeadline(config.connectTimeout());
+    HostAddresses addresses = new HostAddresses();
     NettyChannelBuilder builder =
         address instanceof Address.Tcp tcp
-            ? tcp(tcp, threads, config, tls, deadline)
+            ? tcp(tcp, threads, config, tls, deadline, addresses)
             : unixSocket((Address.UnixSocket) address, deadline);
-    return builder
+    builder
         .eventLoopGroup(threads.loops())
         .directExecutor()
         // The client retries by itself. Only gRPC's transparent retries stay enabled: they resend
@@ -58,7 +66,13 @@ final class Channels {
         .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, deadline.connectMillis())
         .keepAliveTime(config.pingInterval().toNanos(), TimeUnit.NANOSECONDS)
         .keepAliveTimeout(config.pingTimeout().toNanos(), TimeUnit.NANOSECONDS)
-        .build();
+        .idleTimeout(IDLE_SECONDS, TimeUnit.SECONDS);
+    return failed -> {
+      if (failed != null) {
+        addresses.tryLast(failed);
+      }
+      return builder.build();
+    };
   }
 
   private static NettyChannelBuilder tcp(
@@ -66,7 +80,8 @@ final class Channels {
       NetworkThreads threads,
       ClientConfig config,
       @Nullable ChannelCredentials tls,
-      ConnectDeadline deadline) {
+      ConnectDeadline deadline,
+      HostAddresses addresses) {
     ChannelCredentials credentials =
         address.isTls()
             ? Objects.requireNonNullElseGet(tls, () -> Tls.credentials(config.tls()))
@@ -77,10 +92,13 @@ final class Channels {
                 address.port(),
                 DialingCredentials.batching(credentials, deadline),
                 threads.lookups(),
-                deadline.lookup())
+                deadline.lookup(),
+                addresses)
             .channelType(threads.socketType());
     if (address.isTls() && config.tls().sharedSecretKey().isPresent()) {
       builder.overrideAuthority(SecretCertificates.SERVER_NAME + ":" + address.port());
+    } else if (address.isTls() && tls == null && config.tls().serverName().isPresent()) {
+      builder.overrideAuthority(config.tls().serverName().get() + ":" + address.port());
     } else if (!address.serverName().equals(address.host())) {
       builder.overrideAuthority(address.serverName() + ":" + address.port());
     }

@@ -88,7 +88,9 @@ final class ConnectFailures {
 
   private static String certificate(String all, List<Throwable> causes) {
     if (all.contains("No subject alternative") || all.contains("No name matching")) {
-      return "the certificate of the server is not valid for this host: " + last(causes);
+      return "the certificate of the server is not valid for this host: "
+          + last(causes)
+          + "; behind a balancer or a tunnel, set server-name to a name in the certificate";
     }
     if (all.contains("CertificateExpired") || all.contains("CertificateNotYetValid")) {
       return "the certificate of the server has expired or is not valid yet: " + last(causes);

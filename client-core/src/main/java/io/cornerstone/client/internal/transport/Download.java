@@ -1,14 +1,21 @@
 package io.cornerstone.client.internal.transport;
 
+import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.callback.SerialTasks;
 import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.client.internal.retry.Failure;
+import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * message at a time. It requests the next message when it is ready, so a slow receiver slows the
  * server down. The call fails if the server sends nothing for too long. It is not retried, except
  * with a new token if its token was rejected before the first message.
+ *
+ * <p>An {@linkplain #endless endless} stream may be silent for years. A {@link ConnectionCheck}
+ * judges its member instead, and a lost stream is opened again.
  */
 final class Download<Q, P, R> {
   /** With the default pauses, the logins take about as long as the default call timeout. */
@@ -31,10 +41,14 @@ final class Download<Q, P, R> {
   private volatile @Nullable Stream current;
   private volatile boolean abandoned;
 
+  /** See {@link Transport#follow}. Null for a finite stream; not changed after the start. */
+  private @Nullable Supplier<CompletableFuture<?>> accessCheck;
+
   // The fields below are accessed by tasks only.
   private boolean ended;
   private boolean hasMessages;
   private int logins;
+  private int losses; // Since the last message.
 
   Download(
       Transport transport,
@@ -49,6 +63,36 @@ final class Download<Q, P, R> {
     this.silenceMaxNanos = silenceMaxNanos;
     this.tasks = new SerialTasks(transport.callbacks());
     this.future = new ClientFuture<>(transport.callbacks());
+  }
+
+  static <Q, P> Download<Q, P, Void> endless(
+      Transport transport,
+      MethodDescriptor<Q, P> method,
+      Supplier<CompletableFuture<?>> accessCheck,
+      Consumer<P> listener) {
+    Transport.Receiver<P, Void> receiver =
+        new Transport.Receiver<>() {
+          @Override
+          public void onMessage(P message) {
+            listener.accept(message);
+          }
+
+          @Override
+          public Void onEnd() {
+            throw new IllegalStateException("an endless stream has no result");
+          }
+
+          @Override
+          public void onFailed() {}
+        };
+    Download<Q, P, Void> download =
+        new Download<>(transport, transport.pool(), method, receiver, Long.MAX_VALUE);
+    download.accessCheck = accessCheck;
+    return download;
+  }
+
+  private boolean isEndless() {
+    return accessCheck != null;
   }
 
   ClientFuture<R> start(Q request) {
@@ -66,7 +110,8 @@ final class Download<Q, P, R> {
   }
 
   private void begin(Q request) {
-    if (Prerequisites.areMet(transport, pool, true)) {
+    // An endless stream begins on the client loop, which owns the check of its connection.
+    if (!isEndless() && Prerequisites.areMet(transport, pool, true)) {
       open(request);
       return;
     }
@@ -80,7 +125,7 @@ final class Download<Q, P, R> {
           if (failure == null) {
             open(request);
           } else {
-            tasks.execute(() -> end(failure.toException(false, 0, method.getFullMethodName())));
+            tasks.execute(() -> lost(request, failure, method.getFullMethodName()));
           }
         });
   }
@@ -99,6 +144,7 @@ final class Download<Q, P, R> {
       return;
     }
     hasMessages = true;
+    losses = 0;
     try {
       receiver.onMessage(message, stream::requestNext);
     } catch (Throwable e) {
@@ -112,17 +158,14 @@ final class Download<Q, P, R> {
     if (ended) {
       return;
     }
-    if (status.isOk()) {
+    if (status.isOk() && !isEndless()) {
       complete();
       return;
     }
     if (!hasMessages && stream.mark.isSent() && (stream.silent || abandoned)) {
       transport.tokens().unanswered(stream.token, stream.endpoint);
     }
-    Failure failure =
-        stream.silent
-            ? Failure.of(true, StatusCode.DEADLINE_EXCEEDED, "the server sent nothing for too long")
-            : Statuses.failure(stream.endpoint.address(), stream.mark.isSent(), status);
+    Failure failure = stream.failure(status);
     if (!hasMessages
         && logins < LOGINS_MAX
         && transport.tokens().isRejected(stream.token, failure.error())) {
@@ -135,8 +178,39 @@ final class Download<Q, P, R> {
           .execute(() -> transport.pauses().begin(pause, () -> begin(stream.request)));
       return;
     }
-    pool.failed(stream.endpoint, failure);
-    end(failure.toException(false, 0, method.getBareMethodName() + " at " + stream.endpoint));
+    String where = method.getBareMethodName() + " at " + stream.endpoint;
+    if (status.isOk() && !hasMessages) {
+      endIfRefused(() -> lost(stream.request, failure, where));
+      return;
+    }
+    if (!abandoned) {
+      pool.failed(stream.connection, failure, stream.startedAt);
+    }
+    lost(stream.request, failure, where);
+  }
+
+  private void endIfRefused(Runnable otherwise) {
+    var unused =
+        Objects.requireNonNull(accessCheck)
+            .get()
+            .whenComplete(
+                (result, thrown) -> {
+                  boolean isRefused =
+                      thrown instanceof EtcdException e
+                          && !e.isTransient()
+                          && !e.error().equals(Optional.of(EtcdError.ELECTION_NO_LEADER));
+                  tasks.execute(isRefused ? () -> end(thrown) : otherwise);
+                });
+  }
+
+  private void lost(Q request, Failure failure, String where) {
+    if (isEndless() && failure.mayRetry(false) && !abandoned && !transport.isClosed()) {
+      hasMessages = false;
+      logins = 0;
+      transport.afterPause(++losses, transport.config().backoffMax(), () -> begin(request));
+    } else {
+      end(failure.toException(false, 0, where));
+    }
   }
 
   private void complete() {
@@ -160,8 +234,10 @@ final class Download<Q, P, R> {
   }
 
   /** One attempt. */
-  private final class Stream extends ClientCall.Listener<P> {
+  private final class Stream extends ClientCall.Listener<P> implements ConnectionCheck.Waiter {
     private final Endpoint endpoint;
+    private final Connection connection;
+    private final long startedAt = transport.env().clock().nanos();
     private final Q request;
     private final SentMark mark = new SentMark();
     private final @Nullable String token = transport.tokens().current();
@@ -172,10 +248,14 @@ final class Download<Q, P, R> {
     Stream(Endpoint endpoint, Q request) {
       this.endpoint = endpoint;
       this.request = request;
-      this.call = endpoint.newCall(method, mark);
+      this.connection = endpoint.connection();
+      this.call = connection.newCall(method, mark);
     }
 
     void start() {
+      if (isEndless()) {
+        connection.add(transport, this);
+      }
       call.start(this, Tokens.headers(token));
       try {
         call.sendMessage(request);
@@ -187,8 +267,23 @@ final class Download<Q, P, R> {
     }
 
     void requestNext() {
-      silence = transport.env().loop().schedule(silenceMaxNanos, this::cancelForSilence);
+      if (!isEndless()) {
+        silence = transport.env().loop().schedule(silenceMaxNanos, this::cancelForSilence);
+      }
       call.request(1);
+    }
+
+    Failure failure(Status status) {
+      if (silent) {
+        return Failure.of(
+            true, StatusCode.DEADLINE_EXCEEDED, "the server sent nothing for too long");
+      }
+      return Statuses.streamLoss(endpoint.address(), mark.isSent(), status);
+    }
+
+    @Override
+    public void onMemberFailed(Failure failure) {
+      cancelForSilence();
     }
 
     private void cancelForSilence() {
@@ -199,12 +294,15 @@ final class Download<Q, P, R> {
     @Override
     public void onMessage(P message) {
       silence.cancel();
-      endpoint.succeeded();
+      connection.succeeded();
       tasks.execute(() -> handle(this, message));
     }
 
     @Override
     public void onClose(Status status, Metadata trailers) {
+      if (isEndless()) {
+        transport.env().loop().execute(() -> connection.remove(this));
+      }
       tasks.execute(() -> closed(this, status));
     }
   }

@@ -2,21 +2,21 @@ package io.cornerstone.client.internal.transport;
 
 import io.cornerstone.client.Diagnosis;
 import io.cornerstone.client.internal.address.Address;
+import io.cornerstone.client.internal.env.ClientClock;
 import io.cornerstone.client.internal.retry.Failure;
-import io.grpc.CallOptions;
-import io.grpc.ClientCall;
 import io.grpc.ConnectivityState;
-import io.grpc.Context;
 import io.grpc.ManagedChannel;
-import io.grpc.MethodDescriptor;
+import java.net.SocketAddress;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The address of one member, with its channel and its health.
+ * The address of a member or of a balancer, with its current connection and its health.
  *
  * <p>A failed endpoint is avoided until it has answered a request. After a pause, which doubles
  * with each consecutive failure, the client sends a probe, so that no user request has to find out
@@ -27,25 +27,49 @@ public final class Endpoint {
   private static final int FAILURES_COUNTED_MAX = 30;
 
   private final Address address;
-  private final ManagedChannel channel;
+  private final Dialer dialer;
+  private final ClientClock clock;
   private final OutageLog outages;
   private final AtomicLong lastWake = new AtomicLong();
   private final AtomicReference<@Nullable Trouble> trouble = new AtomicReference<>();
   private volatile @Nullable String lastFailure;
   private volatile boolean wasCalled;
+  private volatile boolean isRetired;
+  private volatile Connection connection;
+
+  /** The current channel, and earlier ones that may still have calls. */
+  private final List<ManagedChannel> channels = new CopyOnWriteArrayList<>();
 
   /**
    * The consecutive failures since the last success.
    *
+   * @param since when the earliest of the failed calls began
    * @param retryAt when the pause after the last failure ends
    * @param askAt when the next probe may be sent
    */
-  private record Trouble(int failures, long retryAt, long askAt, String last) {}
+  private record Trouble(int failures, long since, long retryAt, long askAt, String last) {}
 
-  Endpoint(Address address, ManagedChannel channel) {
+  Endpoint(Address address, Dialer dialer, ClientClock clock) {
     this.address = address;
-    this.channel = channel;
+    this.dialer = dialer;
+    this.clock = clock;
     this.outages = new OutageLog(address);
+    this.connection = dial(null);
+  }
+
+  private Connection dial(@Nullable SocketAddress failed) {
+    ManagedChannel channel = dialer.dial(failed);
+    channels.removeIf(ManagedChannel::isTerminated);
+    channels.add(channel);
+    return new Connection(this, channel, clock);
+  }
+
+  /**
+   * Gives new calls a new connection. The caller holds the pool's lock, and retires the old one.
+   */
+  void redial() {
+    SocketAddress failed = connection.remote();
+    connection = dial(failed);
   }
 
   Address address() {
@@ -53,23 +77,17 @@ public final class Endpoint {
   }
 
   ManagedChannel channel() {
-    return channel;
+    return connection.channel();
   }
 
-  /**
-   * Creates a call outside the gRPC context of the current thread. If the application is a gRPC
-   * server, the end of an incoming call would otherwise cancel this call, which may be releasing a
-   * lock.
-   */
-  <Q, P> ClientCall<Q, P> newCall(MethodDescriptor<Q, P> method, SentMark mark) {
+  /** The connection for new calls. */
+  Connection connection() {
+    return connection;
+  }
+
+  void called() {
     if (!wasCalled) {
       wasCalled = true;
-    }
-    Context before = Context.ROOT.attach();
-    try {
-      return channel.newCall(method, CallOptions.DEFAULT.withStreamTracerFactory(mark));
-    } finally {
-      Context.ROOT.detach(before);
     }
   }
 
@@ -78,7 +96,7 @@ public final class Endpoint {
   }
 
   boolean isConnected() {
-    return channel.getState(false) == ConnectivityState.READY;
+    return channel().getState(false) == ConnectivityState.READY;
   }
 
   /**
@@ -86,12 +104,12 @@ public final class Endpoint {
    * return of a recovered member, and resolves the host again. Called before each attempt.
    */
   void wake(long now) {
-    if (channel.getState(false) != ConnectivityState.TRANSIENT_FAILURE) {
+    if (channel().getState(false) != ConnectivityState.TRANSIENT_FAILURE) {
       return;
     }
     long last = lastWake.get();
     if (now - last > WAKE_INTERVAL_NANOS && lastWake.compareAndSet(last, now)) {
-      channel.resetConnectBackoff();
+      channel().resetConnectBackoff();
     }
   }
 
@@ -101,7 +119,7 @@ public final class Endpoint {
    */
   void resolveIfConnected() {
     if (isConnected()) {
-      channel.resetConnectBackoff();
+      channel().resetConnectBackoff();
     }
   }
 
@@ -123,7 +141,8 @@ public final class Endpoint {
         && current.askAt - now <= 0
         && trouble.compareAndSet(
             current,
-            new Trouble(current.failures, current.retryAt, now + probeNanos, current.last));
+            new Trouble(
+                current.failures, current.since, current.retryAt, now + probeNanos, current.last));
   }
 
   void succeeded() {
@@ -135,7 +154,7 @@ public final class Endpoint {
 
   /** Logs a failure if it is the start of an outage; see {@link OutageLog#failed}. */
   void log(long now, Failure failure, boolean isOutage) {
-    if (!channel.isShutdown()) {
+    if (!isRetired) {
       outages.failed(now, failure, isOutage);
     }
   }
@@ -146,9 +165,13 @@ public final class Endpoint {
     return current == null ? 1 : Math.min(current.failures + 1, FAILURES_COUNTED_MAX);
   }
 
-  void avoid(int failures, long until, String why) {
-    trouble.set(new Trouble(failures, until, until, why));
+  /** Records the failure of a call, and returns since when the endpoint fails. */
+  long avoid(int failures, long startedAt, long until, String why) {
+    Trouble before = trouble.get();
+    long since = before != null && before.since - startedAt < 0 ? before.since : startedAt;
+    trouble.set(new Trouble(failures, since, until, until, why));
     lastFailure = why;
+    return since;
   }
 
   /** The address and the last failure, for error messages. */
@@ -167,21 +190,26 @@ public final class Endpoint {
         Optional.ofNullable(lastFailure));
   }
 
-  /** Accepts no new calls. Calls in progress continue. */
+  /** Accepts no new calls. Calls in progress continue. Runs on the client loop. */
   void retire() {
-    channel.shutdown();
+    isRetired = true;
+    connection.retire();
   }
 
   void shutdownNow() {
-    channel.shutdownNow();
+    isRetired = true;
+    channels.forEach(ManagedChannel::shutdownNow);
   }
 
   boolean isTerminated() {
-    return channel.isTerminated();
+    return channels.stream().allMatch(ManagedChannel::isTerminated);
   }
 
   void awaitTermination(long nanos) throws InterruptedException {
-    channel.awaitTermination(nanos, TimeUnit.NANOSECONDS);
+    long until = clock.nanos() + nanos;
+    for (ManagedChannel channel : channels) {
+      channel.awaitTermination(until - clock.nanos(), TimeUnit.NANOSECONDS);
+    }
   }
 
   @Override

@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * pause ends first. So a call never fails only because all endpoints have failed before. A member
  * in this JVM gets all calls while it is healthy.
  *
+ * <p>An address may stand for several members. So when no endpoint is healthy, one that fails gets
+ * a new connection, as often as the {@link RedialLimit} allows.
+ *
  * <p>Thread-safe. The lock protects changes; readers use an immutable list.
  */
 final class EndpointPool {
@@ -50,6 +53,9 @@ final class EndpointPool {
 
     /** An endpoint has failed and is avoided from now on. */
     void onFailed();
+
+    /** A connection has a successor, and must be retired. */
+    void onReplaced(Connection connection);
   }
 
   private static final Listener NOBODY =
@@ -59,12 +65,16 @@ final class EndpointPool {
 
         @Override
         public void onFailed() {}
+
+        @Override
+        public void onReplaced(Connection connection) {}
       };
 
   private final ClientConfig config;
   private final ClientClock clock;
   private final BackoffPolicy backoff;
   private final @Nullable Network network;
+  private final RedialLimit redials;
   private final AtomicInteger next = new AtomicInteger();
   private final ReentrantLock lock = new ReentrantLock();
   private volatile List<Endpoint> endpoints = List.of();
@@ -73,6 +83,9 @@ final class EndpointPool {
   private volatile ChannelWrapper wrapper = ChannelWrapper.NONE;
   private volatile @Nullable ManagedChannel local;
   private volatile Map<Address, ChannelCredentials> peerTls = Map.of();
+
+  /** The pool that this one is a view of; see {@link #only}. */
+  private volatile EndpointPool owner = this;
 
   /** False for the endpoint of a single call, which would log with each call. */
   private volatile boolean isLogged = true;
@@ -101,6 +114,7 @@ final class EndpointPool {
     this.clock = clock;
     this.backoff = backoff;
     this.network = network;
+    this.redials = new RedialLimit(clock.nanos());
   }
 
   /** Sets the listener. */
@@ -127,6 +141,7 @@ final class EndpointPool {
   EndpointPool only(Endpoint endpoint) {
     EndpointPool one = new EndpointPool(config, clock, backoff, network);
     one.endpoints = List.of(endpoint);
+    one.owner = this;
     one.listener = listener;
     one.isLogged = endpoints.contains(endpoint);
     return one;
@@ -168,7 +183,7 @@ final class EndpointPool {
   Endpoint open(Address address) {
     lock.lock();
     try {
-      Endpoint endpoint = new Endpoint(address, connect(address));
+      Endpoint endpoint = newEndpoint(address);
       unlisted.add(endpoint);
       if (closed) {
         endpoint.shutdownNow();
@@ -191,18 +206,21 @@ final class EndpointPool {
   }
 
   @GuardedBy("lock")
-  private ManagedChannel connect(Address address) {
-    return wrapper.wrap(address.toString(), channelTo(address));
+  private Endpoint newEndpoint(Address address) {
+    Dialer dialer = dialerOf(address);
+    return new Endpoint(
+        address, failed -> wrapper.wrap(address.toString(), dialer.dial(failed)), clock);
   }
 
   @GuardedBy("lock")
-  private ManagedChannel channelTo(Address address) {
+  private Dialer dialerOf(Address address) {
     if (address instanceof Address.Local) {
-      return Objects.requireNonNull(local, "local");
+      return failed -> Objects.requireNonNull(local, "local");
     }
-    return network == null
-        ? Channels.open(address, threads(), config, peerTls.get(address))
-        : network.connect(address.toString());
+    Network simulated = network;
+    return simulated == null
+        ? Channels.dialer(address, threads(), config, peerTls.get(address))
+        : failed -> simulated.connect(address.toString());
   }
 
   @GuardedBy("lock")
@@ -226,7 +244,7 @@ final class EndpointPool {
       for (Address address : new LinkedHashSet<>(addresses)) {
         Optional<Endpoint> known = find(address);
         if (known.isEmpty()) {
-          made.add(new Endpoint(address, connect(address)));
+          made.add(newEndpoint(address));
         }
         all.add(known.orElseGet(() -> made.get(made.size() - 1)));
       }
@@ -314,23 +332,52 @@ final class EndpointPool {
     return usable().stream().anyMatch(endpoint -> !endpoint.isAvoided());
   }
 
-  void failed(Endpoint endpoint, Failure failure) {
+  /** Reports the failure of a call or a stream that began at the given time. */
+  void failed(Connection connection, Failure failure, long startedAt) {
+    if (!connection.isCurrent()) {
+      return;
+    }
+    Endpoint endpoint = connection.endpoint();
     if (failure.blamesEndpoint()) {
       int failures = endpoint.countFailure();
       long pause = backoff.steadyPauseNanos(failures + FAILURES_HEAD_START);
-      endpoint.avoid(failures, clock.nanos() + pause, failure.text());
+      long since = endpoint.avoid(failures, startedAt, clock.nanos() + pause, failure.text());
       endpoint.resolveIfConnected();
       log(endpoint, failure, isConnectFailure(endpoint, failure));
+      if (owner.redial(connection, since)) {
+        listener.onReplaced(connection);
+      }
       listener.onFailed();
     } else if (failure.kind() == FailureKind.REFUSED) {
       endpoint.succeeded(); // The member answered, so it works.
     }
   }
 
+  private boolean redial(Connection failed, long failingSince) {
+    Endpoint endpoint = failed.endpoint();
+    // A channel without a connection dials by itself, and tries each address.
+    if (!(endpoint.address() instanceof Address.Tcp) || !endpoint.isConnected() || hasHealthy()) {
+      return false;
+    }
+    lock.lock();
+    try {
+      boolean isInUse = !closed && failed.isCurrent() && endpoints.contains(endpoint);
+      if (!isInUse || !redials.tryAcquire(clock.nanos(), failingSince)) {
+        return false;
+      }
+      endpoint.redial();
+      return true;
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** Reports the failure of a request that the member has left unanswered for this time. */
-  void silent(Endpoint endpoint, Failure failure, long nanos) {
-    if (failure.blamesEndpoint() && nanos >= config.connectTimeout().toNanos()) {
-      log(endpoint, failure, true);
+  void silent(Connection connection, Failure failure, long nanos) {
+    if (connection.isCurrent()
+        && failure.blamesEndpoint()
+        && nanos >= config.connectTimeout().toNanos()) {
+      log(connection.endpoint(), failure, true);
     }
   }
 

@@ -3,17 +3,21 @@ package io.cornerstone.client.internal.transport;
 import com.google.protobuf.ByteString;
 import io.cornerstone.client.internal.retry.Failure;
 import io.cornerstone.protocol.KVGrpc;
+import io.cornerstone.protocol.MaintenanceGrpc;
 import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.protocol.RangeResponse;
+import io.cornerstone.protocol.StatusRequest;
+import io.cornerstone.protocol.StatusResponse;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Checks an endpoint or a token with a read whose result is ignored. */
-final class Probe extends ClientCall.Listener<RangeResponse> {
+/** One request that checks a member or a token. It uses a given connection, and is not retried. */
+final class Probe<Q, P> extends ClientCall.Listener<P> {
   private static final RangeRequest LINEARIZABLE =
       RangeRequest.newBuilder()
           .setKey(ByteString.copyFrom(new byte[] {0}))
@@ -21,14 +25,25 @@ final class Probe extends ClientCall.Listener<RangeResponse> {
           .build();
   private static final RangeRequest LOCAL = LINEARIZABLE.toBuilder().setSerializable(true).build();
 
-  private final Endpoint endpoint;
-  private final Consumer<@Nullable Failure> then;
+  /** Receives either the answer or the failure, on the client loop. */
+  interface Outcome<P> {
+    void accept(@Nullable P answer, @Nullable Failure failure);
+  }
+
+  private final Transport transport;
+  private final Connection connection;
+  private final MethodDescriptor<Q, P> method;
+  private final Outcome<P> then;
   private final SentMark mark = new SentMark();
   private volatile Deadlines.@Nullable Deadline deadline;
   private volatile boolean isClosed;
+  private @Nullable P answer;
 
-  private Probe(Endpoint endpoint, Consumer<@Nullable Failure> then) {
-    this.endpoint = endpoint;
+  private Probe(
+      Transport transport, Connection connection, MethodDescriptor<Q, P> method, Outcome<P> then) {
+    this.transport = transport;
+    this.connection = connection;
+    this.method = method;
     this.then = then;
   }
 
@@ -37,19 +52,46 @@ final class Probe extends ClientCall.Listener<RangeResponse> {
    * a linearizable read. A refusal is a success too. The deadline is the connect timeout.
    */
   static void send(Transport transport, Endpoint endpoint) {
-    endpoint.wake(transport.env().clock().nanos());
-    Probe probe =
-        new Probe(
-            endpoint,
-            failure -> {
-              if (failure == null) {
-                endpoint.succeeded();
-              } else {
-                transport.pool().failed(endpoint, failure);
+    long now = transport.env().clock().nanos();
+    endpoint.wake(now);
+    Connection connection = endpoint.connection();
+    read(
+        transport,
+        connection,
+        transport.config().connectTimeout().toNanos(),
+        (answer, failure) -> {
+          if (failure == null) {
+            connection.succeeded();
+          } else {
+            transport.pool().failed(connection, failure, now);
+          }
+        });
+  }
+
+  /** Sends a linearizable read. Its answer or its failure goes to the client loop. */
+  static void read(
+      Transport transport, Connection connection, long timeoutNanos, Outcome<RangeResponse> then) {
+    String token = transport.tokens().current();
+    new Probe<>(
+            transport,
+            connection,
+            KVGrpc.getRangeMethod(),
+            (answer, failure) -> {
+              if (failure != null && transport.tokens().isRejected(token, failure.error())) {
+                transport
+                    .tokens()
+                    .discard(token); // etcd would log a warning for each further probe.
               }
-            });
-    probe.start(
-        transport, LINEARIZABLE, transport.tokens().current(), transport.config().connectTimeout());
+              then.accept(answer, failure);
+            })
+        .start(LINEARIZABLE, token, timeoutNanos);
+  }
+
+  /** Asks for the member's status. The answer or the failure goes to the client loop. */
+  static void status(Transport transport, Connection connection, Outcome<StatusResponse> then) {
+    long timeoutNanos = transport.config().callTimeout().toNanos();
+    new Probe<>(transport, connection, MaintenanceGrpc.getStatusMethod(), then)
+        .start(StatusRequest.getDefaultInstance(), transport.tokens().current(), timeoutNanos);
   }
 
   /**
@@ -63,16 +105,18 @@ final class Probe extends ClientCall.Listener<RangeResponse> {
       @Nullable String token,
       Duration timeout,
       Consumer<@Nullable Failure> then) {
-    new Probe(endpoint, failure -> transport.env().loop().execute(() -> then.accept(failure)))
-        .start(transport, LOCAL, token, timeout);
+    new Probe<>(
+            transport,
+            endpoint.connection(),
+            KVGrpc.getRangeMethod(),
+            (answer, failure) -> then.accept(failure))
+        .start(LOCAL, token, timeout.toNanos());
   }
 
-  private void start(
-      Transport transport, RangeRequest request, @Nullable String token, Duration timeout) {
-    long timeoutNanos = timeout.toNanos();
+  private void start(Q request, @Nullable String token, long timeoutNanos) {
     Metadata headers = Tokens.headers(token);
     Timeouts.put(headers, timeoutNanos);
-    ClientCall<RangeRequest, RangeResponse> call = call(request, headers);
+    ClientCall<Q, P> call = call(request, headers);
     // Set late, because a cancelled call must not be started or written to.
     Deadlines.Deadline deadline =
         transport
@@ -84,8 +128,8 @@ final class Probe extends ClientCall.Listener<RangeResponse> {
     }
   }
 
-  private ClientCall<RangeRequest, RangeResponse> call(RangeRequest request, Metadata headers) {
-    ClientCall<RangeRequest, RangeResponse> call = endpoint.newCall(KVGrpc.getRangeMethod(), mark);
+  private ClientCall<Q, P> call(Q request, Metadata headers) {
+    ClientCall<Q, P> call = connection.newCall(method, mark);
     call.start(this, headers);
     call.request(2);
     try {
@@ -98,12 +142,21 @@ final class Probe extends ClientCall.Listener<RangeResponse> {
   }
 
   @Override
+  public void onMessage(P message) {
+    answer = message;
+  }
+
+  @Override
   public void onClose(Status status, Metadata trailers) {
     isClosed = true;
     Deadlines.Deadline set = deadline;
     if (set != null) {
       set.cancel();
     }
-    then.accept(status.isOk() ? null : Statuses.failure(endpoint.address(), mark.isSent(), status));
+    Failure failure =
+        status.isOk()
+            ? null
+            : Statuses.failure(connection.endpoint().address(), mark.isSent(), status);
+    transport.env().loop().execute(() -> then.accept(failure == null ? answer : null, failure));
   }
 }

@@ -33,6 +33,13 @@ final class Statuses {
     return Failure.of(true, code(status), text);
   }
 
+  /** Classifies the end of a stream that the client still needs, so that OK is a loss too. */
+  static Failure streamLoss(Address address, boolean sent, Status status) {
+    Status reason =
+        status.isOk() ? Status.UNAVAILABLE.withDescription("the server ended the stream") : status;
+    return failure(address, sent, reason);
+  }
+
   /**
    * The code for the user. It is gRPC's, with two exceptions that become UNAVAILABLE:
    *

@@ -88,6 +88,23 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
      */
     default void onTooLarge(String reason) {}
 
+    /** Whether silence is normal on the stream, so that it needs a {@link ConnectionCheck}. */
+    default boolean mayBeSilent() {
+      return false;
+    }
+
+    /** Whether the message shows that the member applies changes. */
+    default boolean hasData(P message) {
+      return false;
+    }
+
+    /**
+     * Called every few seconds while the member of a stream that may be silent works.
+     *
+     * @param revision a recent revision of the cluster; {@code Long.MAX_VALUE} if it is unknown
+     */
+    default void onMemberWorks(ConnectionCheck check, long revision) {}
+
     /** The number of users that need the stream. */
     int users();
   }
@@ -135,7 +152,7 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
     Stream stream = current;
     if (stream != null) {
       Failure failure = Failure.of(true, StatusCode.UNAVAILABLE, reason);
-      transport.pool().silent(stream.endpoint, failure, now() - stream.lastMessageAt);
+      transport.pool().silent(stream.connection, failure, now() - stream.lastMessageAt);
       stream.abort(failure);
     }
   }
@@ -174,6 +191,7 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
     Stream stream = current;
     if (stream != null) {
       current = null;
+      stream.connection.remove(stream);
       stream.cancel("closed by the client");
     }
   }
@@ -225,6 +243,9 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
     }
     received++;
     stream.lastMessageAt = now();
+    if (handler.hasData(message)) {
+      stream.connection.dataArrived();
+    }
     noticeHealth(stream);
     rejections = 0;
     if (isRefusalLogged) {
@@ -242,7 +263,7 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
     Endpoint endpoint = stream.endpoint;
     if (stream.isProbe || !endpoint.isAvoided()) {
       stream.isProbe = false;
-      endpoint.succeeded();
+      stream.connection.succeeded();
     } else if (endpoint.claimProbe(now(), transport.config().connectTimeout().toNanos())) {
       Probe.send(transport, endpoint);
     }
@@ -252,7 +273,7 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
     if (stream != current) {
       return;
     }
-    transport.pool().failed(stream.endpoint, failure);
+    transport.pool().failed(stream.connection, failure, stream.startedAt);
     if (transport.tokens().isRejected(stream.token, failure.error())) {
       tokenRejected(stream, failure);
       return;
@@ -287,6 +308,7 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
   private void over(Stream stream, String why, Runnable tellHandler) {
     current = null;
     stream.connectTimer.cancel();
+    stream.connection.remove(stream);
     lastLoss = stream.endpoint + ": " + why;
     if (now() - stream.startedAt >= GOOD_NANOS) {
       failures = 0;
@@ -336,8 +358,9 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
   }
 
   /** One stream over gRPC. */
-  private final class Stream extends ClientCall.Listener<P> {
+  private final class Stream extends ClientCall.Listener<P> implements ConnectionCheck.Waiter {
     private final Endpoint endpoint;
+    private final Connection connection;
     private final SentMark mark = new SentMark();
     private final @Nullable String token = transport.tokens().current();
     private final ClientCall<Q, P> call;
@@ -351,11 +374,15 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
     Stream(Endpoint endpoint) {
       this.endpoint = endpoint;
       this.isProbe = endpoint.isAvoided();
-      this.call = endpoint.newCall(method, mark);
+      this.connection = endpoint.connection();
+      this.call = connection.newCall(method, mark);
       this.gate = new TokenGate(transport, endpoint, token, this::abort);
     }
 
     void start() {
+      if (handler.mayBeSilent()) {
+        connection.add(transport, this);
+      }
       Metadata headers = Tokens.headers(token);
       headers.put(HAS_LEADER, "true");
       call.start(this, headers);
@@ -390,6 +417,21 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
     }
 
     @Override
+    public boolean isWaiting() {
+      return handler.users() > 0;
+    }
+
+    @Override
+    public void onMemberWorks(ConnectionCheck check, long revision) {
+      handler.onMemberWorks(check, revision);
+    }
+
+    @Override
+    public void onMemberFailed(Failure failure) {
+      abort(failure);
+    }
+
+    @Override
     public void onMessage(P message) {
       long bytes = (long) message.getSerializedSize() + OVERHEAD_BYTES;
       boolean isFull = waitingBytes.addAndGet(bytes) > WAITING_BYTES_MAX;
@@ -416,12 +458,7 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
 
     @Override
     public void onClose(Status status, Metadata trailers) {
-      // An OK status is a loss too, because the client needs the stream.
-      Status reason =
-          status.isOk()
-              ? Status.UNAVAILABLE.withDescription("the server ended the stream")
-              : status;
-      Failure failure = Statuses.failure(endpoint.address(), mark.isSent(), reason);
+      Failure failure = Statuses.streamLoss(endpoint.address(), mark.isSent(), status);
       transport.env().loop().execute(() -> lost(this, failure));
     }
   }

@@ -7,6 +7,7 @@ import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.internal.address.Address;
 import io.cornerstone.client.internal.address.DnsNames;
 import io.cornerstone.client.internal.address.EndpointSpec;
+import io.cornerstone.client.internal.address.Names;
 import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.env.Env;
 import io.cornerstone.client.internal.history.HistoryTracker;
@@ -20,7 +21,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Sends single calls and streams to the endpoints of the cluster. */
@@ -69,10 +72,14 @@ public final class Transport {
       pool.setLocal(new LocalChannel(local, env.loop(), config.callbackExecutor().isEmpty()));
     }
     this.localSync = local == null ? null : new LocalSync(this, local);
-    this.discovery = new Discovery(env, backoff, pool, specs, new DnsNames());
+    this.discovery = new Discovery(env, backoff, pool, specs, names(env));
     this.tokens = new Tokens(this);
     this.history = new HistoryTracker(env.loop(), new HistoryProbes(this));
     this.memberSync = new MemberSync(this, specs);
+  }
+
+  private static Names names(Env env) {
+    return env.network() instanceof Names simulated ? simulated : new DnsNames();
   }
 
   /**
@@ -190,6 +197,22 @@ public final class Transport {
     return at(at, one -> receive(one, method, request, silenceMax, receiver));
   }
 
+  /**
+   * Sends one request that is answered by an endless stream, and sends it again whenever the member
+   * fails. The future fails if the request is refused, the listener throws or the client is closed.
+   *
+   * @param accessCheck reads the same data. etcd ends a stream that it refuses without an error, so
+   *     only this call tells the reason, or renews a rejected token
+   * @param listener called on the callback executor, one call at a time
+   */
+  public <Q, P> CompletableFuture<Void> follow(
+      MethodDescriptor<Q, P> method,
+      Q request,
+      Supplier<CompletableFuture<?>> accessCheck,
+      Consumer<P> listener) {
+    return Download.endless(this, method, accessCheck, listener).start(request);
+  }
+
   /** Calls one endpoint. If it is not in the pool, it is opened for this call. */
   private <R> ClientFuture<R> at(String endpoint, Function<EndpointPool, ClientFuture<R>> call) {
     Address address = addressOf(endpoint);
@@ -220,6 +243,11 @@ public final class Transport {
     @Override
     public void onDue(Endpoint endpoint) {
       Probe.send(Transport.this, endpoint);
+    }
+
+    @Override
+    public void onReplaced(Connection connection) {
+      env.loop().execute(connection::retire);
     }
 
     @Override

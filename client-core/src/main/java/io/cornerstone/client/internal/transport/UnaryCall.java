@@ -69,7 +69,11 @@ final class UnaryCall<Q, P, R> {
     deadline = now() + timeoutNanos;
     future.onAbandoned(this::abandon);
     observe();
-    attempt();
+    if (spec.waits()) {
+      transport.env().loop().execute(() -> prepared(null)); // The loop owns the connection's check.
+    } else {
+      attempt();
+    }
     return future;
   }
 
@@ -142,6 +146,9 @@ final class UnaryCall<Q, P, R> {
         new Attempt<>(transport, endpoint, token, attemptNanos(left), this::closed);
     attempts++;
     current = attempt;
+    if (spec.waits()) {
+      attempt.connection.add(transport, attempt);
+    }
     attempt.start(spec.method(), request);
     if (abandoned) {
       attempt.cancel();
@@ -169,8 +176,11 @@ final class UnaryCall<Q, P, R> {
   }
 
   private void closed(Attempt<Q, P> attempt, Status status, @Nullable P answer) {
+    if (spec.waits()) {
+      transport.env().loop().execute(() -> attempt.connection.remove(attempt));
+    }
     if (status.isOk() && answer != null) {
-      attempt.endpoint.succeeded();
+      attempt.connection.succeeded();
       // Calls to one endpoint are not checked: it may be that of another cluster on purpose.
       if (pool != transport.pool()
           || transport.history().accepts(attempt.history, attempt.floor, request, answer)) {
@@ -194,10 +204,10 @@ final class UnaryCall<Q, P, R> {
       transport.env().loop().execute(() -> retryWithNewToken(failure, attempt.endpoint));
       return;
     }
-    pool.failed(attempt.endpoint, failure);
     if (attempt.isLate() && !spec.isWrite()) { // A write may wait for a lock.
-      pool.silent(attempt.endpoint, failure, attempt.timeoutNanos);
+      pool.silent(attempt.connection, failure, attempt.timeoutNanos);
     }
+    pool.failed(attempt.connection, failure, spec.waits() ? now() : attempt.startedAt);
     failures++;
     if (failure.kind() == FailureKind.UNKNOWN_OUTCOME
         || failure.kind() == FailureKind.UNKNOWN_OUTCOME_FINAL) {
@@ -378,6 +388,10 @@ final class UnaryCall<Q, P, R> {
     String where = spec.method().getBareMethodName() + (endpoint == null ? "" : " at " + endpoint);
     if (failures > 1) {
       where += " after " + failures + " attempts; endpoints: " + pool.describe();
+    }
+    if (spec.waits() && unknown != null && deadline - now() < ATTEMPT_MIN_NANOS) {
+      where +=
+          "; the wait for the holder counts towards the call timeout: use withTimeout to wait longer";
     }
     return combined(failure).toException(spec.isWrite(), revision, where);
   }

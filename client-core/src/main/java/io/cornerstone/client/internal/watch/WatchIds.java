@@ -69,6 +69,11 @@ final class WatchIds {
     return asked != null;
   }
 
+  /** Whether the server has accepted an id of the client, which etcd's proxy never does. */
+  boolean areOfClient() {
+    return chooser == Chooser.CLIENT;
+  }
+
   /** Sends a request, now or after the earlier ones. Try to {@link #withdraw} before a cancel. */
   void send(WatchRequest request) {
     long id =

@@ -44,11 +44,20 @@ import org.jspecify.annotations.Nullable;
  * ends if its fragments exceed the whole {@link JoinBudget}, and pauses if others leave it too
  * little.
  *
- * <p><b>Progress.</b> Progress notifications for the whole stream (watch id -1) are ignored,
- * because servers before 3.5.8 send them although watchers lag behind.
+ * <p><b>Progress.</b> The answer to a progress request (watch id -1) moves the watchers that the
+ * server had when it read the request. On etcd, the acceptance of a later watcher can overtake that
+ * answer, and some requests get none. So a watcher that is accepted while a request is open takes
+ * only answers above the revision of its acceptance, which no earlier request can have.
  */
 final class WatchMux {
   private static final long REJECTED_ID = -1;
+  private static final long ALL_WATCHERS_ID = -1;
+
+  /**
+   * Watchers ask for periodic notifications, in case progress requests are unsafe or unanswered.
+   * That costs a message for each watcher, so it ends at this number of watchers on the stream.
+   */
+  private static final int NOTIFIED_MAX = 100;
 
   /** Receives the output. Must not call back into the multiplexer. */
   interface Output {
@@ -66,6 +75,9 @@ final class WatchMux {
     void events(long watcher, ResponseHeader header, List<Event> events);
 
     void progress(long watcher, long revision);
+
+    /** The next revision has risen through progress that the user did not ask for. */
+    default void advanced(long watcher) {}
 
     /** The stream of the watcher was lost, or a server has accepted the watcher again. */
     void connectionChanged(long watcher, boolean isConnected);
@@ -89,44 +101,10 @@ final class WatchMux {
   private final Deque<Long> unanswered = new ArrayDeque<>();
 
   private long lastWireId;
+  private long openProgressRequests;
   private boolean open;
   private CompactionRule rule;
   private boolean isRuleNeeded; // A watcher waits for it.
-
-  /** One watcher. */
-  private static final class Entry {
-    final long id;
-    final KeyRange range;
-    WatchOptions options;
-
-    /**
-     * The revision below which all events are delivered; 0 until a server has accepted a watcher
-     * without a start revision.
-     */
-    long next;
-
-    boolean announced;
-    boolean disconnected; // As last reported to the output.
-    boolean paused;
-    boolean interrupted; // It has lost a stream, or was paused.
-    long wireId;
-
-    @Nullable Fragments fragments;
-
-    Entry(long id, KeyRange range, WatchOptions options, long next) {
-      this.id = id;
-      this.range = range;
-      this.options = options;
-      this.next = next;
-    }
-
-    void dropFragments() {
-      if (fragments != null) {
-        fragments.take();
-        fragments = null;
-      }
-    }
-  }
 
   WatchMux(Output output) {
     this(output, CompactionRule.KEEPS_DELETIONS);
@@ -244,6 +222,7 @@ final class WatchMux {
     isRuleNeeded = false;
     byWireId.clear();
     unanswered.clear();
+    openProgressRequests = 0;
     for (Entry entry : watchers.values()) {
       entry.interrupted = true;
       entry.wireId = 0;
@@ -271,9 +250,33 @@ final class WatchMux {
     }
   }
 
+  /**
+   * Returns whether progress up to this revision would move a watcher that has had no events since
+   * the previous call. Busy watchers move by their events.
+   */
+  boolean lookForQuietWatchers(long revision) {
+    boolean isFound = false;
+    for (Entry entry : byWireId.values()) {
+      isFound |= !entry.hadEvents && entry.isMovedBy(revision);
+      entry.hadEvents = false;
+    }
+    return isFound;
+  }
+
+  /** A progress request was sent on the current stream. */
+  void progressRequested() {
+    openProgressRequests++;
+  }
+
   void onResponse(WatchResponse response) {
     if (response.getCreated()) {
       onCreated(response);
+      return;
+    }
+    if (response.getWatchId() == ALL_WATCHERS_ID
+        && !response.getCanceled()
+        && openProgressRequests > 0) {
+      onProgressOfAll(response.getHeader().getRevision());
       return;
     }
     Entry entry = byWireId.get(response.getWatchId());
@@ -304,7 +307,10 @@ final class WatchMux {
     entry.wireId = ++lastWireId;
     byWireId.put(entry.wireId, entry);
     unanswered.add(entry.wireId);
-    output.send(WatchWire.create(entry.wireId, entry.range, entry.options, start));
+    entry.progressFrom = Long.MAX_VALUE;
+    WatchOptions options =
+        byWireId.size() <= NOTIFIED_MAX ? entry.options.withProgressNotify() : entry.options;
+    output.send(WatchWire.create(entry.wireId, entry.range, options, start));
   }
 
   private void leaveStream(Entry entry) {
@@ -343,6 +349,7 @@ final class WatchMux {
     if (entry.next == 0) {
       entry.next = revision + 1;
     }
+    entry.progressFrom = openProgressRequests == 0 ? 0 : revision + 1;
     if (!entry.announced) {
       entry.announced = true;
       output.created(entry.id, revision);
@@ -392,6 +399,7 @@ final class WatchMux {
     }
     if (!fresh.isEmpty()) {
       entry.next = revisionOf(fresh.get(fresh.size() - 1)) + 1;
+      entry.hadEvents = true;
       output.events(entry.id, header, fresh);
     }
   }
@@ -421,7 +429,21 @@ final class WatchMux {
   private void onProgress(Entry entry, long revision) {
     if (revision + 1 >= entry.next) {
       entry.next = revision + 1;
-      output.progress(entry.id, revision);
+      if (entry.options.progressNotify()) {
+        output.progress(entry.id, revision);
+      } else {
+        output.advanced(entry.id);
+      }
+    }
+  }
+
+  private void onProgressOfAll(long revision) {
+    openProgressRequests--;
+    for (Entry entry : byWireId.values()) {
+      if (entry.isMovedBy(revision)) {
+        entry.next = revision + 1;
+        output.advanced(entry.id);
+      }
     }
   }
 

@@ -7,11 +7,13 @@ import io.cornerstone.client.internal.history.History;
 import io.cornerstone.client.internal.history.HistoryChange;
 import io.cornerstone.client.internal.history.HistoryGate;
 import io.cornerstone.client.internal.scan.JoinBudget;
+import io.cornerstone.client.internal.transport.ConnectionCheck;
 import io.cornerstone.client.internal.transport.MessageStream;
 import io.cornerstone.client.internal.transport.StreamKeeper;
 import io.cornerstone.client.internal.transport.Transport;
 import io.cornerstone.client.internal.wire.ByteStrings;
 import io.cornerstone.client.internal.wire.WatchOptions;
+import io.cornerstone.client.internal.wire.WatchWire;
 import io.cornerstone.client.observe.ClientObserver;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchListener;
@@ -56,6 +58,7 @@ final class WatchStream {
   private final MessageStream<WatchRequest> stream;
   private final HistoryGate<WatchResponse> gate;
   private WatchIds ids;
+  private ProgressRequests progress = new ProgressRequests(this::requestProgress);
   private Loop.Timer answerTimer = Loop.Timer.NONE;
   private boolean answerTimed;
   private long failed;
@@ -206,6 +209,11 @@ final class WatchStream {
     }
   }
 
+  private void requestProgress() {
+    mux.progressRequested();
+    stream.send(WatchWire.progress());
+  }
+
   private void answerOverdue() {
     answerTimed = false;
     if (mux.awaitsAnswer()) {
@@ -236,6 +244,7 @@ final class WatchStream {
     public void onOpened() {
       gate.streamOpened();
       ids = newIds(stream, transport);
+      progress = new ProgressRequests(WatchStream.this::requestProgress);
       mux.streamOpened();
       askVersionIfNeeded();
       timeAnswer();
@@ -249,6 +258,7 @@ final class WatchStream {
     @Override
     public void onLost() {
       version.cancel();
+      progress.close();
       gate.streamEnded();
       mux.streamLost();
       answered();
@@ -268,6 +278,7 @@ final class WatchStream {
     @Override
     public void onReplaced() {
       version.cancel();
+      progress.close();
       gate.streamEnded();
       mux.streamReplaced();
       answered();
@@ -278,6 +289,24 @@ final class WatchStream {
       return message.getCanceled()
           ? CancelReasons.error(message.getCancelReason())
           : Optional.empty();
+    }
+
+    @Override
+    public boolean mayBeSilent() {
+      return true;
+    }
+
+    @Override
+    public boolean hasData(WatchResponse message) {
+      return message.getEventsCount() > 0;
+    }
+
+    @Override
+    public void onMemberWorks(ConnectionCheck check, long revision) {
+      // etcd's proxy does not answer a progress request, and logs an error for each.
+      if (ids.areOfClient() && mux.lookForQuietWatchers(revision)) {
+        progress.request(check);
+      }
     }
 
     @Override
@@ -393,6 +422,11 @@ final class WatchStream {
     @Override
     public void progress(long watcher, long revision) {
       moved(watcher).onProgress(revision);
+    }
+
+    @Override
+    public void advanced(long watcher) {
+      moved(watcher);
     }
 
     @Override

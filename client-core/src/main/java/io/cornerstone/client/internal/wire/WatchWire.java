@@ -7,6 +7,7 @@ import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.protocol.Event;
 import io.cornerstone.protocol.WatchCancelRequest;
 import io.cornerstone.protocol.WatchCreateRequest;
+import io.cornerstone.protocol.WatchProgressRequest;
 import io.cornerstone.protocol.WatchRequest;
 import java.util.Optional;
 
@@ -38,6 +39,13 @@ public final class WatchWire {
   public static WatchRequest cancel(long watchId) {
     return WatchRequest.newBuilder()
         .setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(watchId))
+        .build();
+  }
+
+  /** A request for the progress of all watchers of a stream. */
+  public static WatchRequest progress() {
+    return WatchRequest.newBuilder()
+        .setProgressRequest(WatchProgressRequest.getDefaultInstance())
         .build();
   }
 

@@ -116,7 +116,7 @@ class WatchMuxPropertyTest {
       long start = random.nextBoolean() ? 0 : 1 + random.nextInt((int) server.revision() + 3);
       String key = KEYS[random.nextInt(KEYS.length)];
       watchers.put(id, new Received(key, start));
-      WatchOptions options = WatchOptions.DEFAULT.withFragment();
+      WatchOptions options = WatchOptions.DEFAULT.withFragment().withProgressNotify();
       mux.add(id, KeyRange.single(Bytes.of(key)), options, start);
     }
 

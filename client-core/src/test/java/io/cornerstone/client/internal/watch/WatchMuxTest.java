@@ -356,7 +356,7 @@ class WatchMuxTest {
   }
 
   private void add(long id, String key, long from) {
-    mux.add(id, KeyRange.single(Bytes.of(key)), WatchOptions.DEFAULT, from);
+    mux.add(id, KeyRange.single(Bytes.of(key)), WatchOptions.DEFAULT.withProgressNotify(), from);
   }
 
   private void created(long wireId, long revision) {

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.FormatMethod;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.internal.env.Network;
 import io.cornerstone.testkit.simulation.internal.env.SimEvents;
+import io.grpc.ManagedChannel;
 import io.grpc.ServerServiceDefinition;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -104,8 +106,14 @@ public final class ClientNetwork {
                 + "; it has "
                 + hosts.keySet());
       }
-      return new SimChannel(this, process, threads, host, config);
+      return channel(process, threads, config, () -> host);
     };
+  }
+
+  /** Creates a channel that asks the route for the member of each new connection. */
+  public ManagedChannel channel(
+      String process, ProcessThreads threads, ClientConfig config, Supplier<Host> route) {
+    return new SimChannel(this, process, threads, route, config);
   }
 
   /** Cuts or restores one direction. */

@@ -111,6 +111,11 @@ final class Connection {
 
   void remove(SimClientCall<?, ?> call) {
     calls.remove(call);
+    channel.closeIfDrained();
+  }
+
+  boolean hasCalls() {
+    return !calls.isEmpty();
   }
 
   void add(SimServerCall<?, ?> call) {

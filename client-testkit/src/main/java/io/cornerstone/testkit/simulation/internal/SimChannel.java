@@ -11,6 +11,7 @@ import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A channel of gRPC with at most one simulated connection, which it opens when a call needs it. */
@@ -21,11 +22,12 @@ final class SimChannel extends ManagedChannel {
   private final ClientNetwork network;
   private final String process;
   private final ProcessThreads threads;
-  private final Host host;
+  private final Supplier<Host> route;
   private final ClientConfig config;
   private final List<SimClientCall<?, ?>> waiting = new ArrayList<>();
   private @Nullable Connection connection;
   private Status lastFailure = Status.UNAVAILABLE;
+  private String hostName = "no member";
   private long brokenUntil;
   private boolean isShutdown;
 
@@ -33,12 +35,12 @@ final class SimChannel extends ManagedChannel {
       ClientNetwork network,
       String process,
       ProcessThreads threads,
-      Host host,
+      Supplier<Host> route,
       ClientConfig config) {
     this.network = network;
     this.process = process;
     this.threads = threads;
-    this.host = host;
+    this.route = route;
     this.config = config;
   }
 
@@ -52,7 +54,7 @@ final class SimChannel extends ManagedChannel {
 
   /** The client and the member, for the log. */
   String ends() {
-    return process + " to " + host.name();
+    return process + " to " + hostName;
   }
 
   @Override
@@ -77,6 +79,8 @@ final class SimChannel extends ManagedChannel {
 
   private void connect() {
     if (connection == null) {
+      final Host host = route.get();
+      hostName = host.name();
       final Connection next = new Connection(network, this, process, host);
       connection = next;
       network.remember(next);
@@ -115,7 +119,7 @@ final class SimChannel extends ManagedChannel {
 
   @Override
   public String authority() {
-    return host.name();
+    return hostName;
   }
 
   @Override
@@ -143,7 +147,16 @@ final class SimChannel extends ManagedChannel {
   @Override
   public ManagedChannel shutdown() {
     isShutdown = true;
+    closeIfDrained();
     return this;
+  }
+
+  /** Closes the connection of a channel that is shut down, once its last call has ended. */
+  void closeIfDrained() {
+    final Connection current = connection;
+    if (isShutdown && current != null && waiting.isEmpty() && !current.hasCalls()) {
+      current.close("Channel shutdown invoked");
+    }
   }
 
   @Override
@@ -163,11 +176,11 @@ final class SimChannel extends ManagedChannel {
 
   @Override
   public boolean isTerminated() {
-    return isShutdown;
+    return isShutdown && connection == null;
   }
 
   @Override
   public boolean awaitTermination(long timeout, TimeUnit unit) {
-    return isShutdown;
+    return isTerminated();
   }
 }

@@ -1,0 +1,161 @@
+package io.cornerstone.client.internal.transport;
+
+import io.cornerstone.client.internal.env.ClientClock;
+import io.grpc.Attributes;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.ClientStreamTracer;
+import io.grpc.Context;
+import io.grpc.Grpc;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import java.net.SocketAddress;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One channel of an endpoint. Behind a balancer, each connection may lead to another member. So
+ * only the current connection tells the health of its endpoint.
+ *
+ * <p>A retired connection gets no new calls, but its calls continue. Its channel stays open for
+ * probes while it has a {@link ConnectionCheck}. Thread-safe, unless stated otherwise.
+ */
+final class Connection {
+  /** A message of this size carries data. Confirmations and progress responses are far smaller. */
+  private static final long DATA_BYTES = 1024;
+
+  private final Endpoint endpoint;
+  private final ManagedChannel channel;
+  private final ClientClock clock;
+  private final CallOptions callOptions = traced(false);
+  private final CallOptions streamOptions = traced(true);
+  private volatile @Nullable SocketAddress remote;
+  private volatile long lastDataAt;
+
+  // The fields below are accessed on the client loop only.
+  private @Nullable ConnectionCheck check;
+  private boolean isRetired;
+
+  Connection(Endpoint endpoint, ManagedChannel channel, ClientClock clock) {
+    this.endpoint = endpoint;
+    this.channel = channel;
+    this.clock = clock;
+    this.lastDataAt = clock.nanos();
+  }
+
+  Endpoint endpoint() {
+    return endpoint;
+  }
+
+  ManagedChannel channel() {
+    return channel;
+  }
+
+  /** The address that the last call went to; null if it is unknown. */
+  @Nullable SocketAddress remote() {
+    return remote;
+  }
+
+  boolean isCurrent() {
+    return endpoint.connection() == this;
+  }
+
+  /**
+   * Creates a call outside the gRPC context of the current thread. If the application is a gRPC
+   * server, the end of an incoming call would otherwise cancel this call, which may be releasing a
+   * lock.
+   */
+  <Q, P> ClientCall<Q, P> newCall(MethodDescriptor<Q, P> method, SentMark mark) {
+    endpoint.called();
+    CallOptions options = method.getType().serverSendsOneMessage() ? callOptions : streamOptions;
+    Context before = Context.ROOT.attach();
+    try {
+      return channel.newCall(method, options.withStreamTracerFactory(mark));
+    } finally {
+      Context.ROOT.detach(before);
+    }
+  }
+
+  /** The member has answered a request. */
+  void succeeded() {
+    if (isCurrent()) {
+      endpoint.succeeded();
+    }
+  }
+
+  /** A stream has received events, or a part of a large message. */
+  void dataArrived() {
+    lastDataAt = clock.nanos();
+  }
+
+  long lastDataAt() {
+    return lastDataAt;
+  }
+
+  /** Checks the member until the waiter is removed. Runs on the client loop. */
+  void add(Transport transport, ConnectionCheck.Waiter waiter) {
+    if (check == null) {
+      check = new ConnectionCheck(transport, this);
+    }
+    check.add(waiter);
+  }
+
+  /** Does nothing for an unknown waiter. Runs on the client loop. */
+  void remove(ConnectionCheck.Waiter waiter) {
+    if (check != null && check.removeAndStopIfLast(waiter)) {
+      check = null;
+      shutdownIfUnused();
+    }
+  }
+
+  /** Closes the channel after its last call. Runs on the client loop. */
+  void retire() {
+    isRetired = true;
+    shutdownIfUnused();
+  }
+
+  private void shutdownIfUnused() {
+    if (isRetired && check == null) {
+      channel.shutdown();
+    }
+  }
+
+  private CallOptions traced(boolean isStream) {
+    return CallOptions.DEFAULT.withStreamTracerFactory(
+        new ClientStreamTracer.Factory() {
+          @Override
+          public ClientStreamTracer newClientStreamTracer(
+              ClientStreamTracer.StreamInfo info, Metadata headers) {
+            return new Tracer(isStream);
+          }
+        });
+  }
+
+  /** Sees a message while it arrives. On a slow link, the answer to a probe waits behind it. */
+  private final class Tracer extends ClientStreamTracer {
+    private final boolean isStream;
+    private long messageBytes;
+
+    Tracer(boolean isStream) {
+      this.isStream = isStream;
+    }
+
+    @Override
+    public void streamCreated(Attributes transportAttributes, Metadata headers) {
+      remote = transportAttributes.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+    }
+
+    @Override
+    public void inboundMessage(int number) {
+      messageBytes = 0;
+    }
+
+    @Override
+    public void inboundWireSize(long bytes) {
+      messageBytes += bytes;
+      if (isStream && messageBytes > DATA_BYTES) {
+        dataArrived();
+      }
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package io.cornerstone.internal.input;
+
+import io.grpc.EquivalentAddressGroup;
+import java.net.SocketAddress;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The last known addresses of one host, in the order in which to try them. They outlive a
+ * connection, so the next one needs no name server, and begins with another address. Thread-safe.
+ */
+public final class HostAddresses {
+  private List<EquivalentAddressGroup> known = List.of();
+
+  /** The addresses that have failed; the latest failure comes last. */
+  private final List<EquivalentAddressGroup> failed = new ArrayList<>();
+
+  /** Lets later connections try this address after all others. */
+  public synchronized void tryLast(SocketAddress address) {
+    EquivalentAddressGroup group = new EquivalentAddressGroup(address);
+    failed.remove(group);
+    failed.add(group);
+  }
+
+  /** Takes the result of a lookup. An empty one changes nothing. */
+  synchronized void update(List<EquivalentAddressGroup> found) {
+    if (!found.isEmpty()) {
+      known = found;
+      failed.retainAll(found);
+    }
+  }
+
+  synchronized List<EquivalentAddressGroup> inOrder() {
+    return known.stream().sorted(Comparator.comparingInt(failed::indexOf)).toList();
+  }
+}
