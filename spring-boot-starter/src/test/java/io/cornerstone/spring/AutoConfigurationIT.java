@@ -159,6 +159,7 @@ class AutoConfigurationIT {
           embedded.history-kept=5    | cornerstone.embedded.history-kept is invalid
           discovery.drain-delay=1    | cornerstone.discovery.drain-delay is invalid
           password=hush              | needs cornerstone.username
+          ssl.server-name=etcd:2379  | without a scheme or a port
           ssl.bundle=missing         | no bundle named missing
           endpoint=a:1               | cornerstone.endpoint is unknown
           embedded.jion=a:1          | cornerstone.embedded.jion is unknown

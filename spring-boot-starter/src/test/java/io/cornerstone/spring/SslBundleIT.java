@@ -96,6 +96,26 @@ class SslBundleIT {
   }
 
   @Test
+  void demandsTheServerNameOfTheProperty(TestCluster cluster) {
+    MockEnvironment environment =
+        new MockEnvironment().withProperty("cornerstone.ssl.server-name", "other.test");
+    TestPropertyValues.of(settings(cluster, TestCertificates.trustedCa())).applyTo(environment);
+    try (Client client = Clients.connect(Binder.get(environment))) {
+      var unused = client.kv().withTimeout(Duration.ofSeconds(30)).get("a");
+      Contexts.until(
+          () ->
+              client
+                  .diagnose()
+                  .join()
+                  .endpoints()
+                  .get(0)
+                  .lastFailure()
+                  .orElse("")
+                  .contains("matching other.test"));
+    }
+  }
+
+  @Test
   void offersOnlyTheProtocolsAndCiphersOfTheBundle(TestCluster cluster) throws Exception {
     assertThat(offerOf(cluster, "options.enabled-protocols=TLSv1.3").getProtocol())
         .isEqualTo("TLSv1.3");

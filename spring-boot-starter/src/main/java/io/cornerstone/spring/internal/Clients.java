@@ -67,7 +67,15 @@ public final class Clients {
             "member-sync-interval",
             config::withMemberSyncInterval,
             properties.memberSyncInterval());
-    return withTls(withToken(withCredentials(config, details), details), details);
+    config = withTls(withToken(withCredentials(config, details), details), details);
+    String serverName = Objects.requireNonNullElse(properties.ssl().serverName(), "").strip();
+    // The name alone would turn TLS on, also for the plain server of a service connection.
+    boolean applies =
+        details instanceof PropertiesConnectionDetails || details.getSslBundle() != null;
+    return serverName.isEmpty() || !applies
+        ? config
+        : config.withTls(
+            SetupException.set("ssl.server-name", config.tls()::withServerName, serverName));
   }
 
   private static ClientConfig withCredentials(

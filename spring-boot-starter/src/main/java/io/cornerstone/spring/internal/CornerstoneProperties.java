@@ -67,8 +67,10 @@ public record CornerstoneProperties(
    * Encryption.
    *
    * @param bundle Name of the SSL bundle with the trusted certificates and the client's key.
+   * @param serverName Name that the servers' certificates must have. By default the host of each
+   *     endpoint.
    */
-  public record Ssl(@Nullable String bundle) {}
+  public record Ssl(@Nullable String bundle, @Nullable String serverName) {}
 
   /**
    * A member inside the application.

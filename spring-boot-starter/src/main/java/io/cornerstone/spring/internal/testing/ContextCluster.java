@@ -47,6 +47,7 @@ final class ContextCluster extends MapPropertySource {
             "cornerstone.token", "",
             "cornerstone.token-file", "",
             "cornerstone.ssl.bundle", "",
+            "cornerstone.ssl.server-name", "",
             "cornerstone.embedded.enabled", "false"));
     this.endpoints = endpoints;
     this.own = own;
