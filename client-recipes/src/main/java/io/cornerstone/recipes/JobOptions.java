@@ -56,6 +56,9 @@ public final class JobOptions {
   /**
    * {@linkplain CoordinatedJob#giveUp Gives up} a run that is still stuck this long after its
    * timeout or stop. The next run can then start beside it. By default, only an operator does that.
+   *
+   * <p>This also limits how long an instance waits for a run of its own that has outlasted its
+   * session.
    */
   public JobOptions withGiveUpAfter(Duration time) {
     Optional<Duration> after = Optional.of(Arguments.requirePositive(time, "time"));

@@ -26,6 +26,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs that time out or are stopped, and what an operator can do about them. */
 class StuckRunsSimulationTest {
@@ -319,7 +321,7 @@ class StuckRunsSimulationTest {
   }
 
   @Test
-  void aRunWithoutATimeoutThatOutlastsItsSessionDoesNotBlockTheJob() {
+  void aRunThatOutlastsItsSessionIsRepeatedOnlyByAnotherInstance() {
     Stage.run(
         stage -> {
           Instance only = stage.start("a", "01 12:00");
@@ -350,8 +352,43 @@ class StuckRunsSimulationTest {
           stage.world.heal();
           stage.pass(30);
 
-          assertThat(stage.history()).containsExactly("02 02:00 CUT_OFF a", "02 02:00 SUCCEEDED a");
+          assertThat(stage.history()).containsExactly("02 02:00 CUT_OFF a");
+
+          stage.start("b", "02 02:01").coordinator().schedule(JOB, NIGHTLY, stage::note);
+          stage.pass(10);
+          assertThat(stage.history()).containsExactly("02 02:00 CUT_OFF a", "02 02:00 SUCCEEDED b");
           assertThat(cutOff).containsExactly(JOB);
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PT1H, PT1H, 1", "PT2S, PT1H, 1", "PT1H, PT10S, 2"})
+  void anInstanceWaitsForItsOwnRunAfterAnOutage(
+      Duration timeout, Duration giveUpAfter, int starts) {
+    Stage.run(
+        stage -> {
+          Instance only = stage.start("a", "01 12:00");
+          JobOptions options = RETRY.withTimeout(timeout).withGiveUpAfter(giveUpAfter);
+          only.coordinator()
+              .schedule(
+                  JOB,
+                  NIGHTLY,
+                  options,
+                  run -> {
+                    stage.note(run);
+                    if (run.attempt() == 1) {
+                      only.sleepUninterruptibly(MINUTE);
+                    }
+                  });
+          stage.jumpTo("02 02:00");
+          stage.world.cut(only.process(), stage.cluster.members().get(0));
+          stage.pass(15);
+          stage.world.heal();
+          stage.pass(30);
+          assertThat(stage.runs).hasSize(starts);
+
+          stage.pass(30);
+          assertThat(stage.runs).containsExactly("02 02:00 #1", "02 02:00 #2");
         });
   }
 

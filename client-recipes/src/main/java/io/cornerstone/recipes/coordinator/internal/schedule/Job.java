@@ -2,6 +2,7 @@ package io.cornerstone.recipes.coordinator.internal.schedule;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.Registration;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.observe.RecipeObserver;
 import io.cornerstone.client.txn.Op;
@@ -104,6 +105,11 @@ final class Job {
    */
   private int hanging;
 
+  /**
+   * The lost hold of a run that still works and was not given up. This instance waits for that run.
+   */
+  private @Nullable RunHold awaited;
+
   /** The stop sets this future. It completes when the declaration is removed. */
   private @Nullable CompletableFuture<Void> undeclared;
 
@@ -201,6 +207,9 @@ final class Job {
   }
 
   private void advance() {
+    if (awaited != null && awaited.isGivenUpIn(live)) {
+      awaited = null;
+    }
     if (undeclared != null && state != State.BUSY) {
       alarm.close();
       delay.close();
@@ -283,6 +292,10 @@ final class Job {
       problem =
           "its key %s is damaged or from a later version; upgrade, or delete the key"
               .formatted(keys.state().utf8());
+    } else if (awaited != null) {
+      problem =
+          "an earlier run has lost its session and still works; if it never returns, restart this"
+              + " instance, and see CurrentWork.onStop and JobOptions.withGiveUpAfter";
     } else if (hanging >= HANGING_MAX) {
       problem = hanging + " earlier runs ignore their interrupts, and have not returned";
     } else if (!hasOwnSchedule(latest)) {
@@ -382,24 +395,35 @@ final class Job {
     passOnStop(); // The watch can be faster than the answer to the claim.
     boolean isWanted = undeclared == null;
     steps.deliver(isWanted ? () -> started.start(work) : started::withdraw);
-    steps.whenDone(started.released(), () -> onReleased(started));
+    steps.whenDone(started.released(), () -> onReleased(started, hold));
   }
 
   /** A run counts against the limit of running jobs until its work has returned. */
-  private void onReleased(RunningJob released) {
+  private void onReleased(RunningJob released, RunHold hold) {
     run = null;
     if (released.returned().isDone()) {
       endTurn();
       return;
     }
     hanging++;
+    awaited = hold;
+    Runnable stopWaiting =
+        () -> {
+          if (hold.equals(awaited)) {
+            awaited = null;
+          }
+          advance();
+        };
+    Optional<Registration> patience =
+        planner.options().giveUpAfter().map(time -> steps.schedule(time, stopWaiting));
     becomeIdle();
     steps.whenDone(
         released.returned(),
         () -> {
           hanging--;
           shared.limit().leave();
-          advance();
+          patience.ifPresent(Registration::close);
+          stopWaiting.run();
         });
   }
 

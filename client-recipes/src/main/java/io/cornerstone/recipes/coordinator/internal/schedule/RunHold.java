@@ -32,6 +32,18 @@ final class RunHold extends OwnedKey {
     return session().isAlive();
   }
 
+  /**
+   * Whether the keys show that this hold was deleted while its session went on. The end of a
+   * session also deletes its declaration, and the keys can show that before the session has noticed
+   * it.
+   */
+  boolean isGivenUpIn(LiveKeys live) {
+    return hasSession()
+        && live.stateRevision() >= fencingToken()
+        && live.runToken() != fencingToken()
+        && live.instances().stream().anyMatch(one -> one.lease().equals(session().leaseId()));
+  }
+
   @Override
   public Duration remaining() {
     return isEnding ? Duration.ZERO : super.remaining();

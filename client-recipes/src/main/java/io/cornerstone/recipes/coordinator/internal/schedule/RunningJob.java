@@ -245,8 +245,8 @@ final class RunningJob implements JobRun {
   }
 
   /**
-   * The watchdog of the hold has interrupted the work. If the work ignores that, the job goes on
-   * without it, as it does on any other instance.
+   * The watchdog of the hold has interrupted the work. If the work ignores that, the run is
+   * recorded as cut off, and other instances can repeat it.
    */
   private void onHoldLost() {
     if (phase == Phase.WORKING) {
@@ -372,8 +372,8 @@ final class RunningJob implements JobRun {
       release(CompletableFuture.completedFuture(null));
     } else if (hold.loss().isPresent()) {
       LOG.warn(
-          "the stuck run of the job {} for {} was given up, or has lost its session; the next run"
-              + " can start beside it",
+          "the stuck run of the job {} for {} was given up, or has lost its session; another"
+              + " instance can start the next run beside it",
           keys.name(),
           scheduledAt());
       release(CompletableFuture.completedFuture(null));
