@@ -92,6 +92,7 @@ class ProgressTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
 
     assertThat(RunningTimers.nextRun(everyMinute, NOW)).contains(NOW.plusSeconds(60));

@@ -86,6 +86,18 @@ class TimerFormatTest {
   }
 
   @Test
+  void theTimeThatAClockHasTakenBackIsRead() {
+    Stage.run(
+        stage -> {
+          fixture("timer-keys-0.6.0.txt")
+              .forEach((key, value) -> stage.world.await(stage.client.kv().put(key, value)));
+          stage.handle("a");
+          stage.jumpTo("13:00");
+          assertThat(stage.runs).containsExactly("bill x 13:00 #1");
+        });
+  }
+
+  @Test
   void aSetWritesVersion1() {
     Stage.run(
         stage -> {

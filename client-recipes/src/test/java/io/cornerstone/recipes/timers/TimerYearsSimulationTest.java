@@ -126,6 +126,63 @@ class TimerYearsSimulationTest {
         });
   }
 
+  /** Between two of the other instances, the slow ones are alone. */
+  @ParameterizedTest
+  @CsvSource({"0 13 1 * *, 1", "0 * * * *, 1", "0 * * * *, 3"})
+  void aSlowClockRepeatsNoTimeWhenOthersStop(String expression, int slowInstances) {
+    Stage.run(
+        stage -> {
+          Instance right = stage.handle("right");
+          stage.timers.set("bill", cron(expression), "x");
+          stage.jumpTo("13:00");
+          stage.jumpTo("13:05");
+          stage.timers.set("newcomer", cron(expression), "x");
+          Instant next = stage.status("bill").nextRun().orElseThrow();
+          for (int i = 0; i < slowInstances; i++) {
+            stage.handle("slow-" + i).process().jumpClock(Duration.ofHours(-2));
+          }
+          for (int i = 0; i < 4; i++) {
+            stage.world.await(right.terminate());
+            stage.pass(15);
+            right = stage.handle("right-" + i);
+            stage.pass(15);
+          }
+          assertThat(stage.runs).containsExactly("bill x 13:00 #1");
+          stage.jumpTo(next);
+          assertThat(stage.runs).hasSize(3);
+        });
+  }
+
+  @Test
+  void aSlowClockThatSetsATimerAgainRepeatsNoTime() {
+    Stage.run(
+        stage -> {
+          stage.handle("right");
+          stage.timers.set("bill", HOURLY, "x");
+          Instance slow = stage.start("slow");
+          slow.process().jumpClock(Duration.ofHours(-5));
+          Stage.timersOf(slow).set("bill", HOURLY, "x");
+          stage.pass(5);
+          assertThat(stage.runs).isEmpty();
+          assertThat(stage.status("bill").nextRun()).contains(time("13:00"));
+        });
+  }
+
+  @Test
+  void aCorrectedClockSkipsNoTimeWhenItReachesItsWrongOne() {
+    Stage.run(
+        stage -> {
+          stage.handle("a");
+          stage.timers.set("bill", HOURLY, "x");
+          stage.jumpTo("15:30");
+          stage.jumpTo("12:30");
+          stage.pass(15);
+          stage.runs.clear();
+          List.of("13:00", "14:00", "15:00", "16:00").forEach(stage::jumpTo);
+          assertThat(stage.runs).hasSize(4).doesNotHaveDuplicates();
+        });
+  }
+
   @Test
   void aBackOffByTheWrongClockEnds() {
     Stage.run(

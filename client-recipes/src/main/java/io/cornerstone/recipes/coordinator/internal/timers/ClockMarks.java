@@ -42,6 +42,9 @@ import org.slf4j.LoggerFactory;
  * <p>If a mark is far ahead, a worker reads all timers once and corrects them. It waits with that
  * until the wrong clock has been corrected, or the session that wrote the mark has ended. Otherwise
  * the two instances would undo each other's writes without end.
+ *
+ * <p>A worker whose own clock is slow does the same, and cannot know that. The other workers undo
+ * its correction without a run; see {@link TimerState#restored}.
  */
 final class ClockMarks implements RangeFollower.Listener, Registration {
   private static final Logger LOG = LoggerFactory.getLogger(ClockMarks.class);

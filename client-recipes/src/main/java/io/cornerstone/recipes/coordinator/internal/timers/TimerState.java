@@ -28,6 +28,8 @@ import java.util.Optional;
  * @param replay the due time of a dead letter that is to run again, before {@code due}
  * @param failure the error of the dead letter. If there is no dead letter, it is the error of the
  *     last attempt, and a successful attempt removes it
+ * @param rewoundFrom the latest due time that an instance has taken back as too far ahead. It stays
+ *     until {@code due} has reached it, since the clock of that instance may be the wrong one
  */
 public record TimerState(
     String schedule,
@@ -36,7 +38,8 @@ public record TimerState(
     Optional<Instant> deadLetter,
     Optional<Instant> replay,
     Optional<ItemFailure> failure,
-    Optional<Item> item) {
+    Optional<Item> item,
+    Optional<Instant> rewoundFrom) {
   /** The state of a timer that has no key in the store. */
   public static final TimerState ABSENT = fresh("", Bytes.EMPTY, Optional.empty());
 
@@ -58,11 +61,18 @@ public record TimerState(
     }
   }
 
+  public TimerState {
+    if (due.isEmpty() || rewoundFrom.filter(due.get()::isBefore).isEmpty()) {
+      rewoundFrom = Optional.empty();
+    }
+  }
+
   static TimerState fresh(String schedule, Bytes payload, Optional<Instant> due) {
     return new TimerState(
         schedule,
         payload,
         due,
+        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
@@ -94,7 +104,7 @@ public record TimerState(
   }
 
   TimerState withItem(Optional<Item> next) {
-    return new TimerState(schedule, payload, due, deadLetter, replay, failure, next);
+    return new TimerState(schedule, payload, due, deadLetter, replay, failure, next, rewoundFrom);
   }
 
   /** Returns this state with a new item for the next run, or with no item if no run is to come. */
@@ -122,10 +132,10 @@ public record TimerState(
       // day and one further due time, although no clock is wrong.
       Optional<Instant> latest =
           ScheduleText.zone(text).getRules().isFixedOffset()
-              ? next.next(now.plus(DueTimes.SKEW_MAX))
+              ? latestPlausible(next, now)
               : next.next(now.plus(DueTimes.ZONE_SHIFT_MAX)).flatMap(next::next);
-      return new TimerState(
-          text, nextPayload, dueAtMost(latest, next, now), deadLetter, replay, failure, item);
+      return new TimerState(text, nextPayload, due, deadLetter, replay, failure, item, rewoundFrom)
+          .dueAtMost(latest, next, now);
     }
     Optional<Instant> first = DueTimes.first(next, now);
     return first.isEmpty()
@@ -144,13 +154,40 @@ public record TimerState(
   }
 
   /**
-   * Returns the stored due time, unless it is after {@code latest}. Only a wrong clock can have
-   * written such a time, so the result is then the next due time from now.
+   * Returns the latest stored time that this clock leaves alone. That includes the time after the
+   * next one, since taking it back would only repeat a run. So a time that a slow clock brings back
+   * is far in the past for the other clocks.
    */
-  private Optional<Instant> dueAtMost(Optional<Instant> latest, Schedule times, Instant now) {
+  private static Optional<Instant> latestPlausible(Schedule times, Instant now) {
+    return times.next(now).flatMap(first -> times.next(first.plus(DueTimes.SKEW_MAX)));
+  }
+
+  /**
+   * Replaces a due time after {@code latest} by the next one from now. One of two clocks is wrong
+   * then.
+   */
+  private TimerState dueAtMost(Optional<Instant> latest, Schedule times, Instant now) {
     return due.flatMap(stored -> latest.filter(stored::isAfter)).isPresent()
-        ? times.next(now)
-        : due;
+        ? withDue(times.next(now))
+        : this;
+  }
+
+  private TimerState withDue(Optional<Instant> next) {
+    return new TimerState(
+        schedule, payload, next, deadLetter, replay, failure, item, rewoundFrom.or(() -> due));
+  }
+
+  /**
+   * Undoes the correction of a slow clock: the due time is long past by this clock, which agrees
+   * with the time that was taken back. The times in between have run, or were before the timer was
+   * set.
+   */
+  TimerState restored(Instant now) {
+    if (rewoundFrom.isEmpty() || !DueTimes.isFarAhead(now, due.orElseThrow())) {
+      return this;
+    }
+    Optional<Instant> latest = ScheduleText.parse(schedule).next(now.plus(DueTimes.SKEW_MAX));
+    return latest.filter(rewoundFrom.get()::isAfter).isPresent() ? this : withDue(rewoundFrom);
   }
 
   /** Corrects a due time or a back-off that was computed by a clock far ahead of this one. */
@@ -161,23 +198,18 @@ public record TimerState(
     } catch (IllegalArgumentException unknown) {
       return this;
     }
-    Optional<Instant> next = dueAtMost(times.next(now.plus(DueTimes.SKEW_MAX)), times, now);
+
     boolean waitsTooLong =
         retryAt().filter(at -> DueTimes.isFarAhead(at.minus(backoffMax), now)).isPresent();
-    return new TimerState(
-        schedule,
-        payload,
-        next,
-        deadLetter,
-        replay,
-        failure,
-        waitsTooLong ? item.map(Item::outdated) : item);
+    return dueAtMost(latestPlausible(times, now), times, now)
+        .withItem(waitsTooLong ? item.map(Item::outdated) : item);
   }
 
   /** Removes the dead letter if it has this due time. A dead letter with another time stays. */
   TimerState dismissed(Instant scheduledAt) {
     return deadLetter.equals(Optional.of(scheduledAt))
-        ? new TimerState(schedule, payload, due, Optional.empty(), replay, Optional.empty(), item)
+        ? new TimerState(
+            schedule, payload, due, Optional.empty(), replay, Optional.empty(), item, rewoundFrom)
         : this;
   }
 
@@ -189,13 +221,21 @@ public record TimerState(
     return deadLetter.isEmpty() || replay.isPresent()
         ? this
         : new TimerState(
-            schedule, payload, due, Optional.empty(), deadLetter, Optional.empty(), item);
+            schedule,
+            payload,
+            due,
+            Optional.empty(),
+            deadLetter,
+            Optional.empty(),
+            item,
+            rewoundFrom);
   }
 
   TimerState failed(ItemFailure last) {
     return deadLetter.isPresent()
         ? this
-        : new TimerState(schedule, payload, due, deadLetter, replay, Optional.of(last), item);
+        : new TimerState(
+            schedule, payload, due, deadLetter, replay, Optional.of(last), item, rewoundFrom);
   }
 
   /**
@@ -215,7 +255,8 @@ public record TimerState(
         dead,
         wasReplay ? Optional.empty() : replay,
         lastFailure.or(() -> failure.filter(kept -> dead.isPresent())),
-        item);
+        item,
+        rewoundFrom);
   }
 
   private Optional<Instant> nextAfter(Instant scheduledAt, Instant covered) {
@@ -234,6 +275,7 @@ public record TimerState(
         .withAny("wake", item.map(Item::wakeMillis))
         .withAny("outdated", item.filter(Item::isOutdated).map(Item::isOutdated))
         .withAny("failure", failure.map(last -> FailureFormat.encode(last).utf8()))
+        .withAny("rewound-from", rewoundFrom)
         .encodeVersioned()
         .concat(payload);
   }
@@ -261,6 +303,7 @@ public record TimerState(
         fields.has("item")
             ? Optional.of(
                 new Item(fields.number("item"), fields.number("wake"), fields.flag("outdated")))
-            : Optional.empty());
+            : Optional.empty(),
+        fields.anyTime("rewound-from"));
   }
 }

@@ -148,6 +148,9 @@ public final class TimerWorker {
       if (ScheduleText.onlyTime(claimed.schedule()).isEmpty()) {
         clocks.note(claimedAt);
       }
+      if (attempt == 1 && !claimed.restored(claimedAt).equals(claimed)) {
+        return timer.settle(state -> Next.withNewItem(state.restored(claimedAt)));
+      }
       if (attempts.isLast(attempt - 1)) {
         return bury(claimed);
       }
