@@ -22,6 +22,7 @@ import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.work.WorkerTakes;
 import io.cornerstone.recipes.queue.ClaimChain.Won;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.session.SessionKeeper;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,6 +62,7 @@ final class Claims<T> {
   private final Sweeps sweeps;
   private final DelayedFront delayed;
   private final Suspects suspects;
+  private final LocalRuns runs;
   private final Runnable wakeUp;
 
   /**
@@ -89,18 +91,15 @@ final class Claims<T> {
   /**
    * @param onMissed runs in a step if an attempt that found no item may have overlooked one
    */
-  Claims(
-      Client client,
-      QueueSpec<T> spec,
-      SerialExecutor owner,
-      Suspects suspects,
-      Runnable onMissed) {
+  Claims(SessionKeeper sessions, QueueSpec<T> spec, SerialExecutor owner, Runnable onMissed) {
+    Client client = sessions.client();
     this.spec = spec;
     this.layout = spec.layout();
     this.owner = owner;
     this.floor = new Floor(layout);
     this.sweeps = new Sweeps(client, layout, owner, onMissed);
-    this.suspects = suspects;
+    this.suspects = Suspects.of(sessions);
+    this.runs = LocalRuns.of(sessions);
     this.wakeUp = () -> owner.execute(onMissed);
     this.delayed = new DelayedFront(client, layout, wakeUp);
     this.cursor = Cursor.start(floor.key());
@@ -180,7 +179,9 @@ final class Claims<T> {
     }
 
     private boolean mustWait(KeyValue entry) {
-      return worker != null && suspects.mustWait(entry, worker, wakeUp);
+      return worker != null
+          && (runs.mustWait(layout, ItemIds.idOf(entry.key()), session, wakeUp)
+              || suspects.mustWait(entry, worker, wakeUp));
     }
 
     /** A step that throws must end the attempt, or the callers would wait for ever. */
@@ -429,7 +430,8 @@ final class Claims<T> {
         floor.taken(item.entry().key());
         String id = ItemIds.idOf(item.entry().key());
         DeliveryCount before = DeliveryCount.of(item.entry().value());
-        TakenItem<T> delivery = new TakenItem<>(spec, place, item.token(), id, before, item.body());
+        TakenItem<T> delivery =
+            new TakenItem<>(spec, runs, place, item.token(), id, before, item.body());
         if (worker != null) {
           seats.handOver(item.entry(), worker, delivery);
         }

@@ -22,13 +22,13 @@ import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.HeldWork;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
 import io.cornerstone.recipes.internal.contention.WorkGroup;
-import io.cornerstone.recipes.internal.context.StoppedException;
 import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Outcome;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.work.QueueHold;
+import io.cornerstone.recipes.queue.Settlement.Kind;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.List;
@@ -60,6 +60,8 @@ final class TakenItem<T> extends AbstractHold
   private final @Nullable Bytes body;
   private final Visibility visibility;
   private final WorkGroup work;
+  private final LocalRuns runs;
+  private final Slot run = new Slot();
   private final Slot seat = new Slot();
   private final CompletableFuture<Void> finished = new CompletableFuture<>();
 
@@ -81,18 +83,6 @@ final class TakenItem<T> extends AbstractHold
     SETTLED
   }
 
-  private enum Kind {
-    ACK,
-    GIVE_BACK,
-    TIMEOUT
-  }
-
-  private record Settlement(Kind kind, CompletableFuture<ReleaseOutcome> done) {
-    Settlement(Kind kind) {
-      this(kind, new CompletableFuture<>());
-    }
-  }
-
   /**
    * @param place has the key of the delivery, but was never entered: transactions of the queue
    *     create and delete the key, and the release of the place only returns its name
@@ -101,12 +91,14 @@ final class TakenItem<T> extends AbstractHold
    */
   TakenItem(
       QueueSpec<T> spec,
+      LocalRuns runs,
       ContenderKey place,
       long token,
       String id,
       DeliveryCount countBefore,
       @Nullable Bytes body) {
     this.spec = spec;
+    this.runs = runs;
     this.session = place.session();
     this.hold = new OwnedKey(place, token);
     this.id = id;
@@ -306,9 +298,6 @@ final class TakenItem<T> extends AbstractHold
 
   @Override
   public CompletableFuture<Void> fail(Throwable cause) {
-    if (cause instanceof StoppedException) {
-      return undo().thenAccept(done -> {});
-    }
     return giveBack(giveBacks.afterFailure(requireNonNull(cause, "cause"), isOverdue()))
         .thenAccept(done -> {});
   }
@@ -320,6 +309,7 @@ final class TakenItem<T> extends AbstractHold
 
   /** Does not wait for the work: the timeout is meant for work that hangs. */
   private void timeOut() {
+    run.close();
     GiveBack way = giveBacks.afterVisibilityTimeout();
     giveBack(way, new Settlement(Kind.TIMEOUT), CompletableFuture.completedFuture(null));
   }
@@ -366,6 +356,12 @@ final class TakenItem<T> extends AbstractHold
     // After the end of the session, the count can be taken back until another worker acts on it.
     Op late = Op.when(Compare.modRevision(entry, Relation.EQUAL, fencingToken())).then(uncount);
     return endUnlessEnded(next -> settle(List.of(Op.delete(key()), uncount), next, late));
+  }
+
+  @Override
+  public Registration beginRun() {
+    run.put(runs.begin(spec.layout(), this));
+    return run;
   }
 
   @Override
@@ -438,6 +434,7 @@ final class TakenItem<T> extends AbstractHold
   private void failed(Throwable failure, @Nullable IndeterminateException doubt, Ending ending) {
     Settlement next = ending.settlement();
     if (next.kind() != Kind.ACK && hasSessionEnded()) {
+      runs.reportLateEnd(spec, this);
       settled(next, ReleaseOutcome.ALREADY_LOST);
     } else if (next.kind() != Kind.ACK && ending.ops().size() > 1) {
       // A full cluster refuses puts. The item then returns at once, or is buried by its next taker.
@@ -460,6 +457,7 @@ final class TakenItem<T> extends AbstractHold
     if (answer.succeeded()) {
       settled(next, ReleaseOutcome.RELEASED);
     } else if (next.kind() != Kind.ACK) {
+      runs.reportLateEnd(spec, this);
       settled(next, doubt == null ? ReleaseOutcome.ALREADY_LOST : ReleaseOutcome.RELEASED);
     } else if (doubt == null || !answer.get(0).kvs().isEmpty()) {
       reopen(next, over());

@@ -89,8 +89,7 @@ final class Takers<T> implements TakerLine.Listener {
     this.sessions = sessions;
     this.spec = spec;
     this.owner = new SerialExecutor(Environment.of(sessions.client()));
-    this.claims =
-        new Claims<>(sessions.client(), spec, owner, Suspects.of(sessions), this::mayHaveMissed);
+    this.claims = new Claims<>(sessions, spec, owner, this::mayHaveMissed);
   }
 
   /**

@@ -136,6 +136,7 @@ public final class Lanes<I> {
 
     private @Nullable Handling current; // It is null unless the lane is BUSY.
     private final Slot following = new Slot();
+    private final Slot running = new Slot();
 
     void stopWaiting() {
       wait.close();
@@ -152,6 +153,7 @@ public final class Lanes<I> {
     void next() {
       current = null;
       following.put(() -> {});
+      running.put(() -> {});
       if (isClosed) {
         end();
         return;
@@ -191,6 +193,7 @@ public final class Lanes<I> {
       } else {
         current = handling;
         following.put(hung.follow(handling.task(), handling.item(), handling::delaysNextRun));
+        running.put(handling.item().beginRun());
         steps.deliver(() -> steps.whenDone(handling.start(), this::next));
       }
     }

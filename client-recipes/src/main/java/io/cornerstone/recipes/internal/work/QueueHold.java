@@ -1,6 +1,7 @@
 package io.cornerstone.recipes.internal.work;
 
 import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import java.util.Optional;
@@ -25,6 +26,12 @@ public interface QueueHold extends Hold {
    * no work runs under this hold any more.
    */
   CompletableFuture<?> undo();
+
+  /**
+   * Keeps the workers of this process from taking the item in a later session, until the result is
+   * closed.
+   */
+  Registration beginRun();
 
   /** Lets other items whose process has died run beside this one, although it is still taken. */
   void endSeparation();

@@ -9,7 +9,6 @@ import io.cornerstone.internal.environment.JobClock;
 import io.cornerstone.recipes.CoordinatedQueue.Handler;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.internal.contention.HeldWork;
-import io.cornerstone.recipes.internal.context.StoppedException;
 import io.cornerstone.recipes.internal.layout.ContenderNames;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.plumbing.Backoff;
@@ -106,17 +105,18 @@ public final class InOrderConsumer<T> {
 
   private void settle(Delivery<T> item, HungHandlers hung) throws InterruptedException {
     Optional<Throwable> finalFailure;
-    try {
+    try (Registration unusedRun = ((QueueHold) item).beginRun()) {
       finalFailure = item.call(() -> handle(item, hung));
     } catch (Exception stopped) {
-      Blocking.awaitEnd(context.client(), item.fail(new StoppedException()));
+      Blocking.awaitEnd(context.client(), ((QueueHold) item).undo());
       if (stopped instanceof InterruptedException interrupt) {
         throw interrupt;
       }
       throw Blocking.unchecked(stopped);
     }
     CompletableFuture<Void> settled = finalFailure.map(item::fail).orElseGet(item::ack);
-    var unused = settled.exceptionallyCompose(refusal -> item.fail(new StoppedException()));
+    var unused =
+        settled.exceptionallyCompose(refusal -> ((QueueHold) item).undo().thenRun(() -> {}));
     Blocking.awaitEnd(context.client(), settled); // An interrupt must not cause a repetition.
     context.get(settled.copy());
   }

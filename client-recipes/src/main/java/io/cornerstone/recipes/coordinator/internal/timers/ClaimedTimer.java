@@ -119,11 +119,13 @@ final class ClaimedTimer {
             (answer, failure) -> {
               if (failure != null) {
                 return giveUp(failure);
-              } else if (answer.succeeded() || !answer.nested(0).succeeded()) {
-                if (answer.succeeded() && takesOutcome(stored)) {
+              } else if (answer.succeeded()) {
+                if (takesOutcome(stored)) {
                   applied.run();
                 }
                 return hold.forget();
+              } else if (!answer.nested(0).succeeded()) {
+                return hold.release(); // The item is lost, and this reports that its process lives.
               }
               return settle(answer.nested(0).get(0).first().map(KeyValue::value), outcome, applied);
             })

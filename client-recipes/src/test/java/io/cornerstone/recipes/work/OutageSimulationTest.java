@@ -1,0 +1,111 @@
+package io.cornerstone.recipes.work;
+
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.recipes.queue.QueueOptions;
+import io.cornerstone.recipes.recovery.CapturedLog;
+import io.cornerstone.recipes.schedule.Instance;
+import io.cornerstone.testkit.simulation.SimulatedCluster;
+import io.cornerstone.testkit.simulation.Simulation;
+import io.cornerstone.testkit.simulation.World;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Handlers whose process survives the loss of its session. */
+class OutageSimulationTest {
+  private static void outage(World world, SimulatedCluster cluster, List<Instance> instances) {
+    instances.forEach(one -> world.cut(one.process(), cluster.members().get(0)));
+    world.advance(ofSeconds(15));
+    world.heal();
+    world.advance(ofSeconds(15));
+  }
+
+  /**
+   * Returns the starts and ends on an instance whose first run takes two minutes, after an outage.
+   */
+  private static List<String> outlastSession(World world, HandlerKind kind, QueueOptions options)
+      throws InterruptedException {
+    SimulatedCluster cluster = world.cluster(1);
+    Instance only = Instance.start(world, cluster, "a");
+    List<String> events = new ArrayList<>();
+    kind.handle(
+        only.coordinator(),
+        "work",
+        options,
+        2,
+        item -> {
+          events.add(item);
+          if (events.size() == 1) {
+            only.sleepUninterruptibly(ofMinutes(2));
+            events.add("ended");
+          }
+        });
+    kind.add(only.coordinator(), "work", "query");
+    world.advance(ofSeconds(2));
+    outage(world, cluster, List.of(only));
+    kind.add(only.coordinator(), "work", "other");
+    world.advance(ofMinutes(2));
+    return events;
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"QUEUE", "TIMERS"})
+  void anInstanceDoesNotStartWhatItStillRuns(HandlerKind kind) {
+    Simulation.run(
+        2,
+        world ->
+            assertThat(outlastSession(world, kind, QueueOptions.DEFAULT))
+                .containsExactly("query", "other", "ended", "query"));
+  }
+
+  @Test
+  void aVisibilityTimeoutGivesSuchARunUp() {
+    QueueOptions options = QueueOptions.DEFAULT.withVisibilityTimeout(ofMinutes(1));
+    Simulation.run(
+        1,
+        world ->
+            assertThat(outlastSession(world, HandlerKind.QUEUE, options))
+                .containsExactly("query", "other", "query", "ended"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"QUEUE,1,12", "TIMERS,1,12", "QUEUE,3,12", "TIMERS,3,12"})
+  void outagesMakeNoSuspects(HandlerKind kind, int count, int items) {
+    Simulation.run(
+        2,
+        world -> {
+          SimulatedCluster cluster = world.cluster(1);
+          List<Instance> instances = new ArrayList<>();
+          List<String> starts = new ArrayList<>();
+          for (int i = 0; i < count; i++) {
+            Instance one = Instance.start(world, cluster, "shop-" + i);
+            instances.add(one);
+            kind.handle(
+                one.coordinator(),
+                "work",
+                QueueOptions.DEFAULT,
+                items / count,
+                item -> {
+                  starts.add(item);
+                  one.sleep(ofMinutes(5));
+                });
+          }
+          for (int i = 0; i < items; i++) {
+            kind.add(instances.get(0).coordinator(), "work", "item " + i);
+          }
+          world.advance(ofSeconds(2));
+          try (CapturedLog log = new CapturedLog()) {
+            outage(world, cluster, instances);
+            outage(world, cluster, instances);
+            assertThat(starts).hasSize(3 * items);
+            assertThat(log.lines("is suspected")).isEmpty();
+          }
+        });
+  }
+}
