@@ -22,7 +22,6 @@ import org.springframework.boot.context.properties.bind.handler.IgnoreErrorsBind
 import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
 import org.springframework.boot.context.properties.bind.validation.BindValidationException;
 import org.springframework.boot.context.properties.bind.validation.ValidationBindHandler;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
 import org.springframework.context.ApplicationContext;
@@ -49,12 +48,8 @@ final class BindingCheck {
 
   /** Why a bean refuses the next properties. The text contains no value. */
   Optional<String> refusal(PropertySources current, PropertySources next, Set<String> changed) {
-    List<ConfigurationPropertyName> names =
-        changed.stream().map(name -> ConfigurationPropertyName.adapt(name, '.')).toList();
     for (ConfigurationPropertiesBean bean : ConfigurationPropertiesBean.getAll(context).values()) {
-      ConfigurationPropertyName prefix =
-          ConfigurationPropertyName.of(bean.getAnnotation().prefix());
-      if (names.stream().anyMatch(prefix::isAncestorOf)) {
+      if (AffectedBeans.isAffected(bean, changed)) {
         Optional<String> refusal = bind(bean, next);
         // A scratch instance lacks what a bean method sets, so it may refuse good values too.
         if (refusal.isPresent() && bind(bean, current).isEmpty()) {

@@ -55,12 +55,19 @@ public final class CornerstoneConfigAutoConfiguration {
   @ConditionalOnBooleanProperty(name = "cornerstone.config.refresh", matchIfMissing = true)
   static class Refresh {
     @Bean
+    AffectedBeans cornerstoneConfigAffectedBeans(ConfigurableApplicationContext context) {
+      return new AffectedBeans(context);
+    }
+
+    @Bean
     Refresher cornerstoneConfigRefresher(
         Imports imports,
         RefreshScope scope,
+        AffectedBeans affected,
         ObjectProvider<Client> client,
         ConfigurableApplicationContext context) {
-      return new Refresher(imports, new Rebinder(context, imports, scope), client::getIfUnique);
+      return new Refresher(
+          imports, new Rebinder(context, imports, scope, affected), client::getIfUnique);
     }
   }
 }

@@ -39,6 +39,7 @@ final class Imports {
   private final ConfigurableEnvironment environment;
   private final Decryption decryption;
   private final List<Location> locations;
+  private final ShadowWarnings shadows = new ShadowWarnings();
 
   /** Null until the first load. The starting thread writes it, and then only the refresher. */
   private volatile @Nullable Loaded loaded;
@@ -117,6 +118,7 @@ final class Imports {
       keys = Map.of();
     }
     install(environment.getPropertySources(), parse(keys));
+    warnOfShadows();
     loaded = new Loaded(client.config(), keys);
   }
 
@@ -231,7 +233,16 @@ final class Imports {
 
   /** Notes the keys whose sources were installed. */
   void accept(Map<Bytes, KeyValue> keys) {
+    warnOfShadows();
     loaded = new Loaded(loaded().orElseThrow().cluster(), keys);
+  }
+
+  private void warnOfShadows() {
+    shadows.check(
+        environment.getPropertySources(),
+        source ->
+            locations.stream()
+                .anyMatch(location -> source.getName().startsWith(namePrefix(location.name()))));
   }
 
   /** Puts sources before their marks. Old ones go last, so a reader never misses a property. */

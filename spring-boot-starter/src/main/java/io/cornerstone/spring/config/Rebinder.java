@@ -18,12 +18,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.bind.PlaceholdersResolver;
 import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
+import org.springframework.boot.env.RandomValuePropertySource;
 import org.springframework.cloud.context.scope.refresh.RefreshScope;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.AbstractEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.Environment;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.PropertySources;
@@ -38,6 +41,7 @@ final class Rebinder {
   private final ConfigurableApplicationContext context;
   private final Imports imports;
   private final RefreshScope scope;
+  private final AffectedBeans affected;
   private final BindingCheck check;
 
   /** The changes that are still stored and were refused. */
@@ -57,7 +61,12 @@ final class Rebinder {
    */
   private record Refusal(String reason, boolean wasLive) {}
 
-  Rebinder(ConfigurableApplicationContext context, Imports imports, RefreshScope scope) {
+  Rebinder(
+      ConfigurableApplicationContext context,
+      Imports imports,
+      RefreshScope scope,
+      AffectedBeans affected) {
+    this.affected = affected;
     this.context = context;
     this.imports = imports;
     this.scope = scope;
@@ -166,26 +175,40 @@ final class Rebinder {
       }
     }
     Set<String> changed = new TreeSet<>();
+    PlaceholdersResolver before = placeholders(current);
+    PlaceholdersResolver after = placeholders(next);
     for (String name : names) {
-      if (!Objects.equals(value(current, name), value(next, name))) {
+      if (!Objects.equals(value(current, before, name), value(next, after, name))) {
         changed.add(name);
       }
     }
     return changed;
   }
 
-  private static @Nullable Object value(PropertySources sources, String name) {
+  /**
+   * Accepts all spellings of a name, as Boot does. A random value is no change, so it stays text.
+   */
+  private static PlaceholdersResolver placeholders(PropertySources sources) {
+    MutablePropertySources fixed = new MutablePropertySources(sources);
+    fixed.remove(RandomValuePropertySource.RANDOM_PROPERTY_SOURCE_NAME);
+    Environment environment = new AbstractEnvironment(fixed) {};
+    ConfigurationPropertySources.attach(environment);
+    return new PropertySourcesPlaceholdersResolver(environment);
+  }
+
+  private static @Nullable Object value(
+      PropertySources sources, PlaceholdersResolver placeholders, String name) {
     Object raw =
         sources.stream()
             .map(source -> source.getProperty(name))
             .filter(Objects::nonNull)
             .findFirst()
             .orElse(null);
-    if (!(raw instanceof String text) || text.contains("${random.")) {
+    if (!(raw instanceof String text)) {
       return raw;
     }
     try {
-      return new PropertySourcesPlaceholdersResolver(sources).resolvePlaceholders(text);
+      return placeholders.resolvePlaceholders(text);
     } catch (IllegalArgumentException circular) {
       return raw;
     }
@@ -216,7 +239,7 @@ final class Rebinder {
     if (changed.isEmpty()) {
       return;
     }
-    context.publishEvent(new EnvironmentChangeEvent(context, changed));
+    affected.publish(changed);
     scope.refreshAll();
     ConfigurableListableBeanFactory beans = context.getBeanFactory();
     for (String name : beans.getBeanDefinitionNames()) {
