@@ -33,6 +33,7 @@ final class AutoRegistration
         ApplicationListener<AvailabilityChangeEvent<?>> {
   private static final Logger LOG = LoggerFactory.getLogger(AutoRegistration.class);
 
+  private final ConfigurableApplicationContext context;
   private final ClusterServiceRegistry registry;
   private final Registration registration;
   private final Audience audience;
@@ -69,6 +70,7 @@ final class AutoRegistration
       Registration registration,
       Audience audience,
       DiscoveryProperties properties) {
+    this.context = context;
     this.registry = registry;
     this.registration = registration;
     this.audience = audience;
@@ -86,11 +88,29 @@ final class AutoRegistration
   @Override
   public void start() {
     if (registration.getPort() <= 0) {
-      LOG.debug("this application has no port, so it is not registered");
+      if (isInOutsideContainer()) {
+        LOG.warn(
+            "discovery does not list this instance, because the port of its servlet container is unknown; set cornerstone.discovery.port, or cornerstone.discovery.register=false");
+      } else {
+        LOG.debug("this application has no port, so it is not registered");
+      }
       return;
     }
     isRunning = true;
     ready.start();
+  }
+
+  /**
+   * Boot's own server reports a port, if only -1. The servlet context of a test is Spring's mock.
+   */
+  private boolean isInOutsideContainer() {
+    return !context.getEnvironment().containsProperty("local.server.port")
+        && context.containsBean("servletContext")
+        && !context
+            .getBean("servletContext")
+            .getClass()
+            .getName()
+            .startsWith("org.springframework.");
   }
 
   private synchronized void begin() {

@@ -64,6 +64,12 @@ public final class CornerstoneDiscoveryAutoConfiguration {
   }
 
   @Bean
+  Heartbeats cornerstoneHeartbeats(
+      ServiceViews views, DiscoveryProperties properties, ApplicationContext context) {
+    return new Heartbeats(views, properties, context);
+  }
+
+  @Bean
   @Conditional(OtherDiscovery.AllowsClient.class)
   @ConditionalOnBooleanProperty(
       name = "spring.cloud.discovery.blocking.enabled",

@@ -22,6 +22,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param metadata Metadata of this instance.
  * @param drainDelay Time between unregistering and the shutdown of the web server, in which callers
  *     learn of it.
+ * @param watchServices Whether to watch all services, and publish a HeartbeatEvent when one appears
+ *     or disappears. By default only in a Spring Cloud Gateway.
  */
 @ConfigurationProperties("cornerstone.discovery")
 record DiscoveryProperties(
@@ -35,4 +37,5 @@ record DiscoveryProperties(
     @Nullable Integer port,
     @Nullable Boolean secure,
     @DefaultValue Map<String, String> metadata,
-    @DefaultValue("250ms") Duration drainDelay) {}
+    @DefaultValue("250ms") Duration drainDelay,
+    @Nullable Boolean watchServices) {}

@@ -1,18 +1,26 @@
 package io.cornerstone.spring.cloud;
 
+import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.GetOptions;
+import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.discovery.Service;
 import io.cornerstone.recipes.discovery.ServiceView;
+import io.cornerstone.recipes.internal.watch.RangeFollower;
 import io.cornerstone.recipes.session.SessionKeeper;
 import io.cornerstone.spring.internal.Calls;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.ServiceInstance;
@@ -33,8 +41,26 @@ final class ServiceViews implements AutoCloseable {
   /** In the order of their last use. Guarded by this. */
   private final Map<String, View> views = new LinkedHashMap<>(16, 0.75f, true);
 
-  /** The first read is awaited once, so that an outage does not hold up each lookup. */
-  private record View(ServiceView<ServiceInstance> instances, CompletableFuture<?> firstRead) {}
+  /** Null unless all services are watched. */
+  private volatile @Nullable Catalog catalog;
+
+  /**
+   * @param firstRead is awaited once, so that an outage does not hold up each lookup
+   * @param wasMissed whether a lookup has found no instance, and none has appeared since
+   */
+  private record View(
+      ServiceView<ServiceInstance> instances,
+      CompletableFuture<?> firstRead,
+      AtomicBoolean wasMissed) {
+    List<ServiceInstance> lookUp() {
+      List<ServiceInstance> found = List.copyOf(instances.instances());
+      if (!found.isEmpty()) {
+        return found;
+      }
+      wasMissed.set(true);
+      return List.copyOf(instances.instances()); // One may have appeared before the flag was set.
+    }
+  }
 
   /**
    * @param onChange gets the name of a service whose last known instances are outdated
@@ -51,7 +77,7 @@ final class ServiceViews implements AutoCloseable {
       return CompletableFuture.completedFuture(List.of());
     }
     View view = view(sessions.get(), service);
-    return view.firstRead().thenApply(unused -> List.copyOf(view.instances().instances()));
+    return view.firstRead().thenApply(unused -> view.lookUp());
   }
 
   private synchronized View view(SessionKeeper keeper, String service) {
@@ -71,7 +97,16 @@ final class ServiceViews implements AutoCloseable {
     Client client = keeper.client();
     ServiceView<ServiceInstance> view =
         new Service<>(client, prefix + service, new InstanceCodec(service)).discover(keeper);
-    var unusedListener = view.listen(instances -> onChange.accept(service));
+    AtomicBoolean wasMissed = new AtomicBoolean();
+    var unusedListener =
+        view.listen(
+            instances -> {
+              onChange.accept(service);
+              Catalog watched = catalog;
+              if (!instances.isEmpty() && wasMissed.getAndSet(false) && watched != null) {
+                watched.onServices.run();
+              }
+            });
     var unusedEnd = view.ended().whenComplete((result, failure) -> onChange.accept(service));
     CompletableFuture<?> firstRead =
         Calls.within(client.config().callTimeout(), view.ready())
@@ -81,27 +116,94 @@ final class ServiceViews implements AutoCloseable {
                     LOG.warn("{} has no known instances until the cluster answers", service);
                   }
                 });
-    return new View(view, firstRead);
+    return new View(view, firstRead, wasMissed);
   }
 
-  /** Reads the names of the services that have a key. */
+  /** The names of the services that have a key. While all are watched, these are the last known. */
   CompletableFuture<List<String>> names() {
+    Catalog watched = catalog;
+    List<String> known = watched == null ? null : watched.names;
+    if (known != null) {
+      return CompletableFuture.completedFuture(known);
+    }
     return sessions
         .get()
         .client()
         .kv()
-        .get(
-            prefix.isEmpty() ? KeyRange.all() : KeyRange.prefix(prefix),
-            GetOptions.DEFAULT.withKeysOnly())
-        .thenApply(
-            result ->
-                result.kvs().stream()
-                    .map(kv -> kv.key().utf8().substring(prefix.length()))
-                    .filter(rest -> rest.indexOf('/') > 0)
-                    .map(rest -> rest.substring(0, rest.indexOf('/')))
-                    .filter(name -> !name.contains("!")) // Recipes keep notes beside their names.
-                    .distinct()
-                    .toList());
+        .get(range(), GetOptions.DEFAULT.withKeysOnly())
+        .thenApply(result -> namesOf(result.kvs()));
+  }
+
+  private KeyRange range() {
+    return prefix.isEmpty() ? KeyRange.all() : KeyRange.prefix(prefix);
+  }
+
+  private List<String> namesOf(Collection<KeyValue> keys) {
+    return keys.stream()
+        .map(kv -> kv.key().utf8().substring(prefix.length()))
+        .filter(rest -> rest.indexOf('/') > 0)
+        .map(rest -> rest.substring(0, rest.indexOf('/')))
+        .filter(name -> !name.contains("!")) // Recipes keep notes beside their names.
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * Watches all services until the result is closed.
+   *
+   * @param onServices runs when the names are first known, and when they change. It also runs when
+   *     a service gets an instance after a lookup has found none: the view of a service can lag
+   *     behind the names, and a gateway makes no route without an instance. It must not block
+   */
+  Registration watchAll(Runnable onServices) {
+    Catalog started = new Catalog(onServices);
+    catalog = started;
+    Registration follower = RangeFollower.start(sessions.get().client(), range(), started);
+    return () -> {
+      catalog = null;
+      follower.close();
+    };
+  }
+
+  private final class Catalog implements RangeFollower.Listener {
+    final Runnable onServices;
+
+    /** Null before the first read, and after a refusal. */
+    volatile @Nullable List<String> names;
+
+    private boolean isRefusalLogged; // The follower calls one method at a time.
+
+    Catalog(Runnable onServices) {
+      this.onServices = onServices;
+    }
+
+    @Override
+    public void onKeys(Map<Bytes, KeyValue> keys) {
+      List<String> now = namesOf(keys.values());
+      isRefusalLogged = false;
+      if (!now.equals(names)) {
+        names = now;
+        onServices.run();
+      }
+    }
+
+    @Override
+    public boolean continuesAfter(EtcdException refusal) {
+      names = null;
+      if (!isRefusalLogged) {
+        isRefusalLogged = true;
+        LOG.warn(
+            "new services stay unnoticed while {} cannot be read: {}; allow that, or set cornerstone.discovery.watch-services=false",
+            prefix,
+            refusal.getMessage());
+      }
+      return true;
+    }
+
+    @Override
+    public void onEnded(EtcdException clientClosed) {
+      names = null;
+    }
   }
 
   @Override

@@ -1,0 +1,100 @@
+package io.cornerstone.spring.cloud;
+
+import io.cornerstone.client.Registration;
+import io.cornerstone.spring.internal.Phases;
+import io.cornerstone.spring.internal.Threads;
+import java.util.Objects;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Publishes a {@link HeartbeatEvent} when the services change. A gateway then rebuilds its routes.
+ */
+final class Heartbeats implements SmartLifecycle {
+  private static final Logger LOG = LoggerFactory.getLogger(Heartbeats.class);
+  private static final String GATEWAY_LISTENER =
+      "org.springframework.cloud.gateway.route.RouteRefreshListener";
+
+  private final ServiceViews views;
+  private final DiscoveryProperties properties;
+  private final ApplicationContext context;
+  private final AtomicLong count = new AtomicLong();
+
+  /** Listeners may block. One waiting event stands for all changes, and the idle thread ends. */
+  private final Executor publisher;
+
+  private volatile boolean isRunning;
+  private volatile Registration watch = () -> {};
+
+  Heartbeats(ServiceViews views, DiscoveryProperties properties, ApplicationContext context) {
+    this.views = views;
+    this.properties = properties;
+    this.context = context;
+    this.publisher =
+        new ThreadPoolExecutor(
+            0,
+            1,
+            1,
+            TimeUnit.SECONDS,
+            new ArrayBlockingQueue<>(1),
+            task -> Threads.daemon("cornerstone-discovery", context.getClassLoader(), task),
+            new ThreadPoolExecutor.DiscardPolicy());
+  }
+
+  @Override
+  public void start() {
+    isRunning = true;
+    if (hasOurClient()
+        && Objects.requireNonNullElseGet(properties.watchServices(), this::isGateway)) {
+      watch = views.watchAll(() -> publisher.execute(this::publish));
+    }
+  }
+
+  private boolean hasOurClient() {
+    return context.containsLocalBean("cornerstoneDiscoveryClient")
+        || context.containsLocalBean("cornerstoneReactiveDiscoveryClient");
+  }
+
+  private boolean isGateway() {
+    ClassLoader loader = context.getClassLoader();
+    return ClassUtils.isPresent(GATEWAY_LISTENER, loader)
+        && context.getBeanNamesForType(ClassUtils.resolveClassName(GATEWAY_LISTENER, loader)).length
+            > 0;
+  }
+
+  /** Listeners ignore a value that equals the last one, which another registry may have counted. */
+  private void publish() {
+    try {
+      if (isRunning) {
+        context.publishEvent(new HeartbeatEvent(this, "cornerstone-" + count.incrementAndGet()));
+      }
+    } catch (RuntimeException e) {
+      LOG.warn("a listener of HeartbeatEvent has failed", e);
+    }
+  }
+
+  @Override
+  public void stop() {
+    isRunning = false;
+    watch.close();
+  }
+
+  @Override
+  public boolean isRunning() {
+    return isRunning;
+  }
+
+  @Override
+  public int getPhase() {
+    return Phases.WORK;
+  }
+}
