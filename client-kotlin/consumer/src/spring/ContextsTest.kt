@@ -9,6 +9,7 @@ import io.cornerstone.spring.LeaderOnly
 import io.cornerstone.spring.QueueListener
 import io.cornerstone.spring.UnderLock
 import io.cornerstone.testkit.namespace.TestNamespace
+import io.micrometer.context.ContextRegistry
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.awaitCancellation
@@ -138,6 +139,28 @@ class ContextsTest {
         assertThat(assertThrows<IllegalStateException> { bean.unlocked { bean.locked {} } })
           .hasMessageContaining("would end before the caller's transaction")
       }
+    }
+  }
+
+  /** WebFlux calls its handlers without a dispatcher, so the lock moves them to pooled threads. */
+  @Test
+  fun aLockedMethodHasItsCallersTenantAndLeavesNoneBehind() {
+    val tenant = ThreadLocal<String>()
+    ContextRegistry.getInstance().registerThreadLocalAccessor("caller", tenant)
+    try {
+      start(cluster, Guarded::class.java).use { context ->
+        val guarded = context.getBean(Guarded::class.java)
+        fun visit() = runBlocking(Dispatchers.Unconfined) {
+          guarded.under("a") {
+            withContext(Dispatchers.Default) { "${tenant.get()}".also { tenant.set("anna") } }
+          }
+        }
+        assertThat(List(20) { visit() }).containsOnly("null")
+        tenant.set("bert")
+        assertThat(visit()).isEqualTo("bert")
+      }
+    } finally {
+      ContextRegistry.getInstance().removeThreadLocalAccessor("caller")
     }
   }
 

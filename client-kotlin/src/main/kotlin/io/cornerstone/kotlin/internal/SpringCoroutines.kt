@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean
 import java.util.function.Supplier
 import kotlin.coroutines.Continuation
 import kotlin.coroutines.CoroutineContext
+import kotlin.coroutines.EmptyCoroutineContext
 import kotlin.coroutines.intrinsics.suspendCoroutineUninterceptedOrReturn
 
 /** Runs the suspend methods of the Spring starter, which loads this class by its name. */
@@ -43,6 +44,8 @@ internal class SpringCoroutines : Coroutines {
 
 /** A class of its own, so that the starter can load the one above to find that Reactor is missing. */
 private object LockedCalls {
+  private val CALLER = ThreadState.Key()
+
   fun of(caller: CoroutineContext, calls: Supplier<LockedCoroutine>): Any = Mono.create<Any> { sink ->
     val isAbandoned = AtomicBoolean()
     // As a child of the caller, so that the caller's scope ends only after the release.
@@ -59,13 +62,20 @@ private object LockedCalls {
 
   private suspend fun perform(call: LockedCoroutine, subscriber: ContextView): Any? {
     call.requireNoTransaction { subscriber.getOrEmpty(it) }
-    val ofLock = runCatching { underLock(call.lock(), call.timeout()) { runMethod(call, it, subscriber) } }
+    // Without a dispatcher, the lock moves the method from its caller's thread to pooled ones.
+    val state = if (isUnconfined()) ThreadState(CALLER, call.stateOfCaller()::enter) else EmptyCoroutineContext
+    val ofLock = runCatching { underLock(call.lock(), call.timeout()) { runMethod(call, it, subscriber, state) } }
     currentCoroutineContext().ensureActive()
     return call.outcome(ofLock.exceptionOrNull())
   }
 
-  private suspend fun runMethod(call: LockedCoroutine, hold: CoordinatedHold, subscriber: ContextView) {
-    val carrier = working(call.begin(hold))
+  private suspend fun runMethod(
+    call: LockedCoroutine,
+    hold: CoordinatedHold,
+    subscriber: ContextView,
+    state: CoroutineContext,
+  ) {
+    val carrier = working(call.begin(hold)) + state
     var ended: Result<Any?>? = null // A cancelled withContext drops the result of a method that has committed.
     val failure = runCatching { withContext(carrier) { ended = awaitEnd(call, subscriber) } }
     val outcome = ended ?: failure

@@ -36,8 +36,7 @@ internal suspend fun <T> underLock(
   timeout: Duration?,
   work: suspend CoroutineScope.(CoordinatedHold) -> T,
 ): Result<T>? {
-  val dispatcher = currentCoroutineContext()[ContinuationInterceptor]
-  if (dispatcher == null || dispatcher === Dispatchers.Unconfined) {
+  if (isUnconfined()) {
     // The work and its caller would go on in the client's callback executor, which must not block.
     return withContext(Dispatchers.IO) { underLock(lock, timeout, work) }
   }
@@ -51,6 +50,12 @@ internal suspend fun <T> underLock(
     }
   leave(entry, outcome.exceptionOrNull())?.let { throw it }
   return outcome
+}
+
+/** Whether the calling coroutine goes on in whichever thread resumes it. */
+internal suspend fun isUnconfined(): Boolean {
+  val dispatcher = currentCoroutineContext()[ContinuationInterceptor]
+  return dispatcher == null || dispatcher === Dispatchers.Unconfined
 }
 
 private suspend fun enter(access: AsyncAccess, timeout: Duration?): AsyncEntry? {

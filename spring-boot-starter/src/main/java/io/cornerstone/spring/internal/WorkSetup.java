@@ -1,9 +1,11 @@
 package io.cornerstone.spring.internal;
 
+import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.WorkInterceptor;
 import io.cornerstone.recipes.observe.micrometer.MicrometerInterceptor;
 import io.cornerstone.recipes.observe.opentelemetry.OpenTelemetryInterceptor;
+import io.cornerstone.spring.internal.methods.CallerContext;
 import io.micrometer.observation.ObservationRegistry;
 import java.util.List;
 import java.util.Optional;
@@ -90,7 +92,11 @@ public final class WorkSetup implements SmartInitializingSingleton {
   private final class Late implements WorkInterceptor {
     @Override
     public void intercept(Invocation work) throws Exception {
-      current().intercept(work);
+      // Only once runs on the thread of a caller. All other work shares pooled threads.
+      boolean hasCaller = work.kind().equals("once");
+      try (Registration unused = hasCaller ? () -> {} : CallerContext.ofNoCaller().enter()) {
+        current().intercept(work);
+      }
     }
 
     @Override

@@ -180,11 +180,20 @@ final class AsyncLocks {
       // Cancelling a future rarely stops its work. So only the end of the hold gives up the lock,
       // and neither the shutdown nor the hold timeout does.
       CompletableFuture<?> running = work;
-      entry.whenUnsafe(() -> execute(() -> running.cancel(true)));
+      entry.whenUnsafe(() -> execute(() -> cancel(running)));
       var unused =
           running.whenComplete(
               (value, failure) ->
                   leave(entry, value, failure == null ? null : Failures.unwrap(failure)));
+    }
+
+    /** Cancelling runs the stages of the work on this thread. */
+    private void cancel(CompletableFuture<?> work) {
+      try (Registration unused = caller.enter()) {
+        work.cancel(true);
+      } catch (RuntimeException | Error ofContext) {
+        work.completeExceptionally(ofContext);
+      }
     }
 
     private CompletableFuture<?> begin(AsyncEntry entry) throws Throwable {

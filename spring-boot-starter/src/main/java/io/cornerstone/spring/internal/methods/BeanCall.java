@@ -51,9 +51,20 @@ final class BeanCall {
     }
   }
 
+  /**
+   * Closing the result removes the thread-local state that the work has set meanwhile. The
+   * starter's coordinator does that by itself, but one of the application does not.
+   */
+  Registration isolate() {
+    return beans.containsBeanDefinition("cornerstoneCoordinator")
+        ? () -> {}
+        : CallerContext.ofThisWorker().enter();
+  }
+
   /** As {@link #invoke}, with the application's class loader, and transactions tied to a hold. */
   void invokeUnder(CoordinatedHold hold, Object... arguments) throws Exception {
-    try (Registration unusedLoader = Threads.useLoader(loader)) {
+    try (Registration unusedLoader = Threads.useLoader(loader);
+        Registration unusedState = isolate()) {
       HeldCall call = new HeldCall();
       call.run(hold, () -> invoke(arguments));
       var unused = call.outcome();

@@ -5,7 +5,6 @@ import io.cornerstone.recipes.internal.context.LogContext;
 import io.micrometer.context.ContextSnapshot;
 import io.micrometer.context.ContextSnapshotFactory;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import org.springframework.security.core.Authentication;
@@ -18,23 +17,22 @@ import org.springframework.util.ClassUtils;
  * MDC, the user of Spring Security, and all that is registered with Micrometer's context
  * propagation, which includes the trace. Each library has a class of its own, which is loaded only
  * if the library is there.
+ *
+ * <p>Threads are pooled. So entering also clears what the copy lacks, and leaving removes what the
+ * work has set.
  */
-final class CallerContext implements Coroutines.Carrier {
+public final class CallerContext implements Coroutines.Carrier {
   private static final boolean HAS_PROPAGATION =
       has("io.micrometer.context.ContextSnapshotFactory");
   private static final boolean HAS_SECURITY =
       has("org.springframework.security.core.context.SecurityContextHolder");
 
-  private final List<Coroutines.Carrier> parts = new ArrayList<>();
+  private static final Coroutines.Carrier NOTHING = () -> () -> {};
 
-  private CallerContext(Object... reactorContext) {
-    parts.add(LogContext.ofThisThread()::enter);
-    Coroutines.Carrier nothing = () -> () -> {};
-    Coroutines.Carrier propagated = HAS_PROPAGATION ? Propagated.capture(reactorContext) : nothing;
-    parts.add(propagated);
-    if (HAS_SECURITY) {
-      parts.add(User.capture(reactorContext.length == 0 ? nothing : propagated));
-    }
+  private final List<Coroutines.Carrier> parts;
+
+  private CallerContext(Coroutines.Carrier... parts) {
+    this.parts = List.of(parts);
   }
 
   private static boolean has(String className) {
@@ -45,7 +43,30 @@ final class CallerContext implements Coroutines.Carrier {
    * @param reactorContext of a subscriber, whose values replace those of the thread
    */
   static CallerContext ofThisThread(Object... reactorContext) {
-    return new CallerContext(reactorContext);
+    Coroutines.Carrier propagated = HAS_PROPAGATION ? Propagated.capture(reactorContext) : NOTHING;
+    Coroutines.Carrier ofSubscriber = reactorContext.length == 0 ? NOTHING : propagated;
+    return new CallerContext(
+        LogContext.ofThisThread()::enter,
+        propagated,
+        HAS_SECURITY ? User.capture(ofSubscriber) : NOTHING);
+  }
+
+  /** Leaves the MDC alone, which the coordinator restores after it has logged a failure. */
+  static CallerContext ofThisWorker() {
+    return new CallerContext(
+        HAS_PROPAGATION ? Propagated.capture() : NOTHING,
+        HAS_SECURITY ? User.capture(NOTHING) : NOTHING);
+  }
+
+  /**
+   * The state of work that has no caller. It keeps the MDC, which names the work, and a user that
+   * the whole JVM shares.
+   */
+  public static CallerContext ofNoCaller() {
+    return new CallerContext(
+        HAS_PROPAGATION ? Propagated.none() : NOTHING,
+        LogContext.ofThisThread()::enter, // The MDC can be registered with Micrometer too.
+        HAS_SECURITY ? User.capture(NOTHING) : NOTHING);
   }
 
   @Override
@@ -63,7 +84,12 @@ final class CallerContext implements Coroutines.Carrier {
 
   private static final class Propagated {
     private static final ContextSnapshotFactory SNAPSHOTS =
-        ContextSnapshotFactory.builder().build();
+        ContextSnapshotFactory.builder().clearMissing(true).build();
+    private static final ContextSnapshot EMPTY = SNAPSHOTS.captureFrom();
+
+    static Coroutines.Carrier none() {
+      return () -> EMPTY.setThreadLocals()::close;
+    }
 
     static Coroutines.Carrier capture(Object... reactorContext) {
       ContextSnapshot snapshot = SNAPSHOTS.captureAll(reactorContext);

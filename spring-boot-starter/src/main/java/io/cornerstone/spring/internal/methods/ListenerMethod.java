@@ -143,7 +143,8 @@ final class ListenerMethod implements BackgroundMethod {
     Worker.Handler<Object> handler =
         item -> {
           calls.acquire();
-          try (Registration loader = Threads.useLoader(beans.getBeanClassLoader())) {
+          try (Registration loader = Threads.useLoader(beans.getBeanClassLoader());
+              Registration state = target.isolate()) {
             HeldCall call = new HeldCall();
             call.run(
                 item,

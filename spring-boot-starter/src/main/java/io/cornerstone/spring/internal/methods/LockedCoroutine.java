@@ -53,6 +53,11 @@ public final class LockedCoroutine {
     return request.lock();
   }
 
+  /** Copies the application's state of the calling thread. */
+  public Coroutines.Carrier stateOfCaller() {
+    return CallerContext.ofThisThread();
+  }
+
   /** Null if the call is skipped unless the lock is free. */
   public @Nullable Duration timeout() {
     return request.skipsIfHeld() ? null : request.timeout();
