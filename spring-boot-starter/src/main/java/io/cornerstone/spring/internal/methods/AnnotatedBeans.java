@@ -30,8 +30,9 @@ import org.springframework.util.ClassUtils;
  * scoped beans are found too, and so that it can answer while other beans are being created.
  *
  * @param names the beans that have such methods
+ * @param methods all such methods, also those of jobs that are switched off
  */
-record AnnotatedBeans(Set<String> names, List<Background> background) {
+record AnnotatedBeans(Set<String> names, Set<Method> methods, List<Background> background) {
   private static final List<Class<? extends Annotation>> IN_BACKGROUND =
       List.of(QueueListener.class, TimerListener.class, ScheduledJob.class, Partitioned.class);
 
@@ -48,12 +49,14 @@ record AnnotatedBeans(Set<String> names, List<Background> background) {
   /** Checks all methods, and lets the advisor note their elections. */
   static AnnotatedBeans find(
       ConfigurableListableBeanFactory beans, Environment environment, GuardAdvisor advisor) {
-    AnnotatedBeans found = new AnnotatedBeans(new LinkedHashSet<>(), new ArrayList<>());
+    AnnotatedBeans found =
+        new AnnotatedBeans(new LinkedHashSet<>(), new LinkedHashSet<>(), new ArrayList<>());
     for (String name : beans.getBeanNamesForType(Object.class)) {
       Class<?> type = searchedType(beans, name);
       for (Method method : type == null ? Set.<Method>of() : annotatedMethods(type)) {
         advisor.prepare(method, requireNonNull(type));
         found.names.add(name);
+        found.methods.add(method);
         MethodWarnings.log(method, beans, environment);
         InnerAdvice.warn(method, type, beans, advisor);
         for (Class<? extends Annotation> kind : IN_BACKGROUND) {

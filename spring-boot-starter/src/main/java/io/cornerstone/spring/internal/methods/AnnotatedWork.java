@@ -31,6 +31,8 @@ import org.springframework.util.ClassUtils;
 /** Runs the campaigns and the workers of annotated methods, once the application is ready. */
 final class AnnotatedWork implements SmartInitializingSingleton, SmartLifecycle, DeclaredWork {
   private static final Logger LOG = LoggerFactory.getLogger(AnnotatedWork.class);
+  private static final String REFRESH_SCOPE =
+      "org.springframework.cloud.context.scope.refresh.RefreshScope";
 
   private final ConfigurableApplicationContext context;
   private final GuardAdvisor advisor;
@@ -96,6 +98,9 @@ final class AnnotatedWork implements SmartInitializingSingleton, SmartLifecycle,
   public void afterSingletonsInstantiated() {
     found = annotated();
     Connections.closeAfter(context.getBeanFactory(), annotated().names());
+    if (ClassUtils.isPresent(REFRESH_SCOPE, getClass().getClassLoader())) {
+      RefreshedWork.follow(context, annotated());
+    }
   }
 
   @Override

@@ -8,11 +8,15 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.scope.ScopedObject;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.ReflectionUtils;
 
-/** Calls a method through the proxy of its bean. */
+/**
+ * Calls a method of a bean, with all its advice. It bypasses the proxy of a scope: that of {@code
+ * RefreshScope} holds a lock during the call, for which a refresh and all later callers would wait.
+ */
 final class BeanCall {
   private final ConfigurableListableBeanFactory beans;
   private final Object bean;
@@ -45,7 +49,8 @@ final class BeanCall {
 
   private @Nullable Object invokeWith(Object[] arguments) throws Throwable {
     try {
-      return invocable.invoke(bean, arguments);
+      return invocable.invoke(
+          bean instanceof ScopedObject scoped ? scoped.getTargetObject() : bean, arguments);
     } catch (InvocationTargetException e) {
       throw e.getTargetException();
     }

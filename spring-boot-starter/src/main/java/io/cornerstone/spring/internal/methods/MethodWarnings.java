@@ -23,7 +23,7 @@ import org.springframework.scheduling.annotation.Schedules;
 /** Warns of annotations that are valid, but probably do not do what was meant. */
 final class MethodWarnings {
   private static final Logger LOG = LoggerFactory.getLogger(MethodWarnings.class);
-  private static final List<Class<? extends Annotation>> NAMED =
+  static final List<Class<? extends Annotation>> NAMED =
       List.of(
           UnderLock.class,
           LeaderOnly.class,
