@@ -10,6 +10,12 @@ import java.lang.reflect.Type;
  * <pre>{@code
  * CoordinatedQueue<Mail> mails = coordinator.queue("mails", codecs.of(Mail.class));
  * }</pre>
+ *
+ * <p>A payload can gain and lose fields, however strict that mapper is. A missing field is null,
+ * zero or false, or has the value of its initializer. If the class also has a constructor with
+ * parameters, Jackson 3 calls that one, and passes null, zero or false for the missing field.
+ * Services with different libraries can read each other's values of {@code java.time} in the
+ * default formats.
  */
 public interface JsonCodecs {
   /** Returns the codec of a type, which may be generic. */

@@ -20,10 +20,12 @@ import java.util.Optional;
  * }</pre>
  *
  * <p>The instance campaigns once the application is ready, and keeps the leadership between calls.
- * An earlier call starts the campaign, and waits for its first result. A running call is
- * interrupted before the leadership passes on; after a loss it throws {@link HoldLostException}. If
- * a shutdown interrupts it, it throws even if the method returns, as with {@link UnderLock}. {@link
- * CurrentHold} has the leadership. Only calls through the bean's proxy count.
+ * An earlier call starts the campaign, and waits for its first result, at most twice the {@code
+ * cornerstone.call-timeout}. A running call is interrupted before the leadership passes on; after a
+ * loss it throws {@link HoldLostException}. If a shutdown interrupts it, it throws even if the
+ * method returns, as with {@link UnderLock}. {@link CurrentHold} has the leadership, and the bean
+ * {@link LeaderStatus} tells whether this instance leads. Only calls through the bean's proxy
+ * count.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

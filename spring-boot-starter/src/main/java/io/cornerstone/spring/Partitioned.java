@@ -20,6 +20,9 @@ import java.lang.annotation.Target;
  * <p>The method returns {@code void}. It takes an {@code int} and, if it needs checkpoints, a
  * {@link PartitionHold}. It works until it is interrupted, and is called again after a pause if it
  * ends earlier. The instance joins when the application is ready, and then keeps the JVM alive.
+ *
+ * <p>If the bean has {@code @RefreshScope}, each refresh interrupts the method. About a second
+ * after it has ended, it is called on the new bean. The instance keeps its partitions meanwhile.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -21,6 +21,9 @@ import java.lang.annotation.Target;
  * or the instance dies, the item is delivered again, so handling it twice must be harmless. The
  * listener begins when the application is ready, keeps the JVM alive, and can be paused through
  * {@link QueueListeners}.
+ *
+ * <p>Several listeners of one queue share its items, whatever their types. So the start fails if
+ * their payload types are unrelated.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
@@ -43,7 +46,8 @@ public @interface QueueListener {
 
   /**
    * The time after which a call is interrupted and counts as failed, such as {@code 30s}; may be a
-   * property. The item stays taken until the method has returned. By default there is no timeout.
+   * property. The item stays taken until the method has returned. This failure bypasses the {@link
+   * #errorHandler}. By default there is no timeout.
    */
   String timeout() default "";
 

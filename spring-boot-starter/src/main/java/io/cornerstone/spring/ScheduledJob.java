@@ -23,6 +23,11 @@ import java.lang.annotation.Target;
  * shutdown or a crash cuts off is repeated, so running twice must be harmless. The job begins when
  * the application is ready, and keeps the JVM alive. All attributes may contain properties as
  * {@code ${…}}; durations need a unit, as in {@code 30s}.
+ *
+ * <p>Actuator's endpoint {@code cornerstone} reads {@code nextRun}, {@code lastOutcome}, {@code
+ * lastSuccess}, {@code runningOn} and {@code paused} of each job from the cluster, and leaves out
+ * those without a value. If the cluster does not answer within a second, the job has the field
+ * {@code error} instead. A job that you schedule through the API appears there within ten seconds.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

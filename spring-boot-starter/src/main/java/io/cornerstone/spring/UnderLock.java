@@ -39,6 +39,32 @@ import java.util.concurrent.CancellationException;
  *
  * <p>As with Spring's own annotations, only calls through the bean's proxy count, not those on
  * {@code this}.
+ *
+ * <h2>Other advice</h2>
+ *
+ * <p>The lock is taken before {@code @Transactional} and {@code @Cacheable} begin, so those must
+ * not have the order {@code HIGHEST_PRECEDENCE}. Each hit of the cache takes the lock; to avoid
+ * that, put {@code @Cacheable} on a calling bean. The {@code @Retryable} of spring-retry also runs
+ * inside the lock, and retries no {@link LockTimeoutException}, unless you write
+ * {@code @EnableRetry(order = 0)}. To use a lock in {@code @PostConstruct}, call an annotated
+ * method of another bean.
+ *
+ * <h2>Several locks in a transaction</h2>
+ *
+ * <p>Two transactions that take two locks in opposite order wait for each other until the {@link
+ * #timeout}. A second call in the same transaction cannot take {@link #names} of which the
+ * transaction holds only some. So lock all names in the method that begins the transaction.
+ *
+ * <h2>Futures and Monos</h2>
+ *
+ * <p>Use these on an event loop, where a blocking call stalls other requests. The wait for the lock
+ * needs no thread. The method may block, and so may the stages of its result. If 1,000 of them
+ * block at the same time, a further call fails with {@code RejectedExecutionException}.
+ *
+ * <p>Such a method waits for the lock even if its caller holds it, and it cannot be skipped. {@link
+ * CurrentHold} works only in its body. The caller of a {@code Mono} is its subscriber, whose
+ * context is passed on. A locked {@code Mono} fails inside a reactive transaction, so lock the
+ * method that begins the transaction.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
@@ -46,8 +72,8 @@ import java.util.concurrent.CancellationException;
 public @interface UnderLock {
   /**
    * The name of the lock. It may contain properties as {@code ${…}}, and expressions as {@code
-   * #{…}}, in which the arguments are {@code #name} or {@code #p0}, and beans are {@code @name}.
-   * Give either this attribute or {@link #names}.
+   * #{…}}, in which the arguments are {@code #name} or {@code #p0}, and beans are {@code @name}. An
+   * expression must not be null. Give either this attribute or {@link #names}.
    */
   String value() default "";
 

@@ -25,6 +25,14 @@ import java.lang.annotation.Target;
  * <p>By default all contexts of a JVM share one cluster, and each has keys of its own. They live as
  * long as the context, so tests with a cached context share them. The system property {@code
  * cornerstone.backend} chooses the kind of cluster. Needs {@code cornerstone-client-testkit}.
+ *
+ * <p>The annotation replaces the connection settings, the key prefix and the embedded member. If
+ * your application makes its own {@code Client}, take the endpoints from the bean {@code
+ * CornerstoneConnectionDetails}. At the JVM's exit, the cluster waits up to 20 seconds for the
+ * contexts to close.
+ *
+ * <p>A slice also gets the adapter for ShedLock, and Boot's JSON mapper and class proxies. Add
+ * other adapters with {@code @ImportAutoConfiguration}.
  */
 @Documented
 @Inherited
