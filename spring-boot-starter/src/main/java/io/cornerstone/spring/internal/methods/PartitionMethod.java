@@ -4,17 +4,16 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.PartitionHold;
 import io.cornerstone.recipes.Partitions;
-import io.cornerstone.recipes.internal.work.RunningWork;
-import io.cornerstone.recipes.internal.work.RunningWork.Activity;
+import io.cornerstone.recipes.internal.context.Execution;
 import io.cornerstone.spring.Partitioned;
 import java.lang.reflect.Method;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.env.Environment;
 
@@ -22,7 +21,7 @@ import org.springframework.core.env.Environment;
 final class PartitionMethod implements BackgroundMethod {
   private static final Logger LOG = LoggerFactory.getLogger(PartitionMethod.class);
 
-  private final Set<Activity> running = ConcurrentHashMap.newKeySet();
+  private final Set<Execution> running = ConcurrentHashMap.newKeySet();
   private final Method method;
   private final String name;
   private final int count;
@@ -70,33 +69,17 @@ final class PartitionMethod implements BackgroundMethod {
   @Override
   public Supplier<Registration> bind(ConfigurableListableBeanFactory beans, String beanName) {
     BeanCall call = new BeanCall(beans, beanName, method);
-    boolean isScoped = beans.containsBean(ScopedProxyUtils.getTargetBeanName(beanName));
-    return () -> {
-      Coordinator coordinator = beans.getBean(Coordinator.class);
-      Partitions.Task task = (partition, hold) -> call.invokeUnder(hold, partition, hold);
-      return coordinator.partitions(name, count, isScoped ? restartable(task, coordinator) : task)
-          ::close;
-    };
-  }
-
-  private Partitions.Task restartable(Partitions.Task task, Coordinator coordinator) {
-    RunningWork work = new RunningWork(coordinator.client());
-    return (partition, hold) -> {
-      Activity activity = work.begin(name);
-      running.add(activity); // Before the bean is looked up, so that no refresh is missed.
-      try (Registration unused = activity.enter()) {
-        task.run(partition, hold);
-      } catch (Exception e) {
-        if (!activity.wasInterrupted()) {
-          throw e;
-        }
-        LOG.debug("partition {} of {} has stopped for a refresh", partition, name, e);
-      } finally {
-        running.remove(activity);
-        activity.end();
-        activity.clearInterrupt();
-      }
-    };
+    Partitions.Task task =
+        (partition, hold) -> {
+          Execution run = Objects.requireNonNull(Execution.current());
+          running.add(run); // Before the bean is looked up, so that no refresh is missed.
+          try {
+            call.invokeUnder(hold, partition, hold);
+          } finally {
+            running.remove(run);
+          }
+        };
+    return () -> beans.getBean(Coordinator.class).partitions(name, count, task)::close;
   }
 
   /**
@@ -105,7 +88,7 @@ final class PartitionMethod implements BackgroundMethod {
   void restart() {
     if (!running.isEmpty()) {
       LOG.info("the partitions of {} start again, because their bean was refreshed", name);
-      running.forEach(Activity::interrupt);
+      running.forEach(run -> run.stop(Execution.Reason.CANCELLED));
     }
   }
 }

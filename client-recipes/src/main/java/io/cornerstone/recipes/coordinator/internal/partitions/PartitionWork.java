@@ -179,7 +179,10 @@ public final class PartitionWork {
         } else {
           logFailedStop(cutOff.fault().get());
         }
-      } else if (end instanceof WorkEnd.CutOff && !partition.isEnding() && !tasks.isClosing()) {
+      } else if (end instanceof WorkEnd.CutOff cutOff
+          && cutOff.cause() != WorkEnd.Cause.INTERRUPTED
+          && !partition.isEnding()
+          && !tasks.isClosing()) {
         LOG.info("partition {} of {} pauses: its hold is not certain", partition.partition(), name);
       }
     }
