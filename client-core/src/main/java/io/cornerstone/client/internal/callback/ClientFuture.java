@@ -66,8 +66,10 @@ public final class ClientFuture<T> extends WaiterFuture<T> {
   public <U> ClientFuture<U> replaceBy(Function<? super T, ? extends U> map) {
     Mapping<T, U> next = new Mapping<>(map, new ClientFuture<>(callbacks));
     next.result().onAbandoned(() -> cancel(false));
-    mapping = next;
-    // For an outcome that is already on its way.
+    if (getNumberOfDependents() == 0) { // An observer of the call needs this future to complete.
+      mapping = next;
+    }
+    // For that case, and for an outcome that is already on its way.
     var unused =
         whenComplete(
             (value, failure) -> {
