@@ -12,6 +12,7 @@ import java.util.function.Consumer;
  *
  * <pre>{@code
  * Watcher watcher = client.watch().prefix("config/").listen(event -> reload(event));
+ * watcher.created().join(); // The watcher gets every change from here on.
  * }</pre>
  *
  * <p>A watcher receives each event in its range exactly once, from its start revision on, in order
@@ -85,6 +86,9 @@ public interface Watch {
    * No event is lost, unless the next revision is compacted meanwhile, which ends the watcher with
    * {@link WatchEnd.Compacted}.
    *
+   * <p>The watcher also pauses when 16 MiB of keys and values wait. A number above the default
+   * raises that bound in proportion. A revision always arrives whole, even if it exceeds a bound.
+   *
    * @throws IllegalArgumentException if the number is not positive
    */
   Watch withPendingEventsMax(int pendingEventsMax);
@@ -109,7 +113,7 @@ public interface Watch {
    *   } else {
    *     config.remove(event.key());
    *   }
-   * });
+   * }).created().join();
    * }</pre>
    *
    * <p><b>Events.</b> The watcher reports a put for each key that exists at R and was put at or
@@ -143,7 +147,7 @@ public interface Watch {
 
   /** Publishes the events; see {@link #publish(int)}. At most 256 batches wait. */
   default Flow.Publisher<WatchBatch> publish() {
-    return publish(256);
+    return publish(WatchSubscription.PENDING_MAX_DEFAULT);
   }
 
   /**
@@ -154,7 +158,12 @@ public interface Watch {
    * watcher at the server and resumes it later, so no event is lost. The subscription fails with
    * {@link WatchEndedException} if the server refuses the watch, or if the next revision is
    * compacted meanwhile and no {@linkplain #resyncAfterCompaction() resync} was requested. It
-   * completes when the client is closed.
+   * completes when the client is closed. If {@code onNext} throws, the subscription is cancelled,
+   * and {@code onError} gets the exception.
+   *
+   * <p>The watcher also pauses when 16 MiB of keys and values wait. A number above the default
+   * raises that bound in proportion. A subscriber cannot see when its watcher is created, so set a
+   * start revision with {@link #from}.
    *
    * @param pendingBatchesMax how many batches may wait
    * @throws IllegalArgumentException if the number is not positive

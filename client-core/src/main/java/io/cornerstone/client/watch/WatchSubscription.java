@@ -1,5 +1,6 @@
 package io.cornerstone.client.watch;
 
+import io.cornerstone.client.internal.flow.Backlogs;
 import io.cornerstone.client.internal.flow.Demand;
 import io.cornerstone.client.internal.flow.Drain;
 import java.util.Queue;
@@ -8,6 +9,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,14 +22,18 @@ import org.jspecify.annotations.Nullable;
  * <p>Only the drain calls the subscriber: on the callback executor, one thread at a time.
  */
 final class WatchSubscription implements Flow.Subscription {
+  static final int PENDING_MAX_DEFAULT = 256;
+
   private final Watch watch;
   private final int pendingMax;
+  private final long bytesMax;
   private final Flow.Subscriber<? super WatchBatch> subscriber;
 
   private final Queue<WatchBatch> pending = new ConcurrentLinkedQueue<>();
   private final AtomicInteger waiting = new AtomicInteger();
+  private final AtomicLong waitingBytes = new AtomicLong();
   private final Demand demand = new Demand();
-  private final Drain drain = new Drain(this::step, this::cancel);
+  private final Drain drain = new Drain(this::step, this::abort);
   private volatile @Nullable Executor executor;
   private volatile @Nullable QueueingListener current;
   private volatile @Nullable WatchEnd end;
@@ -43,6 +49,7 @@ final class WatchSubscription implements Flow.Subscription {
   WatchSubscription(Watch watch, int pendingMax, Flow.Subscriber<? super WatchBatch> subscriber) {
     this.watch = watch;
     this.pendingMax = pendingMax;
+    this.bytesMax = Backlogs.bytesMax(pendingMax, PENDING_MAX_DEFAULT);
     this.subscriber = subscriber;
   }
 
@@ -86,6 +93,15 @@ final class WatchSubscription implements Flow.Subscription {
     }
   }
 
+  /** Tells a subscriber that has thrown, so that nobody waits for its end in vain. */
+  private void abort(Throwable thrown) {
+    boolean awaitsEnd = !cancelled && !ended;
+    cancel();
+    if (awaitsEnd) {
+      subscriber.onError(thrown);
+    }
+  }
+
   private void step() {
     if (cancelled || ended) {
       return;
@@ -102,7 +118,7 @@ final class WatchSubscription implements Flow.Subscription {
     if (cancelled) {
       return;
     }
-    if (paused && waiting.get() <= pendingMax / 2) {
+    if (paused && waiting.get() <= pendingMax / 2 && waitingBytes.get() <= bytesMax / 2) {
       paused = false;
       begin(watch.from(next));
     } else if (over != null && pending.isEmpty()) {
@@ -115,8 +131,20 @@ final class WatchSubscription implements Flow.Subscription {
     while (!cancelled && !pending.isEmpty() && demand.take()) {
       WatchBatch batch = pending.remove();
       waiting.decrementAndGet();
+      waitingBytes.addAndGet(-bytesOf(batch));
       subscriber.onNext(batch);
     }
+  }
+
+  private static long bytesOf(WatchBatch batch) {
+    long bytes = 0;
+    for (WatchEvent event : batch.events()) {
+      bytes += event.key().size() + event.prevKv().map(kv -> kv.value().size()).orElse(0);
+      if (event instanceof WatchEvent.Put put) {
+        bytes += put.kv().value().size();
+      }
+    }
+    return bytes;
   }
 
   private void finish(WatchEnd over) {
@@ -137,11 +165,13 @@ final class WatchSubscription implements Flow.Subscription {
       if (cancelled) {
         return;
       }
+      // One large batch does not pause a subscriber that keeps up.
+      boolean isHeavy = waitingBytes.getAndAdd(bytesOf(batch)) > bytesMax;
       pending.add(batch);
       // Synthetic events may have old revisions. Their header has that of the list.
       boolean isResync = batch.events().get(0).isSynthetic();
       onProgress(isResync ? batch.header().revision() : batch.revision());
-      if (waiting.incrementAndGet() >= pendingMax && !full) {
+      if ((waiting.incrementAndGet() >= pendingMax || isHeavy) && !full) {
         full = true;
         close();
       }

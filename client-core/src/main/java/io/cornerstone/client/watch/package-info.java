@@ -4,6 +4,7 @@
  * <pre>{@code
  * Watcher watcher =
  *     client.watch().prefix("config/").from(revision + 1).listen(event -> reload(event));
+ * watcher.created().join();
  * }</pre>
  */
 @NullMarked

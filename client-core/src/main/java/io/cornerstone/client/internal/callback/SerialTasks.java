@@ -18,6 +18,7 @@ public final class SerialTasks implements Executor {
   private static final Logger LOG = LoggerFactory.getLogger(SerialTasks.class);
   private static final AtomicReferenceFieldUpdater<SerialTasks, Link> LAST =
       AtomicReferenceFieldUpdater.newUpdater(SerialTasks.class, Link.class, "last");
+  private static final Runnable NOTHING = () -> {};
 
   private final Executor delegate;
   private final int turnMax;
@@ -26,11 +27,17 @@ public final class SerialTasks implements Executor {
   private volatile @Nullable Link last; // Null exactly while no run is active or submitted.
 
   private static final class Link {
-    final Runnable task;
+    Runnable task;
     volatile @Nullable Link next;
 
     Link(Runnable task) {
       this.task = task;
+    }
+
+    /** The executor refers to the first link until the run ends, so it must not keep any task. */
+    void clear() {
+      task = NOTHING;
+      next = null;
     }
   }
 
@@ -72,7 +79,9 @@ public final class SerialTasks implements Executor {
       if (link.next == null && LAST.compareAndSet(this, link, null)) {
         return;
       }
-      link = next(link);
+      Link finished = link;
+      link = next(finished);
+      finished.clear();
     }
     Link rest = link;
     delegate.execute(() -> run(rest));

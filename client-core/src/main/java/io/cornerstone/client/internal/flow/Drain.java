@@ -1,21 +1,26 @@
 package io.cornerstone.client.internal.flow;
 
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs a step on one thread at a time. A call while the step runs does not wait: it makes the
  * running thread repeat the step.
  */
 public final class Drain implements Runnable {
+  private static final Logger LOG = LoggerFactory.getLogger(Drain.class);
+
   private final Runnable step;
-  private final Runnable onThrow;
+  private final Consumer<Throwable> onThrow;
   private final AtomicInteger wanted = new AtomicInteger();
 
   /**
-   * Creates a drain. If a step throws, {@code onThrow} runs, the exception is rethrown, and no
-   * further step runs.
+   * Creates a drain. If a step throws, the exception is logged and passed to {@code onThrow}, and
+   * no further step runs.
    */
-  public Drain(Runnable step, Runnable onThrow) {
+  public Drain(Runnable step, Consumer<Throwable> onThrow) {
     this.step = step;
     this.onThrow = onThrow;
   }
@@ -30,8 +35,9 @@ public final class Drain implements Runnable {
       try {
         step.run();
       } catch (Throwable e) {
-        onThrow.run();
-        throw e;
+        LOG.error("a subscriber threw an exception; its subscription is cancelled", e);
+        onThrow.accept(e);
+        return;
       }
       seen = wanted.addAndGet(-seen);
     } while (seen != 0);

@@ -40,7 +40,7 @@ public final class Scan implements Flow.Subscription {
   private final Flow.Subscriber<? super KeyValue> subscriber;
 
   private final Demand demand = new Demand();
-  private final Drain drain = new Drain(this::step, this::cancel);
+  private final Drain drain = new Drain(this::step, this::abort);
   private final AtomicBoolean started = new AtomicBoolean();
   private final AtomicReference<@Nullable GetResult> arrived = new AtomicReference<>();
   private final AtomicReference<@Nullable Throwable> failed = new AtomicReference<>();
@@ -151,6 +151,15 @@ public final class Scan implements Flow.Subscription {
       arrived.set(result);
     }
     drain.run();
+  }
+
+  /** Tells a subscriber that has thrown, so that nobody waits for its end in vain. */
+  private void abort(Throwable thrown) {
+    boolean awaitsEnd = !cancelled && !ended;
+    cancel();
+    if (awaitsEnd) {
+      subscriber.onError(thrown);
+    }
   }
 
   private void step() {

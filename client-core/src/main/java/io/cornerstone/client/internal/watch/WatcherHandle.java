@@ -3,6 +3,7 @@ package io.cornerstone.client.internal.watch;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.callback.SerialTasks;
+import io.cornerstone.client.internal.flow.Backlogs;
 import io.cornerstone.client.internal.history.History;
 import io.cornerstone.client.internal.history.HistoryBound;
 import io.cornerstone.client.internal.wire.KvWire;
@@ -22,19 +23,25 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
+import java.util.concurrent.atomic.AtomicLongFieldUpdater;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A user's handle of one watcher. Delivers events on the callback executor, in order.
  *
- * <p>The queue of events is bounded. Above the bound, the watcher is paused at the server; at half
- * of the bound, it is resumed. Only the client loop decides this, by the current length of the
- * queue. This class only signals that the length has crossed one of the two marks, so the order of
- * the signals does not matter.
+ * <p>The queue of events is bounded in number and in bytes. Above a bound, the watcher is paused at
+ * the server; at half of both bounds, it is resumed. Only the client loop decides this, by the
+ * current length of the queue. This class only signals that the length has crossed one of these
+ * marks, so the order of the signals does not matter.
  */
 final class WatcherHandle implements Watcher, HistoryBound {
+  private static final Logger LOG = LoggerFactory.getLogger(WatcherHandle.class);
   private static final AtomicIntegerFieldUpdater<WatcherHandle> PENDING =
       AtomicIntegerFieldUpdater.newUpdater(WatcherHandle.class, "pending");
+  private static final AtomicLongFieldUpdater<WatcherHandle> PENDING_BYTES =
+      AtomicLongFieldUpdater.newUpdater(WatcherHandle.class, "pendingBytes");
 
   /** The service that runs the watcher. Thread-safe. */
   interface Owner {
@@ -75,6 +82,8 @@ final class WatcherHandle implements Watcher, HistoryBound {
   private boolean over;
 
   private volatile int pending;
+  private volatile long pendingBytes;
+  private boolean hasWarned; // Owned by the client loop.
 
   private volatile boolean closed;
   private volatile long nextRevision;
@@ -144,12 +153,16 @@ final class WatcherHandle implements Watcher, HistoryBound {
 
   /** Whether too many events wait for the listener. */
   boolean isFull() {
-    return pending > pendingMax;
+    return pending > pendingMax || pendingBytes > bytesMax();
   }
 
   /** Whether so few events wait for the listener that a paused watcher can resume. */
   boolean hasRoom() {
-    return pending <= pendingMax / 2;
+    return pending <= pendingMax / 2 && pendingBytes <= bytesMax() / 2;
+  }
+
+  private long bytesMax() {
+    return Backlogs.bytesMax(pendingMax, WatchOptions.DEFAULT.pendingEventsMax());
   }
 
   // The methods below run on the client loop.
@@ -178,11 +191,20 @@ final class WatcherHandle implements Watcher, HistoryBound {
       listener.onEvents(batch(header, events));
       return;
     }
-    int size = events.size();
-    int waiting = PENDING.addAndGet(this, size);
-    tasks.execute(() -> deliver(header, events, size));
-    if (waiting > pendingMax && waiting - size <= pendingMax) {
+    int waiting = PENDING.getAndAdd(this, events.size());
+    // One large batch does not pause a listener that keeps up.
+    long bytes = waiting == 0 ? 0 : bytesOf(events);
+    long waitingBytes = PENDING_BYTES.getAndAdd(this, bytes);
+    tasks.execute(() -> deliver(header, events, bytes));
+    if (crosses(pendingMax, waiting, events.size()) || crosses(bytesMax(), waitingBytes, bytes)) {
       owner.queueChanged(this);
+      if (waiting > 0 && !hasWarned) {
+        hasWarned = true;
+        LOG.warn(
+            "a watcher pauses until its listener has caught up: events={} nextRevision={}",
+            waiting + events.size(),
+            nextRevision);
+      }
     }
   }
 
@@ -216,14 +238,16 @@ final class WatcherHandle implements Watcher, HistoryBound {
 
   // The methods below run on the callback executor.
 
-  private void deliver(ResponseHeader header, List<Event> events, int size) {
+  private void deliver(ResponseHeader header, List<Event> events, long bytes) {
     try {
       if (!closed) {
         listener.onEvents(batch(header, events));
       }
     } finally {
-      int left = PENDING.addAndGet(this, -size);
-      if (left <= pendingMax / 2 && left + size > pendingMax / 2) {
+      int left = PENDING.addAndGet(this, -events.size());
+      long leftBytes = PENDING_BYTES.addAndGet(this, -bytes);
+      if (crosses(pendingMax / 2, left, events.size())
+          || crosses(bytesMax() / 2, leftBytes, bytes)) {
         owner.queueChanged(this);
       }
     }
@@ -250,6 +274,20 @@ final class WatcherHandle implements Watcher, HistoryBound {
         askedEnded.complete(reason);
       }
     }
+  }
+
+  /** Whether a length is within a mark without the step, and above it with the step. */
+  private static boolean crosses(long mark, long length, long step) {
+    return length <= mark && length + step > mark;
+  }
+
+  private static long bytesOf(List<Event> events) {
+    long bytes = 0;
+    for (Event event : events) {
+      bytes += event.getKv().getKey().size() + event.getKv().getValue().size();
+      bytes += event.getPrevKv().getValue().size();
+    }
+    return bytes;
   }
 
   private static CancellationException neverCreated(WatchEnd reason) {

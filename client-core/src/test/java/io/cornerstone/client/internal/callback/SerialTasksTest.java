@@ -3,6 +3,7 @@ package io.cornerstone.client.internal.callback;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -38,6 +39,23 @@ class SerialTasksTest {
 
     tasks.execute(() -> ran.add("e"));
     assertThat(turns).hasSize(1);
+  }
+
+  @Test
+  void aRunKeepsNoFinishedTask() {
+    SerialTasks tasks = new SerialTasks(turns::add);
+    List<WeakReference<Runnable>> finished = List.of(add(tasks), add(tasks), add(tasks));
+
+    turns.element().run(); // The executor keeps the run, as a thread does while it lasts.
+    System.gc();
+
+    assertThat(finished).allMatch(task -> task.refersTo(null));
+  }
+
+  private WeakReference<Runnable> add(SerialTasks tasks) {
+    Runnable task = () -> ran.add("a");
+    tasks.execute(task);
+    return new WeakReference<>(task);
   }
 
   @Test
