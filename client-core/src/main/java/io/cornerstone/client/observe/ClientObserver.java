@@ -20,12 +20,13 @@ import io.cornerstone.client.watch.WatchEnd;
  * }</pre>
  *
  * <p>All methods except {@link #callStarted} run on the callback executor, one at a time.
- * Exceptions are logged.
+ * Exceptions are logged. An observer that falls 250,000 events behind misses the oldest, with a
+ * warning.
  */
 public interface ClientObserver {
   /**
-   * Called when a call starts: on the caller's thread, or on the client's thread for its own calls,
-   * such as logins. Must not block.
+   * Called when a call starts: on the caller's thread, or on the callback executor for the client's
+   * own calls, such as logins. The caller waits for this method, so it must not block.
    *
    * @param method the full gRPC method name, such as {@code etcdserverpb.KV/Put}
    * @return receives the end of the call

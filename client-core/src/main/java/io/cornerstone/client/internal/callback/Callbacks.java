@@ -5,6 +5,7 @@ import io.cornerstone.protocol.batch.Wakeups;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,14 +36,31 @@ public final class Callbacks extends SystemEnvironment {
     Executor first = supplied;
     if (first != null) {
       Wakeups.endBatch(); // The executor may run the task on this thread.
-      try {
-        first.execute(task);
+      if (isTakenBy(first, task)) {
         return;
-      } catch (RejectedExecutionException e) {
-        LOG.debug("the callback executor rejected a task; running it on the client's own pool", e);
       }
     }
     executeOwn(task);
+  }
+
+  /** Some executors of containers refuse a task with another exception than the usual one. */
+  private static boolean isTakenBy(Executor executor, Runnable task) {
+    AtomicBoolean isTaken = new AtomicBoolean();
+    try {
+      executor.execute(
+          () -> {
+            if (!isTaken.getAndSet(true)) {
+              task.run();
+            }
+          });
+      return true;
+    } catch (Throwable e) {
+      if (isTaken.getAndSet(true)) {
+        throw e; // The task has begun, and must not run twice.
+      }
+      LOG.debug("the callback executor rejected a task; running it on the client's own pool", e);
+      return false;
+    }
   }
 
   /** Shuts down the client's own pool after its queued tasks. */

@@ -37,6 +37,7 @@ final class CallbackPool extends ThreadPoolExecutor {
   private final LongAdder finished = new LongAdder();
   private final AtomicBoolean isWorkerRequested = new AtomicBoolean();
   private final AtomicBoolean isLooking = new AtomicBoolean();
+  private final AtomicBoolean hasWarned = new AtomicBoolean();
   private volatile boolean isClosing;
 
   CallbackPool(ThreadFactory threads) {
@@ -116,9 +117,19 @@ final class CallbackPool extends ThreadPoolExecutor {
     if (getQueue().isEmpty()) {
       resize(THREADS);
     } else if (finished.sum() == doneBefore) {
+      warnIfExhausted();
       resize(Math.min(THREADS_MAX, Math.max(THREADS, 2 * getPoolSize())));
     }
     lookLater();
+  }
+
+  private void warnIfExhausted() {
+    if (getPoolSize() >= THREADS_MAX && !hasWarned.getAndSet(true)) {
+      LOG.warn(
+          "all {} threads for callbacks are blocked, so other listeners and futures of this client"
+              + " wait; move the blocking code to an executor of your own",
+          THREADS_MAX);
+    }
   }
 
   /** Changes the size. Surplus threads end when they become idle. */

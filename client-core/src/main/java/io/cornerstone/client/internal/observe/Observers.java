@@ -1,18 +1,21 @@
 package io.cornerstone.client.internal.observe;
 
+import static java.util.Objects.requireNonNull;
+
 import io.cornerstone.client.Registration;
-import io.cornerstone.client.internal.callback.SerialTasks;
 import io.cornerstone.client.observe.CallObserver;
 import io.cornerstone.client.observe.CallOutcome;
 import io.cornerstone.client.observe.ClientObserver;
 import io.cornerstone.client.observe.QueueDepth;
 import io.cornerstone.client.observe.RecipeObserver;
+import io.cornerstone.internal.environment.ListenerCalls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import jdk.jfr.FlightRecorder;
 import org.slf4j.Logger;
@@ -20,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * All observers of one client. JDK Flight Recorder events are written at once, on the current
- * thread. User observers run on the callback executor, in order.
+ * thread. User observers run on the callback executor, each with a queue of its own.
  */
 public final class Observers {
   private static final Logger LOG = LoggerFactory.getLogger(Observers.class);
@@ -32,27 +35,39 @@ public final class Observers {
 
   private static final ClientObserver NO_RECORDER = new ClientObserver() {};
 
+  /** A dropped event leaves a gauge wrong, so the bound is far above any burst. */
+  private static final int WAITING_MAX = 250_000;
+
   private final ClientObserver recorder = HAS_RECORDER ? new Recorder() : NO_RECORDER;
-  private final List<ClientObserver> users = new CopyOnWriteArrayList<>();
+  private final List<User<ClientObserver>> users = new CopyOnWriteArrayList<>();
   private final RecipeRecording recipeRecorder = HAS_RECORDER ? new RecipeRecorder() : () -> false;
-  private final List<RecipeObserver> recipeUsers = new CopyOnWriteArrayList<>();
+  private final List<User<RecipeObserver>> recipeUsers = new CopyOnWriteArrayList<>();
   private final Optional<RecipeObserver> ofRecipes = Optional.of(new OfRecipes());
-  private final SerialTasks tasks;
+  private final Executor callbacks;
+
+  private record User<O>(O observer, Executor calls) {
+    void tell(Consumer<O> what) {
+      calls.execute(() -> what.accept(observer));
+    }
+  }
 
   public Observers(Executor callbacks) {
-    this.tasks = new SerialTasks(callbacks);
+    this.callbacks = callbacks;
   }
 
   /** Adds an observer. Closing the result removes it. */
   public Registration add(ClientObserver observer) {
-    users.add(observer);
+    Executor calls = new ListenerCalls(callbacks, WAITING_MAX, LOG, "an observer");
+    User<ClientObserver> user = new User<>(observer, calls);
+    users.add(user);
     if (!(observer instanceof RecipeObserver alsoOfRecipes)) {
-      return () -> users.remove(observer);
+      return () -> users.remove(user);
     }
-    recipeUsers.add(alsoOfRecipes);
+    User<RecipeObserver> recipeUser = new User<>(alsoOfRecipes, calls);
+    recipeUsers.add(recipeUser);
     return () -> {
-      users.remove(observer);
-      recipeUsers.remove(alsoOfRecipes);
+      users.remove(user);
+      recipeUsers.remove(recipeUser);
     };
   }
 
@@ -66,14 +81,30 @@ public final class Observers {
     }
     List<CallObserver> all = new ArrayList<>();
     all.add(recorded);
-    for (ClientObserver user : users) {
+    for (User<ClientObserver> user : users) {
       try {
-        all.add(user.callStarted(method));
+        all.add(user.observer().callStarted(method));
       } catch (Throwable e) {
         LOG.error("an observer threw an exception at the start of a call", e);
       }
     }
     return outcome -> all.forEach(one -> end(one, outcome));
+  }
+
+  /** As {@link #callStarted}, for a call of the client loop, which must run no code of the user. */
+  public CallObserver ownCallStarted(String method) {
+    CallObserver all = recorder().callStarted(method);
+    for (User<ClientObserver> user : users) {
+      AtomicReference<CallObserver> started = new AtomicReference<>(CallObserver.NONE);
+      user.tell(observer -> started.set(observer.callStarted(method)));
+      CallObserver earlier = all;
+      all =
+          outcome -> {
+            earlier.ended(outcome);
+            user.calls().execute(() -> requireNonNull(started.get()).ended(outcome));
+          };
+    }
+    return all;
   }
 
   private static void end(CallObserver one, CallOutcome outcome) {
@@ -87,8 +118,8 @@ public final class Observers {
   /** Reports an event to all observers. */
   public void report(Consumer<ClientObserver> what) {
     what.accept(recorder());
-    for (ClientObserver user : users) {
-      tasks.execute(() -> what.accept(user));
+    for (User<ClientObserver> user : users) {
+      user.tell(what);
     }
   }
 
@@ -183,16 +214,8 @@ public final class Observers {
       if (mayRecord()) {
         what.accept(recipeRecorder);
       }
-      for (RecipeObserver user : recipeUsers) {
-        tasks.execute(() -> tellOne(what, user));
-      }
-    }
-
-    private static void tellOne(Consumer<RecipeObserver> what, RecipeObserver user) {
-      try {
-        what.accept(user);
-      } catch (Throwable e) { // Other JVM languages throw checked exceptions too.
-        LOG.error("an observer of recipes threw an exception", e);
+      for (User<RecipeObserver> user : recipeUsers) {
+        user.tell(what);
       }
     }
   }

@@ -91,7 +91,11 @@ final class UnaryCall<Q, P, R> {
   }
 
   private void observe() {
-    CallObserver observer = transport.observers().callStarted(spec.method().getFullMethodName());
+    String method = spec.method().getFullMethodName();
+    CallObserver observer =
+        isOnLoop
+            ? transport.observers().ownCallStarted(method)
+            : transport.observers().callStarted(method);
     if (observer == CallObserver.NONE) {
       return;
     }
