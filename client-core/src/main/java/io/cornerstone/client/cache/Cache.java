@@ -83,9 +83,9 @@ public final class Cache<V> implements AutoCloseable {
   private Cache(Keyspace keyspace, KeyRange range, Codec<V> codec, CacheOptions options) {
     this.range = range;
     this.executor = keyspace.callbackExecutor();
-    this.content = new CacheContent<>(codec);
+    this.content = new CacheContent<>();
     this.ready = new ClientFuture<>(executor);
-    Updates updates = new Updates();
+    Updates updates = new Updates(codec);
     this.feed = new Feed(keyspace, range, options, updates);
     this.proof = new Proof(lock, content, feed, () -> updates.progress(0)); // Wakes the reads.
     this.reads = new FreshReads<>(keyspace, range, options.readTimeout(), proof, new ReadContent());
@@ -189,7 +189,7 @@ public final class Cache<V> implements AutoCloseable {
 
   /**
    * Adds a listener. It receives the whole content first, when the cache is filled, and then each
-   * change once.
+   * change once, unless it {@linkplain CacheListener falls far behind}.
    *
    * @return removes the listener when closed
    */
@@ -198,11 +198,10 @@ public final class Cache<V> implements AutoCloseable {
     synchronized (lock) {
       CacheState now = state;
       if (isFilled()) {
-        CacheSnapshot<V> snapshot = content.snapshot();
-        queue.add(l -> l.onContent(snapshot));
+        queue.addContent(content.snapshot());
       }
       if (now.isFinal()) {
-        queue.add(l -> l.onState(now));
+        queue.addState(now);
       } else {
         listeners.add(queue);
       }
@@ -310,7 +309,7 @@ public final class Cache<V> implements AutoCloseable {
   private void moveTo(CacheState next) {
     if (!state.equals(next) && !state.isFinal()) {
       state = next;
-      listeners.forEach(queue -> queue.add(l -> l.onState(next)));
+      listeners.forEach(queue -> queue.addState(next));
     }
   }
 
@@ -361,6 +360,12 @@ public final class Cache<V> implements AutoCloseable {
 
   /** Applies the updates of the feed. */
   private final class Updates implements Feed.Sink {
+    private final Codec<V> codec;
+
+    Updates(Codec<V> codec) {
+      this.codec = codec;
+    }
+
     @Override
     public void gap(Throwable cause) {
       synchronized (lock) {
@@ -371,6 +376,7 @@ public final class Cache<V> implements AutoCloseable {
 
     @Override
     public void listed(List<KeyValue> kvs, long revision) {
+      DecodedValues<V> values = DecodedValues.of(codec, lackingAmong(kvs));
       List<CacheContent.Undecodable> undecodable;
       List<Runnable> completions;
       synchronized (lock) {
@@ -378,16 +384,15 @@ public final class Cache<V> implements AutoCloseable {
           return;
         }
         boolean isFirst = !isFilled();
-        List<CacheChange<V>> changes = content.replace(kvs, revision);
+        List<CacheChange<V>> changes = content.replace(kvs, revision, values);
         proof.listed();
         undecodable = content.takeUndecodable();
         if (isFirst) {
-          CacheSnapshot<V> snapshot = content.snapshot();
-          listeners.forEach(queue -> queue.add(l -> l.onContent(snapshot)));
+          listeners.forEach(queue -> queue.addContent(content.snapshot()));
+          report(List.of(), undecodable, 0);
         } else {
-          report(changes);
+          report(changes, undecodable, values.bytes());
         }
-        reportUndecodable(undecodable);
         moveTo(new CacheState.Current());
         completions = satisfied();
       }
@@ -399,16 +404,17 @@ public final class Cache<V> implements AutoCloseable {
 
     @Override
     public void events(WatchBatch batch) {
+      DecodedValues<V> values = DecodedValues.of(codec, batch);
       List<CacheContent.Undecodable> undecodable;
       List<Runnable> completions;
       synchronized (lock) {
         if (state.isFinal()) {
           return;
         }
-        report(content.apply(batch));
+        List<CacheChange<V>> changes = content.apply(batch, values);
         proof.applied();
         undecodable = content.takeUndecodable();
-        reportUndecodable(undecodable);
+        report(changes, undecodable, values.bytes());
         completions = satisfied();
       }
       log(undecodable);
@@ -463,12 +469,9 @@ public final class Cache<V> implements AutoCloseable {
       close();
     }
 
-    private void reportUndecodable(List<CacheContent.Undecodable> versions) {
-      for (CacheContent.Undecodable version : versions) {
-        listeners.forEach(
-            queue ->
-                queue.add(
-                    l -> l.onUndecodable(version.key(), version.modRevision(), version.cause())));
+    private List<KeyValue> lackingAmong(List<KeyValue> kvs) {
+      synchronized (lock) {
+        return kvs.stream().filter(content::lacks).toList();
       }
     }
 
@@ -481,11 +484,10 @@ public final class Cache<V> implements AutoCloseable {
       }
     }
 
-    private void report(List<CacheChange<V>> changes) {
-      if (!changes.isEmpty()) {
-        List<CacheChange<V>> copy = List.copyOf(changes);
-        listeners.forEach(queue -> queue.add(l -> l.onChanges(copy)));
-      }
+    private void report(
+        List<CacheChange<V>> changes, List<CacheContent.Undecodable> undecodable, long bytes) {
+      List<CacheChange<V>> copy = List.copyOf(changes);
+      listeners.forEach(queue -> queue.addChanges(copy, undecodable, bytes));
     }
   }
 }

@@ -14,7 +14,8 @@ import java.util.Optional;
  * @param revision the revision of the change; for a deletion found by a resync, the revision of the
  *     new list, which is at or above that of the deletion
  * @param resynced whether the change was found by comparing two lists, because the history between
- *     them is compacted. It may combine several changes of the key
+ *     them is compacted, or was merged for a listener that is far behind. It may combine several
+ *     changes of the key
  * @param <V> the type of the values
  */
 public record CacheChange<V>(

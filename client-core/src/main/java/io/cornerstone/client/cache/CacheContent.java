@@ -1,10 +1,7 @@
 package io.cornerstone.client.cache;
 
-import static java.util.Objects.requireNonNull;
-
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
-import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.internal.history.KeyVersion;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.watch.WatchBatch;
@@ -38,12 +35,11 @@ import org.jspecify.annotations.Nullable;
  * never return these keys.
  */
 final class CacheContent<V> {
-  private final Codec<V> codec;
   private final TreeMap<Bytes, CacheEntry<V>> entries = new TreeMap<>();
   // The versions of all existing keys, including those that could not be decoded.
   private final TreeMap<Bytes, Version> versions = new TreeMap<>();
   private final List<Undecodable> undecodable = new ArrayList<>();
-  private final List<WatchEvent> heldBack = new ArrayList<>();
+  private final List<HeldEvent<V>> heldBack = new ArrayList<>();
   // The keys that the held events have created and not yet deleted.
   private final Set<Bytes> awaitingDeletion = new HashSet<>();
   // All events up to this revision have been applied or held back. applied <= revision, always.
@@ -77,9 +73,7 @@ final class CacheContent<V> {
     }
   }
 
-  CacheContent(Codec<V> codec) {
-    this.codec = codec;
-  }
+  private record HeldEvent<V>(WatchEvent event, DecodedValues<V> values) {}
 
   long revision() {
     return revision;
@@ -124,7 +118,7 @@ final class CacheContent<V> {
   }
 
   /** Applies the events of complete revisions. */
-  List<CacheChange<V>> apply(WatchBatch batch) {
+  List<CacheChange<V>> apply(WatchBatch batch, DecodedValues<V> values) {
     List<CacheChange<V>> changes = new ArrayList<>(batch.events().size());
     long previous = applied;
     for (WatchEvent event : batch.events()) {
@@ -135,7 +129,7 @@ final class CacheContent<V> {
         applyHeldBack(changes); // Only between revisions.
         previous = event.modRevision();
       }
-      heldBack.add(event);
+      heldBack.add(new HeldEvent<>(event, values));
       if (event.modRevision() > revision) {
         awaitingDeletion.clear();
       } else if (event instanceof WatchEvent.Put) {
@@ -154,10 +148,11 @@ final class CacheContent<V> {
     if (!awaitingDeletion.isEmpty()) {
       return;
     }
-    for (WatchEvent event : heldBack) {
+    for (HeldEvent<V> held : heldBack) {
+      WatchEvent event = held.event();
       isContradicted |= !follows(event, versions.get(event.key()));
       if (event instanceof WatchEvent.Put put) {
-        put(put.kv(), false, changes);
+        put(put.kv(), held.values(), false, changes);
       } else {
         versions.remove(event.key());
         change(event.key(), Optional.empty(), event.modRevision(), false, changes);
@@ -209,11 +204,17 @@ final class CacheContent<V> {
     moveTo(applied);
   }
 
+  /** Whether {@link #replace} needs the decoded value of this version. */
+  boolean lacks(KeyValue kv) {
+    Version known = versions.get(kv.key());
+    return known == null || !known.equals(Version.of(kv));
+  }
+
   /**
    * Replaces the content by a list of all keys, and returns the changes in order of revisions.
    * After a restore, the list may have a lower revision and older versions than the content.
    */
-  List<CacheChange<V>> replace(List<KeyValue> listed, long listRevision) {
+  List<CacheChange<V>> replace(List<KeyValue> listed, long listRevision, DecodedValues<V> values) {
     heldBack.clear();
     awaitingDeletion.clear();
     Set<Bytes> existing = new HashSet<>();
@@ -226,8 +227,8 @@ final class CacheContent<V> {
       }
     }
     for (KeyValue kv : listed) {
-      if (!Version.of(kv).equals(versions.get(kv.key()))) {
-        put(kv, true, changes);
+      if (lacks(kv)) {
+        put(kv, values, true, changes);
       }
       CacheEntry<V> after = entries.get(kv.key());
       if (after != null && after.createRevision() != kv.createRevision()) {
@@ -295,13 +296,12 @@ final class CacheContent<V> {
   }
 
   /** Applies a version. If it cannot be decoded, the previous version stays. */
-  private void put(KeyValue kv, boolean resynced, List<CacheChange<V>> changes) {
+  private void put(
+      KeyValue kv, DecodedValues<V> values, boolean resynced, List<CacheChange<V>> changes) {
     versions.put(kv.key(), Version.of(kv));
-    V value;
-    try {
-      value = requireNonNull(codec.decode(kv.value()), "the codec returned null");
-    } catch (RuntimeException e) {
-      undecodable.add(new Undecodable(kv.key(), kv.modRevision(), e));
+    V value = values.value(kv);
+    if (value == null) {
+      undecodable.add(new Undecodable(kv.key(), kv.modRevision(), values.failure(kv)));
       return;
     }
     CacheEntry<V> entry = new CacheEntry<>(kv.key(), value, kv.createRevision(), kv.modRevision());

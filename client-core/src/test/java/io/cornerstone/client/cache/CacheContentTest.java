@@ -17,12 +17,12 @@ import org.junit.jupiter.api.Test;
 class CacheContentTest {
   private static final KeyRange ALL = KeyRange.all();
 
-  private final CacheContent<Long> mirror = new CacheContent<>(Codec.DECIMAL);
+  private final CacheContent<Long> mirror = new CacheContent<>();
 
   @Test
   void reportsTheDifferenceToAList() {
-    assertThat(mirror.replace(List.of(kv("a", "1", 3), kv("b", "2", 4)), 5)).hasSize(2);
-    List<CacheChange<Long>> changes = mirror.replace(List.of(kv("b", "3", 7), kv("c", "4", 6)), 9);
+    assertThat(replace(List.of(kv("a", "1", 3), kv("b", "2", 4)), 5)).hasSize(2);
+    List<CacheChange<Long>> changes = replace(List.of(kv("b", "3", 7), kv("c", "4", 6)), 9);
     assertThat(changes).extracting(CacheChange::revision).containsExactly(6L, 7L, 9L);
     assertThat(changes).allMatch(CacheChange::resynced);
     assertThat(changes.get(2).key()).isEqualTo(Bytes.of("a"));
@@ -32,24 +32,23 @@ class CacheContentTest {
 
   @Test
   void ignoresEventsThatTheListIncludes() {
-    mirror.replace(List.of(kv("a", "1", 3)), 5);
-    assertThat(mirror.apply(batch(put("a", "1", 3), put("a", "2", 6))))
+    replace(List.of(kv("a", "1", 3)), 5);
+    assertThat(apply(batch(put("a", "1", 3), put("a", "2", 6))))
         .extracting(CacheChange::revision)
         .containsExactly(6L);
   }
 
   @Test
   void keepsTheLastVersionThatCouldBeDecoded() {
-    mirror.replace(List.of(kv("a", "1", 3), kv("x", "no number", 4)), 5);
-    List<CacheChange<Long>> changes =
-        mirror.apply(batch(put("a", "no number", 6), put("b", "2", 6)));
+    replace(List.of(kv("a", "1", 3), kv("x", "no number", 4)), 5);
+    List<CacheChange<Long>> changes = apply(batch(put("a", "no number", 6), put("b", "2", 6)));
     assertThat(changes).extracting(CacheChange::key).containsExactly(Bytes.of("b"));
     assertThat(mirror.get(Bytes.of("a")).orElseThrow().value()).isEqualTo(1);
     assertThat(mirror.takeUndecodable())
         .extracting(CacheContent.Undecodable::modRevision)
         .containsExactly(4L, 6L);
     assertThat(mirror.takeUndecodable()).isEmpty();
-    mirror.apply(batch(put("a", "3", 7), put("x", "4", 7)));
+    apply(batch(put("a", "3", 7), put("x", "4", 7)));
     assertThat(mirror.get(Bytes.of("a")).orElseThrow().value()).isEqualTo(3);
     assertThat(mirror.get(Bytes.of("x")).orElseThrow().value()).isEqualTo(4);
   }
@@ -57,9 +56,9 @@ class CacheContentTest {
   /** The list does not show that the key was deleted in between. */
   @Test
   void dropsTheOldValueOfAKeyThatWasCreatedAgain() {
-    mirror.replace(List.of(kv("a", "1", 3)), 5);
+    replace(List.of(kv("a", "1", 3)), 5);
     KeyValue anew = new KeyValue(Bytes.of("a"), Bytes.of("no number"), 7, 8, 2, LeaseId.NONE);
-    assertThat(mirror.replace(List.of(anew), 9))
+    assertThat(replace(List.of(anew), 9))
         .singleElement()
         .satisfies(change -> assertThat(change.after()).isEmpty());
     assertThat(mirror.get(Bytes.of("a"))).isEmpty();
@@ -68,15 +67,15 @@ class CacheContentTest {
 
   @Test
   void countsKeysWithoutAValueWhenComparedWithADigest() {
-    mirror.replace(List.of(kv("a", "1", 3), kv("x", "no number", 4)), 5);
+    replace(List.of(kv("a", "1", 3), kv("x", "no number", 4)), 5);
     assertThat(mirror.covers(new RangeDigest(ALL, 9, 2, 4), true)).isTrue();
-    mirror.replace(List.of(kv("a", "1", 3)), 11);
+    replace(List.of(kv("a", "1", 3)), 11);
     assertThat(mirror.covers(new RangeDigest(ALL, 12, 1, 3), true)).isTrue();
   }
 
   @Test
   void detectsByADigestWhetherEventsAreMissing() {
-    mirror.replace(List.of(kv("a", "1", 3), kv("b", "1", 4)), 5);
+    replace(List.of(kv("a", "1", 3), kv("b", "1", 4)), 5);
     assertThat(mirror.covers(new RangeDigest(ALL, 9, 2, 4), true)).isTrue();
     assertThat(mirror.revision()).isEqualTo(9); // The range has not changed since.
     assertThat(mirror.covers(new RangeDigest(ALL, 11, 1, 3), true))
@@ -89,15 +88,15 @@ class CacheContentTest {
 
   @Test
   void neverShowsAKeyThatADigestHasProvedDeleted() {
-    mirror.replace(List.of(kv("a", "1", 3)), 5);
+    replace(List.of(kv("a", "1", 3)), 5);
     assertThat(mirror.covers(new RangeDigest(ALL, 9, 1, 3), true)).isTrue();
 
-    assertThat(mirror.apply(batch(put("x", "1", 6)))).isEmpty();
+    assertThat(apply(batch(put("x", "1", 6)))).isEmpty();
     assertThat(mirror.get(Bytes.of("x"))).isEmpty();
-    assertThat(mirror.apply(batch(delete("x", 7), put("y", "1", 7)))).isEmpty();
+    assertThat(apply(batch(delete("x", 7), put("y", "1", 7)))).isEmpty();
     assertThat(mirror.get(Bytes.of("y"))).isEmpty();
 
-    assertThat(mirror.apply(batch(delete("y", 8), put("x", "2", 10))))
+    assertThat(apply(batch(delete("y", 8), put("x", "2", 10))))
         .extracting(CacheChange::revision)
         .containsExactly(6L, 7L, 7L, 8L, 10L);
     assertThat(mirror.get(Bytes.of("x")).orElseThrow().value()).isEqualTo(2);
@@ -105,20 +104,20 @@ class CacheContentTest {
 
   @Test
   void aListReplacesEventsThatWereHeldBack() {
-    mirror.replace(List.of(), 5);
+    replace(List.of(), 5);
     assertThat(mirror.covers(new RangeDigest(ALL, 9, 0, 0), true)).isTrue();
-    mirror.apply(batch(put("x", "1", 6)));
+    apply(batch(put("x", "1", 6)));
 
-    assertThat(mirror.replace(List.of(), 10)).isEmpty();
+    assertThat(replace(List.of(), 10)).isEmpty();
 
-    assertThat(mirror.apply(batch(put("a", "1", 11))))
+    assertThat(apply(batch(put("a", "1", 11))))
         .extracting(CacheChange::revision)
         .containsExactly(11L);
   }
 
   @Test
   void aDigestDoesNotOvertakeAListThatIsUnderWay() {
-    mirror.replace(List.of(), 5);
+    replace(List.of(), 5);
     mirror.gap();
 
     assertThat(mirror.isCurrent(mirror.position(), new RangeDigest(ALL, 9, 0, 0), true)).isFalse();
@@ -128,20 +127,20 @@ class CacheContentTest {
 
   @Test
   void takesAListFromARestoredCluster() {
-    mirror.replace(List.of(kv("a", "2", 7), kv("b", "2", 3), kv("c", "1", 2), kv("d", "1", 8)), 9);
+    replace(List.of(kv("a", "2", 7), kv("b", "2", 3), kv("c", "1", 2), kv("d", "1", 8)), 9);
     mirror.gap();
 
-    assertThat(mirror.replace(List.of(kv("a", "1", 4), kv("b", "3", 3), kv("c", "1", 2)), 4))
+    assertThat(replace(List.of(kv("a", "1", 4), kv("b", "3", 3), kv("c", "1", 2)), 4))
         .extracting(change -> change.key().utf8() + change.after().map(CacheEntry::value))
         .containsExactlyInAnyOrder("aOptional[1]", "bOptional[3]", "dOptional.empty");
 
     assertThat(mirror.snapshot().revision()).isEqualTo(4);
-    assertThat(mirror.apply(batch(put("a", "5", 5)))).hasSize(1);
+    assertThat(apply(batch(put("a", "5", 5)))).hasSize(1);
   }
 
   @Test
   void isNotCurrentIfADigestShowsOlderVersionsOrALowerRevision() {
-    mirror.replace(List.of(kv("a", "2", 7)), 9);
+    replace(List.of(kv("a", "2", 7)), 9);
     CacheContent.Position atStart = mirror.position();
     RangeDigest lower = new RangeDigest(ALL, 4, 1, 4);
 
@@ -149,7 +148,7 @@ class CacheContentTest {
     assertThat(mirror.isCurrent(atStart, lower, true)).isFalse();
 
     mirror.gap();
-    mirror.replace(List.of(kv("a", "1", 4)), 4);
+    replace(List.of(kv("a", "1", 4)), 4);
     assertThat(mirror.isCurrent(atStart, lower, true)).isTrue();
   }
 
@@ -168,5 +167,14 @@ class CacheContentTest {
   /** A version of a key that was created at revision 1. */
   private static KeyValue kv(String key, String value, long revision) {
     return new KeyValue(Bytes.of(key), Bytes.of(value), 1, revision, 1, LeaseId.NONE);
+  }
+
+  private List<CacheChange<Long>> replace(List<KeyValue> kvs, long revision) {
+    List<KeyValue> lacking = kvs.stream().filter(mirror::lacks).toList();
+    return mirror.replace(kvs, revision, DecodedValues.of(Codec.DECIMAL, lacking));
+  }
+
+  private List<CacheChange<Long>> apply(WatchBatch batch) {
+    return mirror.apply(batch, DecodedValues.of(Codec.DECIMAL, batch));
   }
 }
