@@ -62,16 +62,23 @@ public final class LiveConfig<T> implements AutoCloseable {
   private final Codec<T> codec;
   private final @Nullable Path lastGood;
   private final @Nullable T defaultValue;
-  private final ChangeListeners<T> listeners = new ChangeListeners<>(LOG, "a configuration");
+  private final ChangeListeners<T> listeners;
   private final CompletableFuture<LiveConfig<T>> ready = new CompletableFuture<>();
   private final Slot follower = new Slot();
   private volatile @Nullable T value; // Null before the first valid value.
   private @Nullable KeyValue version; // The last one that was received.
 
   private LiveConfig(
-      String name, Codec<T> codec, @Nullable Path lastGood, @Nullable T defaultValue) {
+      Client client,
+      String name,
+      Codec<T> codec,
+      @Nullable Path lastGood,
+      @Nullable T defaultValue) {
     this.key = Bytes.of(Arguments.requireName(name));
     this.codec = requireNonNull(codec, "codec");
+    this.listeners =
+        new ChangeListeners<>(
+            requireNonNull(client, "client").callbackExecutor(), LOG, "the configuration " + name);
     this.lastGood = lastGood;
     this.defaultValue = defaultValue;
   }
@@ -90,7 +97,7 @@ public final class LiveConfig<T> implements AutoCloseable {
    * @param name the key that holds the configuration; not empty
    */
   public static <T> LiveConfig<T> open(Client client, String name, Codec<T> codec) {
-    return new LiveConfig<>(name, codec, null, null).start(requireNonNull(client, "client"));
+    return new LiveConfig<>(client, name, codec, null, null).start(client);
   }
 
   /**
@@ -100,8 +107,8 @@ public final class LiveConfig<T> implements AutoCloseable {
    * @param lastGood the file for the last valid value, as the codec encodes it; need not exist
    */
   public static <T> LiveConfig<T> open(Client client, String name, Codec<T> codec, Path lastGood) {
-    return new LiveConfig<>(name, codec, requireNonNull(lastGood, "lastGood"), null)
-        .start(requireNonNull(client, "client"));
+    return new LiveConfig<>(client, name, codec, requireNonNull(lastGood, "lastGood"), null)
+        .start(client);
   }
 
   /**
@@ -113,8 +120,8 @@ public final class LiveConfig<T> implements AutoCloseable {
    */
   public static <T> LiveConfig<T> openWithDefault(
       Client client, String name, Codec<T> codec, T defaultValue) {
-    return new LiveConfig<>(name, codec, null, requireNonNull(defaultValue, "defaultValue"))
-        .start(requireNonNull(client, "client"));
+    return new LiveConfig<>(client, name, codec, null, requireNonNull(defaultValue, "defaultValue"))
+        .start(client);
   }
 
   /**
@@ -141,7 +148,8 @@ public final class LiveConfig<T> implements AutoCloseable {
 
   /**
    * Calls a listener with each new configuration, on the client's callback executor, one call at a
-   * time. The current configuration is not reported.
+   * time. The current configuration is not reported. Listeners do not wait for each other. One that
+   * falls 1,000 changes behind misses the oldest.
    *
    * @return removes the listener
    */
@@ -153,6 +161,7 @@ public final class LiveConfig<T> implements AutoCloseable {
   @Override
   public void close() {
     follower.close();
+    listeners.close();
     ready.cancel(false);
   }
 

@@ -37,16 +37,17 @@ public final class ServiceView<T> implements AutoCloseable {
   private final CompletableFuture<ServiceView<T>> ready = new CompletableFuture<>();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private final Slot follower = new Slot();
-  private final ChangeListeners<List<T>> listeners =
-      new ChangeListeners<>(LOG, "the instances of a service");
+  private final ChangeListeners<List<T>> listeners;
   private final KnownInstances<T> instances = new KnownInstances<>(this::decode);
 
-  private ServiceView(Codec<T> codec) {
+  private ServiceView(Client client, Codec<T> codec) {
+    this.listeners =
+        new ChangeListeners<>(client.callbackExecutor(), LOG, "the instances of a service");
     this.codec = codec;
   }
 
   static <T> ServiceView<T> start(Client client, Bytes prefix, Codec<T> codec, OwnWrites own) {
-    ServiceView<T> view = new ServiceView<>(codec);
+    ServiceView<T> view = new ServiceView<>(client, codec);
     Registration listening = own.listen(prefix, view.instances); // First, so that none is missed.
     var unused = view.ended.whenComplete((closed, refusal) -> listening.close());
     view.follower.put(
@@ -77,7 +78,8 @@ public final class ServiceView<T> implements AutoCloseable {
 
   /**
    * Calls a listener with the instances after each change, on the client's callback executor, one
-   * call at a time. The current instances are not reported; see {@link #instances}.
+   * call at a time. The current instances are not reported; see {@link #instances}. Listeners do
+   * not wait for each other. One that falls 1,000 changes behind misses the oldest.
    *
    * @return removes the listener
    */
@@ -96,6 +98,7 @@ public final class ServiceView<T> implements AutoCloseable {
   @Override
   public void close() {
     follower.close();
+    listeners.close();
     ready.cancel(false);
     ended.complete(null);
   }

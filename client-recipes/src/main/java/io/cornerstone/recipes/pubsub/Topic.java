@@ -110,7 +110,9 @@ public final class Topic<T> {
   }
 
   /**
-   * Receives all messages from a revision on, including earlier ones.
+   * Receives all messages from a revision on, including earlier ones. After a compaction, a read
+   * and a status request show whether the subscription has missed more than the newest message,
+   * which the key still holds. Only then does it end.
    *
    * @throws IllegalArgumentException if the revision is not positive
    */

@@ -15,6 +15,7 @@ import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.ChangeListeners;
+import io.cornerstone.recipes.internal.plumbing.ChangeListeners.Immediate;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Listeners;
@@ -85,12 +86,12 @@ public final class Session implements AutoCloseable {
     this.endListeners = new Listeners<>(client.callbackExecutor());
     this.lostLease = new LostLease(client, keepAlive);
     this.log = new SessionLog(keepAlive.id());
-    Registration unusedLog = states.add(log::changed);
+    Registration unusedLog = states.add((Immediate<LeaseState>) log::changed);
     var unused = keepAlive.ended().thenAccept(this::ended);
   }
 
-  private static ChangeListeners<LeaseState> stateListeners() {
-    return new ChangeListeners<>(LOG, "the state of a session");
+  private static ChangeListeners<LeaseState> stateListeners(Client client) {
+    return new ChangeListeners<>(client.callbackExecutor(), LOG, "the state of a session");
   }
 
   /** Opens a session with {@link #TTL_DEFAULT}; see {@link #open(Client, Duration)}. */
@@ -132,7 +133,7 @@ public final class Session implements AutoCloseable {
       Attachments attachments,
       CompletableFuture<Session> result,
       boolean mayReplace) {
-    ChangeListeners<LeaseState> states = stateListeners();
+    ChangeListeners<LeaseState> states = stateListeners(client);
     var unused =
         client
             .leases()
@@ -214,7 +215,7 @@ public final class Session implements AutoCloseable {
 
   private static void resume(
       Client client, LeaseId lease, long firstSuffix, CompletableFuture<Session> result) {
-    ChangeListeners<LeaseState> states = stateListeners();
+    ChangeListeners<LeaseState> states = stateListeners(client);
     Session session =
         new Session(
             client,

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.recipes.internal.plumbing.ChangeListeners;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 
@@ -37,15 +38,15 @@ final class Guarantee {
    * @param readKey runs when an outage has ended
    */
   Registration follow(Runnable readKey) {
-    Registration states =
-        session.onState(
-            state -> {
-              if (state instanceof LeaseState.AtRisk) {
-                limit();
-              } else if (!state.isFinal() && isLimited()) {
-                readKey.run();
-              }
-            });
+    ChangeListeners.Immediate<LeaseState> onState =
+        state -> {
+          if (state instanceof LeaseState.AtRisk) {
+            limit();
+          } else if (!state.isFinal() && isLimited()) {
+            readKey.run();
+          }
+        };
+    Registration states = session.onState(onState);
     if (session.state() instanceof LeaseState.AtRisk) {
       limit();
       if (!(session.state() instanceof LeaseState.AtRisk)) { // The listener may have come first.

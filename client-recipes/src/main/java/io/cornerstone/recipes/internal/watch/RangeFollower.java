@@ -45,6 +45,9 @@ public final class RangeFollower implements Registration {
   private static final Duration PAUSE_FIRST = Duration.ofMillis(500);
   private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
 
+  /** How many events may wait for the first call of the listener, which holds no watcher back. */
+  private static final int EARLY_EVENTS_MAX = 10_000;
+
   private final Client client;
   private final KeyRange range;
   private final Listener listener;
@@ -99,7 +102,8 @@ public final class RangeFollower implements Registration {
    * is closed. Completing the future otherwise, for example by a timeout, ends the wait.
    *
    * <p>The condition is checked for the initial keys and then after each revision. A state can only
-   * be missed because of a compaction, or while the server has no room for the watcher.
+   * be missed because of a compaction, among very many changes during the first read, or while the
+   * server has no room for the watcher.
    */
   public static CompletableFuture<Void> await(
       Client client, KeyRange range, Predicate<? super Map<Bytes, KeyValue>> condition) {
@@ -143,8 +147,8 @@ public final class RangeFollower implements Registration {
     if (isClosed) {
       return;
     }
-    Events events = new Events();
     Slot own = new Slot(); // First: the watcher may be replaced at once.
+    Events events = new Events(own);
     watcher.put(own);
     Watcher started = client.watch().range(range).listen(new WatchRetry(client, events));
     own.put(started::close);
@@ -207,7 +211,17 @@ public final class RangeFollower implements Registration {
   private final class Events implements WatchListener {
     private final CompletableFuture<Void> listed = new CompletableFuture<>();
     private CompletableFuture<Void> lastCall = listed; // Only the calls of the watcher use it.
+    private final Registration own;
     private long listedAt;
+    private int earlyEvents;
+
+    Events(Registration own) {
+      this.own = own;
+    }
+
+    private boolean isOverrun() {
+      return earlyEvents > EARLY_EVENTS_MAX;
+    }
 
     void listed(GetResult found) {
       listedAt = found.revision();
@@ -226,6 +240,13 @@ public final class RangeFollower implements Registration {
 
     @Override
     public void onEvents(WatchBatch batch) {
+      if (!lastCall.isDone()) {
+        earlyEvents += batch.events().size();
+      }
+      if (isOverrun()) {
+        own.close();
+        return;
+      }
       afterList(
           () ->
               apply(batch.events().stream().filter(one -> one.modRevision() > listedAt).toList()));
@@ -259,6 +280,13 @@ public final class RangeFollower implements Registration {
 
     @Override
     public void onClosed(WatchEnd end) {
+      if (isOverrun()) {
+        LOG.warn(
+            "a listener is far behind; its keys are read again when it has returned: {}",
+            range.key());
+        afterList(() -> list());
+        return;
+      }
       afterList(
           end instanceof WatchEnd.Closed
               ? () -> end(new EtcdException(StatusCode.CANCELLED, null, "the client is closed"))
