@@ -19,8 +19,8 @@ import java.util.concurrent.CompletableFuture;
  *
  * <pre>{@code
  * try (Client client = Client.connect("http://127.0.0.1:2379")) {
- *   PutResult put = client.kv().put("greeting", "hello").join();
- *   client.watch().prefix("config/").from(put.revision() + 1).listen(event -> reload(event));
+ *   client.kv().put("greeting", "hello").join();
+ *   client.watch().prefix("config/").listen(event -> reload(event)).created().join();
  * }
  * }</pre>
  *

@@ -15,8 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 @SuppressWarnings("UnusedVariable")
 abstract class ClientWatchPage extends Surroundings {
   void example1() throws Exception {
-    Watcher watcher =
-        client.watch().prefix("config/").from(revision + 1).listen(event -> reload(event));
+    Watcher watcher = client.watch().prefix("config/").listen(event -> reload(event));
+    watcher.created().join();
   }
 
   void example2() throws Exception {
@@ -36,6 +36,8 @@ abstract class ClientWatchPage extends Surroundings {
               } else {
                 config.remove(event.key());
               }
-            });
+            })
+        .created()
+        .join();
   }
 }

@@ -11,8 +11,8 @@ import java.util.function.Function;
  * Converts values to bytes and back. Must be thread-safe, and {@code decode(encode(x))} must equal
  * {@code x}.
  *
- * <p>Both methods may throw an unchecked exception for input that they do not support. The code
- * that uses the codec documents the consequence.
+ * <p>Both methods may throw an exception for input that they do not support. The code that uses the
+ * codec documents the consequence.
  *
  * @param <T> the type of the values
  */

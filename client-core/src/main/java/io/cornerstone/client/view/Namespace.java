@@ -17,8 +17,8 @@ import java.util.concurrent.Executor;
  *
  * <pre>{@code
  * Keyspace tenant = Namespace.of(client, "tenants/7/");
- * tenant.kv().put("color", "blue"); // Writes tenants/7/color.
- * tenant.watch().prefix("").listen(event -> print(event.key())); // Prints color.
+ * tenant.watch().prefix("").listen(event -> print(event.key())).created().join();
+ * tenant.kv().put("color", "blue"); // Writes tenants/7/color. The watcher prints color.
  * }</pre>
  *
  * <p>Keys outside the prefix cannot be read, written, compared or watched, except by the
