@@ -159,7 +159,11 @@ public final class ClusterConfig {
         hasRevisionFromClock);
   }
 
-  /** Sets whether the member removes all other members from its cluster when it starts. */
+  /**
+   * Sets whether the member removes all other members from its cluster when it starts. If that
+   * removes a voter, the revision rises to the time in microseconds, so that fencing tokens keep
+   * growing, and the history is compacted.
+   */
   public ClusterConfig withForcesNewCluster(boolean forces) {
     return new ClusterConfig(
         initialMembers,

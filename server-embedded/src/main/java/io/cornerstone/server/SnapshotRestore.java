@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * EmbeddedServer server = EmbeddedServer.start(config);
  * }</pre>
  *
- * <p>For a cluster of several members, run it once per member with the same file and options.
- * Immutable.
+ * <p>For a cluster of several members, run it once per member with the same file and options, and
+ * with all members in the configuration. Members whose files or resulting revisions differ refuse
+ * each other. Immutable.
  */
 public final class SnapshotRestore {
   private final Path file;
@@ -63,8 +64,9 @@ public final class SnapshotRestore {
    * Creates the data directory of a member. Blocks until all data is on disk. Leaves nothing behind
    * if it fails. The log is in {@code member/wal}, unless {@link #withWalDir} names another place.
    *
-   * @param config configuration of the member. Its data directory must be empty or missing. Its
-   *     peer URLs must have ports, since member ids are derived from them
+   * @param config configuration of the member. Its data directory must be missing, or empty except
+   *     for {@code lost+found}. Its peer URLs must have ports, since member ids are derived from
+   *     them
    * @throws ServerStartException if the file or the configuration cannot be used; the message is
    *     one line
    */

@@ -52,17 +52,23 @@ final class Cluster implements AutoCloseable {
   }
 
   EmbeddedServer launch(int number) {
-    final String name = "m" + number;
-    final EmbeddedServer member =
-        EmbeddedServer.start(
-            settings.apply(
-                ServerConfig.singleMember(root.resolve(name))
-                    .withName(name)
-                    .withListeners(
-                        ListenerConfig.DEFAULT.withPeerUrls(founders.getOrDefault(name, List.of())))
-                    .withCluster(ClusterConfig.DEFAULT.withInitialMembers(founders))));
-    members.put(name, member);
+    return launch(config(number));
+  }
+
+  EmbeddedServer launch(ServerConfig config) {
+    final EmbeddedServer member = EmbeddedServer.start(config);
+    members.put(config.name(), member);
     return member;
+  }
+
+  ServerConfig config(int number) {
+    final String name = "m" + number;
+    return settings.apply(
+        ServerConfig.singleMember(root.resolve(name))
+            .withName(name)
+            .withListeners(
+                ListenerConfig.DEFAULT.withPeerUrls(founders.getOrDefault(name, List.of())))
+            .withCluster(ClusterConfig.DEFAULT.withInitialMembers(founders)));
   }
 
   void awaitReady(int number) {

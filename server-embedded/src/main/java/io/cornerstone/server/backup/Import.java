@@ -58,6 +58,13 @@ public final class Import {
     new Import(file, engine, program).run(bumpRevisions);
   }
 
+  /** Like {@link #run(SnapshotFile, Engine, long)}, and returns the revision of the store. */
+  public static long load(SnapshotFile file, Engine engine, long bumpRevisions) throws IOException {
+    Import loading = new Import(file, engine, Program.CURRENT);
+    loading.run(bumpRevisions);
+    return Math.max(loading.lastMain, loading.compactRevision);
+  }
+
   private void run(long bumpRevisions) throws IOException {
     checkKind();
     reader.forEach(EtcdBuckets.META, this::meta);

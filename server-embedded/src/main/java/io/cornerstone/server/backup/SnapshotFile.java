@@ -82,13 +82,18 @@ public final class SnapshotFile implements AutoCloseable {
               + " has no digest at its end: if it is a copy of a database file, skip the hash"
               + " check");
     }
+    if (!MessageDigest.isEqual(
+        digest(path, file, length), read(path, file, length, DIGEST_BYTES).array())) {
+      throw new IOException(path + " is damaged: its content does not match its digest");
+    }
+  }
+
+  private static byte[] digest(Path path, DiskFile file, long length) throws IOException {
     MessageDigest digest = sha256();
     for (long at = 0; at < length; at += COPY_BYTES) {
       digest.update(read(path, file, at, (int) Math.min(COPY_BYTES, length - at)));
     }
-    if (!MessageDigest.isEqual(digest.digest(), read(path, file, length, DIGEST_BYTES).array())) {
-      throw new IOException(path + " is damaged: its content does not match its digest");
-    }
+    return digest.digest();
   }
 
   private static ByteBuffer read(Path path, DiskFile file, long at, int length) throws IOException {
@@ -131,6 +136,13 @@ public final class SnapshotFile implements AutoCloseable {
       greatest = Math.max(greatest, EtcdBuckets.revision(revision).revision().main());
     }
     return greatest;
+  }
+
+  /**
+   * Reads the whole file, and returns the first 8 bytes of what {@code sha256sum} prints for it.
+   */
+  public long fingerprint() throws IOException {
+    return ByteBuffer.wrap(digest(path, file, file.size())).getLong();
   }
 
   /** Reads the whole file and summarizes it. */

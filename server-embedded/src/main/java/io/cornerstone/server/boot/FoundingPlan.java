@@ -3,9 +3,6 @@ package io.cornerstone.server.boot;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;
 import io.cornerstone.server.datadir.InitialCluster;
-import io.cornerstone.server.env.Clock;
-import io.cornerstone.server.member.MemberStart;
-import io.cornerstone.server.mvcc.RevisionRaise;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -14,20 +11,6 @@ import java.util.TreeMap;
 /** Determines the initial members of a new cluster from the configuration. */
 final class FoundingPlan {
   private FoundingPlan() {}
-
-  static MemberStart.Origin origin(ServerConfig config, List<URI> boundPeerUrls, Clock clock) {
-    return new MemberStart.Origin() {
-      @Override
-      public InitialCluster find() {
-        return of(config, boundPeerUrls);
-      }
-
-      @Override
-      public long revision() {
-        return config.cluster().hasRevisionFromClock() ? RevisionRaise.at(clock.wallMillis()) : 0;
-      }
-    };
-  }
 
   /** Without initial members in the configuration, this member is the only one. */
   static InitialCluster of(ServerConfig config, List<URI> boundPeerUrls) {

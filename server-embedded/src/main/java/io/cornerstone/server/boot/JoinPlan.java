@@ -5,9 +5,10 @@ import io.cornerstone.protocol.Member;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.server.env.ServerLog;
-import io.cornerstone.server.member.MemberStart;
+import io.cornerstone.server.membership.ServedCheck;
 import io.cornerstone.server.peer.ClusterIntroduction;
 import io.cornerstone.server.peer.EventLoops;
+import io.cornerstone.server.peer.Introductions;
 import io.cornerstone.server.peer.SocketFiles;
 import io.cornerstone.server.version.Program;
 import io.cornerstone.server.wal.Wal;
@@ -20,10 +21,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * Joins a running cluster, to which this member must already have been added. Requests the list of
@@ -37,10 +40,12 @@ record JoinPlan(
     Map<String, List<URI>> members,
     Program program,
     EventLoops loops,
-    SerialExecutor timer)
-    implements MemberStart.Origin {
+    SerialExecutor timer) {
   private static final ServerLog log = ServerLog.of(JoinPlan.class);
+
+  /** The time for answers after the first round, in case the network is slow. */
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
+
   private static final Duration PAUSE = Duration.ofMillis(200);
 
   /** The first answers may be out of date: a member may not have applied the addition yet. */
@@ -50,35 +55,52 @@ record JoinPlan(
     members = new TreeMap<>(members);
   }
 
-  @Override
-  public InitialCluster find() throws IOException {
-    IOException last = new IOException("there is no other initial member");
+  InitialCluster find() throws IOException {
+    List<String> reasons = List.of("there is no other initial member");
     for (int round = 0; round < ROUNDS_MAX; round++) {
-      for (URI peer : others()) {
-        try {
-          return initial(ClusterIntroduction.ask(loops, peer, program, ANSWER_TIMEOUT));
-        } catch (StartedBeforeException e) {
-          throw e;
-        } catch (IOException e) {
-          log.info("cannot join yet: name={} peer={} reason={}", name, peer, e.getMessage());
-          last = e;
-        }
+      final Duration time = round == 0 ? FirstStart.ANSWER_TIME : ANSWER_TIMEOUT;
+      final Introductions asked = Introductions.ask(loops, others(), program, time);
+      final List<String> problems = new ArrayList<>(asked.failures());
+      final Optional<InitialCluster> found = choose(asked.answers(), problems::add);
+      if (found.isPresent()) {
+        return found.get();
+      }
+      if (!problems.isEmpty()) {
+        reasons = problems.stream().distinct().toList();
+        log.info("cannot join yet: name={} reason={}", name, String.join("; ", reasons));
       }
       pause();
     }
-    throw new IOException("cannot join the cluster: " + last.getMessage(), last);
+    throw new IOException("cannot join the cluster: " + String.join("; ", reasons));
   }
 
-  /** The member has lost its data, and with it votes and acknowledgements that it once gave. */
-  private static final class StartedBeforeException extends IOException {
-    private static final long serialVersionUID = 1;
-
-    StartedBeforeException(Member self) {
-      super(
-          "cannot join the cluster: member "
-              + Long.toHexString(self.getID())
-              + " was started before, and its data is gone: remove the member and add it again");
+  /**
+   * Looks for an id of this member that no peer has seen serve. A peer that lags may still list the
+   * member that this one replaces, or may not know that an id has served.
+   *
+   * @throws IOException if the answers only have ids that have served
+   */
+  private Optional<InitialCluster> choose(
+      List<ClusterIntroduction> answers, Consumer<String> problems) throws IOException {
+    Member served = null;
+    for (ClusterIntroduction cluster : answers) {
+      try {
+        final Member self = find(cluster, name, members.getOrDefault(name, List.of()));
+        if (ServedCheck.hasServed(cluster.clusterId(), self.getID(), answers)) {
+          served = self;
+        } else {
+          checkMembers(cluster);
+          final Wal.Metadata identity = new Wal.Metadata(cluster.clusterId(), self.getID());
+          return Optional.of(new InitialCluster(identity, cluster.founders()));
+        }
+      } catch (IOException e) {
+        problems.accept(String.valueOf(e.getMessage()));
+      }
     }
+    if (served != null) {
+      throw ServedCheck.served(name, served);
+    }
+    return Optional.empty();
   }
 
   private List<URI> others() {
@@ -98,39 +120,33 @@ record JoinPlan(
     over.join();
   }
 
-  private InitialCluster initial(ClusterIntroduction cluster) throws IOException {
+  private void checkMembers(ClusterIntroduction cluster) throws IOException {
     if (cluster.members().size() != members.size()) {
       throw new IOException(
           "%d initial members are configured, but the cluster has %d members"
               .formatted(members.size(), cluster.members().size()));
     }
-    Member self = null;
     for (Map.Entry<String, List<URI>> wanted : members.entrySet()) {
-      final Member found = find(cluster, wanted.getKey(), wanted.getValue());
-      if (wanted.getKey().equals(name)) {
-        self = found;
-      }
+      var unused = find(cluster, wanted.getKey(), wanted.getValue());
     }
-    if (self == null) {
-      throw new IOException("the initial members do not include this member");
-    }
-    if (self.getClientURLsCount() > 0) {
-      throw new StartedBeforeException(self);
-    }
-    return new InitialCluster(
-        new Wal.Metadata(cluster.clusterId(), self.getID()), cluster.founders());
   }
 
   private static Member find(ClusterIntroduction cluster, String name, List<URI> urls)
       throws IOException {
-    final SortedSet<String> wanted = addresses(urls.stream().map(URI::toString).toList());
     for (Member member : cluster.members()) {
-      if (addresses(member.getPeerURLsList()).equals(wanted)) {
+      if (isAt(member, urls)) {
         return member;
       }
     }
     throw new IOException(
         "the cluster has no member with the peer URLs of " + name + ", which are " + urls);
+  }
+
+  /** Whether these are the peer URLs of the member. */
+  static boolean isAt(Member member, List<URI> urls) {
+    final List<String> wanted = FoundingPlan.texts(urls);
+    return wanted.equals(member.getPeerURLsList())
+        || addresses(wanted).equals(addresses(member.getPeerURLsList()));
   }
 
   /** Resolves host names, so that a name and its address are equal. */

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The services of a port, set after the port is bound. Ports are bound first, because member ids
  * may depend on the port that the system picks, and because a port in use must be detected before
- * data is written. No connection is accepted before the services are set.
+ * data is written.
  */
 public final class LateServices extends HandlerRegistry {
   private volatile Map<String, Supplier<ServerServiceDefinition>> services = Map.of();

@@ -138,7 +138,7 @@ final class Port {
     return services.lookupMethod(fullMethodName, null);
   }
 
-  /** Sets the services. Must be called before {@link #open}. */
+  /** Sets the services. Until then, an open port refuses all calls. */
   void serve(List<ServerServiceDefinition> definitions) {
     services.serve(definitions);
   }

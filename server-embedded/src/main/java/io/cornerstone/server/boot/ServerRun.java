@@ -441,7 +441,7 @@ public final class ServerRun {
           new MemberStart(
               dataDir,
               config.storage().walDir().orElse(null),
-              origin(),
+              new FirstStart(config, seams, peerPort, peerLoop(), scheduler),
               null,
               config.cluster().forcesNewCluster()),
           this::connect,
@@ -449,18 +449,6 @@ public final class ServerRun {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  /** Used only for an empty data directory: existing data determines cluster and member. */
-  private MemberStart.Origin origin() {
-    return config.cluster().joinsExisting()
-        ? new JoinPlan(
-            config.name(),
-            config.cluster().initialMembers(),
-            seams.program(),
-            loops,
-            scheduler.serial("join-" + config.name()))
-        : FoundingPlan.origin(config, peerPort.urls(), seams.clock());
   }
 
   private PeerNetwork connect(PeerIdentity self) {

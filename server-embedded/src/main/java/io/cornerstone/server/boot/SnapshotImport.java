@@ -5,6 +5,7 @@ import io.cornerstone.server.ServerStartException;
 import io.cornerstone.server.backup.Import;
 import io.cornerstone.server.backup.SnapshotFile;
 import io.cornerstone.server.datadir.InitialCluster;
+import io.cornerstone.server.datadir.RestoreMark;
 import io.cornerstone.server.datadir.RestoredDirectory;
 import io.cornerstone.server.env.Disk;
 import io.cornerstone.server.env.FileDisk;
@@ -45,7 +46,14 @@ public final class SnapshotImport {
     Disk disk = new FileDisk();
     try (SnapshotFile snapshot = SnapshotFile.open(disk, file, checksHash)) {
       RestoredDirectory.create(
-          disk, dataDir, walDir, initial, engine -> Import.run(snapshot, engine, revisionIncrease));
+          disk,
+          dataDir,
+          walDir,
+          initial,
+          engine -> {
+            long revision = Import.load(snapshot, engine, revisionIncrease);
+            RestoreMark.write(engine, snapshot.fingerprint(), revision);
+          });
     } catch (IOException | UncheckedIOException | InvariantViolation e) {
       throw new ServerStartException("restore failed: " + e.getMessage(), e);
     }

@@ -43,7 +43,14 @@ public final class DataDirectory implements AutoCloseable {
 
   /** The opened files and the state in them. */
   public record Opened(
-      Wal wal, Wal.Metadata identity, RaftCore.Restored restored, StateMachine stateMachine) {}
+      Wal wal, Wal.Metadata identity, RaftCore.Restored restored, StateMachine stateMachine) {
+    /** Whether the member was created with content, and has taken part in no term since. */
+    public boolean isUnusedRestore() {
+      return restored.snapshot().last().equals(RESTORED)
+          && restored.tail().isEmpty()
+          && restored.hardState().term() <= RESTORED.term();
+    }
+  }
 
   private DataDirectory(
       Disk disk, Path dataDir, Path walPath, FileSizes sizes, AutoCloseable lock) {
@@ -120,8 +127,13 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   public void create(InitialCluster initial) throws IOException {
+    create(initial, engine -> {});
+  }
+
+  /** Creates a member without keys. {@code marks} may write entries that no command reads. */
+  public void create(InitialCluster initial, StoreContent marks) throws IOException {
     deleteUnusedStore(LogPosition.ZERO);
-    stores.create(initial);
+    stores.create(initial, LogPosition.ZERO, marks);
     final SnapshotMeta start =
         new SnapshotMeta(LogPosition.ZERO, StateMachine.config(initial.members()));
     Wal.create(disk, walPath, initial.identity(), start, walOptions).close();

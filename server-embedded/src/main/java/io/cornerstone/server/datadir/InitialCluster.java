@@ -52,6 +52,18 @@ public record InitialCluster(Wal.Metadata identity, List<Member> members) {
     return new InitialCluster(new Wal.Metadata(clusterId, selfId), members);
   }
 
+  public long id() {
+    return identity.clusterId();
+  }
+
+  /** Returns this member, which must be an initial one. */
+  public Member self() {
+    return members.stream()
+        .filter(one -> one.getID() == identity.memberId())
+        .findAny()
+        .orElseThrow();
+  }
+
   /** First 8 bytes of SHA-1 over the sorted URLs, joined, and the token. */
   public static long memberId(Collection<String> peerUrls, String token) {
     final StringBuilder text = new StringBuilder();

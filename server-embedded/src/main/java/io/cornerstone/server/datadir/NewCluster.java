@@ -2,11 +2,11 @@ package io.cornerstone.server.datadir;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Message;
 import io.cornerstone.protocol.Member;
 import io.cornerstone.protocol.MemberPromoteRequest;
 import io.cornerstone.protocol.MemberRemoveRequest;
 import io.cornerstone.server.apply.AddedLearner;
+import io.cornerstone.server.apply.Applier;
 import io.cornerstone.server.apply.Command;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.apply.MalformedCommandException;
@@ -19,6 +19,7 @@ import io.cornerstone.server.raft.RaftCore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -28,8 +29,11 @@ import java.util.TreeSet;
  * member keeps its data, its ids and its whole log. Whether the last entries were committed cannot
  * be determined any more: the recorded commit index may be older than what clients were told, since
  * it is not synced on its own. All entries therefore count as committed; at worst, a write with
- * unknown outcome takes effect. The other members are removed by entries that are appended as
- * committed in a new term, so that members of the old cluster that return learn of their removal.
+ * unknown outcome takes effect.
+ *
+ * <p>Other voters may have given out revisions that this member lacks, so {@link SurvivorStore}
+ * removes them and raises the revision. The only voter lacks nothing, and keeps its revision and
+ * its history. Its learners are removed by entries that are appended as committed in a new term.
  *
  * <p>If the lost members are still running, this violates the guarantees of consensus.
  */
@@ -44,23 +48,51 @@ public final class NewCluster {
     this.self = opened.identity().memberId();
   }
 
-  /** Appends to the log, durably. The returned value replaces {@code opened}. */
-  public static DataDirectory.Opened force(DataDirectory.Opened opened) throws IOException {
-    return new NewCluster(opened).force();
+  /**
+   * Changes the files durably. The returned value replaces {@code opened}.
+   *
+   * @param revision if voters are removed, the revision rises to this one or above
+   */
+  public static DataDirectory.Opened force(
+      DataDirectory directory, DataDirectory.Opened opened, long revision) throws IOException {
+    final NewCluster cluster = new NewCluster(opened);
+    final TreeMap<Long, Boolean> others = cluster.others();
+    final boolean removesVoters = others.containsValue(false);
+    final DataDirectory.Opened forced;
+    if (removesVoters) {
+      SurvivorStore.recover(directory, opened, cluster::survivor, revision);
+      forced = directory.open();
+    } else {
+      forced = cluster.remove(others.keySet());
+    }
+    log.warn(
+        "a new cluster is forced: member={} removed={} revisionRaised={}",
+        Long.toHexString(cluster.self),
+        others.size(),
+        removesVoters);
+    return forced;
   }
 
-  private DataDirectory.Opened force() throws IOException {
+  private Member survivor(Applier applier) {
+    return applier.members().stream()
+        .filter(member -> member.getID() == self)
+        .map(member -> member.toBuilder().setIsLearner(false).build())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private DataDirectory.Opened remove(Set<Long> learners) throws IOException {
+    final List<Command> removals = learners.stream().map(NewCluster::removal).toList();
     final RaftCore.Restored old = opened.restored();
     final LogPosition base = old.snapshot().last();
     final List<Entry> kept = new ArrayList<>(old.tail());
     final long lastTerm =
         old.tail().isEmpty() ? base.term() : old.tail().get(old.tail().size() - 1).term();
     final long term = Math.max(old.hardState().term(), lastTerm) + 1;
-    final List<Entry> added = entries(decrees(kept), term, base.index() + kept.size());
+    final List<Entry> added = entries(removals, term, base.index() + kept.size());
     final HardState hardState = new HardState(term, self, added.get(added.size() - 1).index());
     opened.wal().append(hardState, added);
     opened.wal().sync();
-    log.warn("a new cluster is forced: member={} removed={}", Long.toHexString(self), added.size());
     kept.addAll(added);
     return new DataDirectory.Opened(
         opened.wal(),
@@ -82,14 +114,14 @@ public final class NewCluster {
     return entries;
   }
 
-  /** Returns the commands that leave only this member, after the whole log is applied. */
-  private List<Command> decrees(List<Entry> kept) throws IOException {
+  /** Returns the other members after the whole log is applied. The value is true for a learner. */
+  private TreeMap<Long, Boolean> others() throws IOException {
     final TreeMap<Long, Boolean> learners = new TreeMap<>();
     for (Member member : opened.stateMachine().applier().members()) {
       learners.put(member.getID(), member.getIsLearner());
     }
     final SortedSet<Long> removed = new TreeSet<>(opened.stateMachine().applier().removedMembers());
-    for (Entry entry : kept) {
+    for (Entry entry : opened.restored().tail()) {
       if (entry.type() == Entry.Type.CONFIG
           && !entry.data().isEmpty()
           && entry.index() > opened.stateMachine().applier().applied().index()) {
@@ -102,23 +134,11 @@ public final class NewCluster {
               + Long.toHexString(self)
               + " is no longer a member of its cluster");
     }
-    final List<Command> commands = new ArrayList<>();
-    if (learners.getOrDefault(self, false)) {
-      commands.add(
-          command(
-              CommandKind.MEMBER_PROMOTE, MemberPromoteRequest.newBuilder().setID(self).build()));
-    }
-    for (long other : learners.keySet()) {
-      if (other != self) {
-        commands.add(
-            command(
-                CommandKind.MEMBER_REMOVE, MemberRemoveRequest.newBuilder().setID(other).build()));
-      }
-    }
-    return commands;
+    learners.remove(self);
+    return learners;
   }
 
-  /** Predicts the effect of a change that is not applied yet, as if it were not refused. */
+  /** Predicts the effect of a change that is not applied yet. An addition counts as accepted. */
   private static void foresee(
       Command command, TreeMap<Long, Boolean> learners, SortedSet<Long> removed) {
     try {
@@ -131,8 +151,12 @@ public final class NewCluster {
                 MemberPromoteRequest.parseFrom(command.payload()).getID(), (id, was) -> false);
         case MEMBER_REMOVE -> {
           final long gone = MemberRemoveRequest.parseFrom(command.payload()).getID();
-          learners.remove(gone);
-          removed.add(gone);
+          final boolean keepsAVoter =
+              learners.entrySet().stream().anyMatch(one -> one.getKey() != gone && !one.getValue());
+          if (keepsAVoter) {
+            learners.remove(gone);
+            removed.add(gone);
+          }
         }
         default -> {}
       }
@@ -148,7 +172,9 @@ public final class NewCluster {
     }
   }
 
-  private static Command command(CommandKind kind, Message request) {
-    return new Command(0, kind, Identity.SERVER, request.toByteString());
+  private static Command removal(long member) {
+    final ByteString request =
+        MemberRemoveRequest.newBuilder().setID(member).build().toByteString();
+    return new Command(0, CommandKind.MEMBER_REMOVE, Identity.SERVER, request);
   }
 }

@@ -8,10 +8,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the data directory of an initial member whose store already has content. The directory
- * gets its name only when it is complete, and a failure leaves nothing behind.
+ * Creates the data directory of an initial member whose store already has content. The folder
+ * {@code member} gets its name only when it is complete, and a failure leaves nothing behind. All
+ * work is done inside the data directory, which may be a mount point below a read-only parent.
  */
 public final class RestoredDirectory {
+  private static final String MEMBER = "member";
+  private static final String UNFINISHED = "member.restoring";
+
   private RestoredDirectory() {}
 
   /**
@@ -22,9 +26,7 @@ public final class RestoredDirectory {
   public static void create(
       Disk disk, Path dataDir, @Nullable Path walDir, InitialCluster initial, StoreContent content)
       throws IOException {
-    if (!disk.list(dataDir).isEmpty()) {
-      throw new IOException("data directory " + dataDir + " is not empty");
-    }
+    checkEmpty(disk, dataDir);
     if (walDir != null && !logFiles(disk, walDir).isEmpty()) {
       throw new IOException(
           "WAL directory "
@@ -32,24 +34,48 @@ public final class RestoredDirectory {
               + " already has a log: move it away, or name another directory");
     }
     final Path target = dataDir.toAbsolutePath().normalize();
-    final Path place = target.resolveSibling(target.getFileName() + ".restoring");
+    final Path place = target.resolve(UNFINISHED);
     final Path log =
         walDir == null ? target.resolve("member/wal") : walDir.toAbsolutePath().normalize();
-    disk.delete(target);
+    final boolean isNew = !disk.exists(target);
     disk.delete(place);
     try {
       disk.createDirectories(place);
-      if (log.startsWith(target)) {
+      if (log.startsWith(target.resolve(MEMBER))) {
         fillWithLogInside(disk, place, target.relativize(log), initial, content);
-        disk.rename(place, target);
+        publish(disk, place, target);
       } else {
         fillWithLogOutside(disk, place, target, log, initial, content);
       }
     } finally {
-      disk.delete(place); // There after a failure only.
+      disk.delete(place);
+      if (isNew && disk.list(target).isEmpty()) {
+        disk.delete(target);
+      }
     }
-    final Path parent = target.getParent();
-    disk.syncDirectory(parent == null ? target : parent);
+    disk.syncDirectory(target);
+  }
+
+  /** Refuses a directory without a member in which a restore has begun. */
+  public static void checkNotBegun(Disk disk, Path dataDir) throws IOException {
+    if (disk.exists(dataDir.resolve(UNFINISHED).resolve(MEMBER))) {
+      throw new IOException(
+          "the restore into data directory %s has not finished: empty it, and restore again"
+              .formatted(dataDir));
+    }
+  }
+
+  private static void checkEmpty(Disk disk, Path dataDir) throws IOException {
+    for (String name : disk.list(dataDir)) {
+      if (!name.equals("lost+found") && !name.equals(UNFINISHED)) {
+        throw new IOException("data directory " + dataDir + " is not empty");
+      }
+    }
+  }
+
+  private static void publish(Disk disk, Path place, Path target) throws IOException {
+    disk.rename(place.resolve(MEMBER), target.resolve(MEMBER));
+    disk.syncDirectory(target);
   }
 
   private static void fillWithLogInside(
@@ -73,7 +99,7 @@ public final class RestoredDirectory {
       try (directory) {
         directory.fill(initial, content);
       }
-      disk.rename(place, target);
+      publish(disk, place, target);
     } catch (IOException | RuntimeException e) {
       for (String name : logFiles(disk, log)) {
         disk.delete(log.resolve(name));

@@ -7,6 +7,7 @@ import io.cornerstone.server.raft.ClusterConfig;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -17,12 +18,14 @@ import org.jspecify.annotations.Nullable;
 public final class StateMachine {
   private final Path directory;
   private final Engine engine;
+  private final Optional<String> restoreMark;
   private volatile @Nullable Applier applier;
 
   /** Creates a state machine that is not indexed yet. */
   StateMachine(Path directory, Engine engine) {
     this.directory = directory;
     this.engine = engine;
+    this.restoreMark = RestoreMark.read(engine);
   }
 
   public Path directory() {
@@ -36,6 +39,14 @@ public final class StateMachine {
   /** Requires {@link #index}. */
   public Applier applier() {
     return Objects.requireNonNull(applier, "the store is not indexed");
+  }
+
+  /**
+   * Returns the {@link RestoreMark}. A store that has applied nothing has none yet, since it may
+   * still get the snapshot of a restored cluster. Requires {@link #index}. Any thread.
+   */
+  public Optional<String> restoreMark() {
+    return applier().applied().index() == 0 ? Optional.empty() : restoreMark;
   }
 
   public boolean isIndexed() {

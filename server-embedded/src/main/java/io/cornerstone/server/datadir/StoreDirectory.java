@@ -85,11 +85,6 @@ public final class StoreDirectory {
     }
   }
 
-  /** Creates the first store of an initial member. */
-  void create(InitialCluster initial) throws IOException {
-    create(initial, LogPosition.ZERO, engine -> {});
-  }
-
   /**
    * Creates the first store of an initial member, with content.
    *

@@ -10,6 +10,7 @@ import io.cornerstone.server.raft.Entry;
 import io.cornerstone.server.raft.LogPosition;
 import io.cornerstone.server.wal.Wal;
 import java.io.IOException;
+import java.util.function.Function;
 
 /**
  * Turns a stopped member into a cluster of its own with a raised revision. As in {@link
@@ -28,7 +29,20 @@ public final class SurvivorStore {
    */
   public static void recover(DataDirectory directory, Member survivor, long revision)
       throws IOException {
-    final DataDirectory.Opened opened = directory.open();
+    recover(directory, directory.open(), applier -> survivor, revision);
+  }
+
+  /**
+   * Recovers files that are open, and closes them.
+   *
+   * @param survivor finds the member when its whole log is applied
+   */
+  static void recover(
+      DataDirectory directory,
+      DataDirectory.Opened opened,
+      Function<Applier, Member> survivor,
+      long revision)
+      throws IOException {
     final Engine engine = opened.stateMachine().engine();
     try (Wal unused = opened.wal()) {
       final Applier applier = opened.stateMachine().applier();
@@ -37,7 +51,7 @@ public final class SurvivorStore {
           apply(entry, applier);
         }
       }
-      SoleMember.write(engine, survivor);
+      SoleMember.write(engine, survivor.apply(applier));
       RevisionRaise.write(engine, applier.store().currentRevision(), revision);
       directory.versionMark().raise(applier.clusterVersion());
       final LogPosition last = applier.applied();

@@ -1,9 +1,12 @@
 package io.cornerstone.server.member;
 
+import io.cornerstone.protocol.Member;
 import io.cornerstone.server.apply.Applier;
 import io.cornerstone.server.datadir.DataDirectory;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.datadir.NewCluster;
+import io.cornerstone.server.datadir.RestoredDirectory;
+import io.cornerstone.server.env.Clock;
 import io.cornerstone.server.env.Disk;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.membership.PeerUrls;
@@ -17,6 +20,7 @@ import io.cornerstone.server.wal.Wal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -37,14 +41,15 @@ final class MemberFiles {
   }
 
   /** Locks the data directory, creates the member if it is empty, and opens the files. */
-  static MemberFiles open(Disk disk, MemberStart start, Program program) throws IOException {
-    final DataDirectory directory = lock(disk, start);
+  static MemberFiles open(MemberSeams seams, MemberStart start) throws IOException {
+    final DataDirectory directory = lock(seams.disk(), start);
     try {
-      directory.versionMark().check(program, start.dataDir());
+      directory.versionMark().check(seams.program(), start.dataDir());
       if (directory.isFresh()) {
+        RestoredDirectory.checkNotBegun(seams.disk(), start.dataDir());
         create(directory, start.origin());
       }
-      return new MemberFiles(directory, checked(directory.open(), start));
+      return new MemberFiles(directory, openChecked(directory, start, seams.clock()));
     } catch (IOException | RuntimeException e) {
       directory.close();
       throw e;
@@ -56,9 +61,14 @@ final class MemberFiles {
     final InitialCluster initial = origin.find();
     final long revision = origin.revision();
     if (revision == 0) {
-      directory.create(initial);
+      directory.create(initial, origin::mark);
     } else {
-      directory.fill(initial, engine -> RevisionRaise.write(engine, 0, revision));
+      directory.fill(
+          initial,
+          engine -> {
+            origin.mark(engine);
+            RevisionRaise.write(engine, 0, revision);
+          });
     }
   }
 
@@ -69,11 +79,19 @@ final class MemberFiles {
         : DataDirectory.lock(disk, start.dataDir(), walDir, start.sizes());
   }
 
-  private static DataDirectory.Opened checked(DataDirectory.Opened found, MemberStart start)
-      throws IOException {
+  private static DataDirectory.Opened openChecked(
+      DataDirectory directory, MemberStart start, Clock clock) throws IOException {
+    final DataDirectory.Opened found = directory.open();
     try {
       checkIdentity(found.identity(), start);
-      return start.forcesNewCluster() ? NewCluster.force(found) : found;
+      if (start.forcesNewCluster()) {
+        return NewCluster.force(directory, found, RevisionRaise.at(clock.wallMillis()));
+      }
+      if (found.isUnusedRestore()) {
+        final List<Member> members = found.stateMachine().applier().members();
+        start.origin().checkRestored(new InitialCluster(found.identity(), members));
+      }
+      return found;
     } catch (IOException | RuntimeException e) {
       found.stateMachine().engine().abort();
       found.wal().close();

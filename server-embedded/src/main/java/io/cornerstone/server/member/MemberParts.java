@@ -168,6 +168,11 @@ final class MemberParts {
     return publisher;
   }
 
+  /** Must be called before {@link #start}. */
+  LoggedPublications loggedPublications() {
+    return LoggedPublications.of(files.opened());
+  }
+
   void start(PeerHandler handler) {
     files.started();
     apply.start();

@@ -4,6 +4,7 @@ import io.cornerstone.server.datadir.FileSizes;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.datadir.NewCluster;
 import io.cornerstone.server.env.MemoryBudget;
+import io.cornerstone.server.mvcc.Engine;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The data directory of a member, and how it is created.
  *
  * @param walDir the directory of its log; null if it is in {@code dataDir}
- * @param origin describes the member if the directory is empty; not called otherwise
+ * @param origin describes the member if the directory is empty, and checks a restored one
  * @param expected the cluster and member to which existing data must belong; null to accept any
  * @param forcesNewCluster whether all other members are removed, see {@link NewCluster}
  * @param sizes maximum sizes of the files
@@ -38,6 +39,16 @@ public record MemberStart(
     default long revision() {
       return 0;
     }
+
+    /** Writes the marks of a new store. */
+    default void mark(Engine engine) {}
+
+    /**
+     * Checks a restored member before its first start. May block.
+     *
+     * @throws IOException with a message of one line, if the member must not start
+     */
+    default void checkRestored(InitialCluster restored) throws IOException {}
   }
 
   /** With the default file sizes. */

@@ -1,6 +1,7 @@
 package io.cornerstone.server.member;
 
 import io.cornerstone.protocol.LeaseTimeToLiveResponse;
+import io.cornerstone.protocol.Member;
 import io.cornerstone.protocol.MemberPromoteResponse;
 import io.cornerstone.server.apply.Applier;
 import io.cornerstone.server.auth.Identity;
@@ -20,11 +21,13 @@ import io.cornerstone.server.snapshot.IncomingSnapshot;
 import io.cornerstone.server.upkeep.HashCalls;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Passes calls and messages of other members to the part that handles them. */
 record PeerEvents(
     long clusterId,
+    LoggedPublications publications,
     RaftLoop raft,
     ApplyLoop apply,
     OpenRequests requests,
@@ -74,6 +77,11 @@ record PeerEvents(
   }
 
   @Override
+  public Optional<String> restoreMark() {
+    return apply.replica().stateMachine().restoreMark();
+  }
+
+  @Override
   public Duration pace() {
     return raft.stalls().pace();
   }
@@ -93,8 +101,8 @@ record PeerEvents(
     apply.execute(
         () -> {
           final Applier applier = apply.replica().applier();
-          result.complete(
-              new ClusterIntroduction(clusterId, applier.members(), applier.founders()));
+          final List<Member> members = applier.members().stream().map(publications::addTo).toList();
+          result.complete(new ClusterIntroduction(clusterId, members, applier.founders()));
         });
     return result;
   }

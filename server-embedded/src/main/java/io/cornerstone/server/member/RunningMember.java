@@ -139,8 +139,7 @@ public final class RunningMember implements MemberApi {
     final MemberOptions options = given.withOwnBudget();
     final OpenRequests requests = OpenRequests.create(seams.random(), options.limits().memory());
     final FailStop failStop = new FailStop(requests::close, onFailure);
-    final MemberFiles files =
-        MemberFiles.open(seams.disk(), start.within(options.limits().memory()), seams.program());
+    final MemberFiles files = MemberFiles.open(seams, start.within(options.limits().memory()));
     final DataDirectory.Opened opened = files.opened();
     try {
       final PeerIdentity self = files.peerIdentity(options, seams.program());
@@ -165,6 +164,7 @@ public final class RunningMember implements MemberApi {
     parts.start(
         new PeerEvents(
             identity.clusterId(),
+            parts.loggedPublications(),
             parts.raft(),
             parts.apply(),
             requests,

@@ -3,20 +3,10 @@ package io.cornerstone.server.peer;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.cornerstone.protocol.Member;
-import io.cornerstone.server.peer.wire.IntroduceCall;
 import io.cornerstone.server.peer.wire.Introduction;
-import io.cornerstone.server.peer.wire.PeerGrpc;
-import io.cornerstone.server.version.Program;
-import io.grpc.ManagedChannel;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
-import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
-import java.net.URI;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Description of the cluster for a member that is about to join.
@@ -29,39 +19,6 @@ public record ClusterIntroduction(long clusterId, List<Member> members, List<Mem
   public ClusterIntroduction {
     members = List.copyOf(members);
     founders = List.copyOf(founders);
-  }
-
-  /** Queries the member at {@code peerUrl} with the version of this program. Blocks. */
-  static ClusterIntroduction ask(EventLoops loops, URI peerUrl, Duration timeout)
-      throws IOException {
-    return ask(loops, peerUrl, Program.CURRENT, timeout);
-  }
-
-  /**
-   * Queries the member at {@code peerUrl}. Blocks.
-   *
-   * @throws IOException if the member does not answer in time, the answer is malformed, or the
-   *     program is too old for the cluster
-   */
-  public static ClusterIntroduction ask(
-      EventLoops loops, URI peerUrl, Program program, Duration timeout) throws IOException {
-    final ManagedChannel channel = loops.channel(peerUrl, timeout).build();
-    try {
-      return decode(
-          PeerGrpc.newBlockingStub(channel)
-              .withInterceptors(
-                  MetadataUtils.newAttachHeadersInterceptor(
-                      VersionHeaders.of(program.version(), Program.FIRST)))
-              .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS)
-              .introduce(IntroduceCall.getDefaultInstance()));
-    } catch (StatusRuntimeException e) {
-      if (e.getStatus().getCode() == Status.Code.FAILED_PRECONDITION) {
-        throw new IOException(peerUrl + " refused: " + e.getStatus().getDescription(), e);
-      }
-      throw new IOException(peerUrl + " did not answer: " + e.getStatus().getCode(), e);
-    } finally {
-      channel.shutdownNow();
-    }
   }
 
   Introduction encode() {

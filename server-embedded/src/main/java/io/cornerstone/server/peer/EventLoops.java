@@ -165,6 +165,11 @@ public final class EventLoops implements AutoCloseable {
         isNative, (EventLoop) owner.group.iterator().next(), lookups, tls, owner.gates);
   }
 
+  /** Runs a short task on one of these threads after a delay. */
+  void schedule(Duration delay, Runnable task) {
+    var unused = group.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
   /**
    * Returns a builder for a server on these event loops. Service handlers run on them too and must
    * not block. The server binds its port when it starts and accepts connections once the gate is

@@ -51,12 +51,13 @@ public final class GrpcPeerNetwork implements PeerNetwork {
   private final SerialExecutor uploads;
   private final PeerSeams seams;
   private final Duration heartbeat;
-  private final PeerHeaders headers;
+  private final PeerIdentity self;
   private final KnownVersions versions;
   private final Consumer<ServerServiceDefinition> serve;
   private final Set<SnapshotUpload> running = ConcurrentHashMap.newKeySet();
 
   private volatile @Nullable PeerService service; // null before the start.
+  private Optional<String> linksMark = Optional.empty(); // The restore mark at the last update.
   private int linksVersion; // The cluster version at the last update.
 
   /**
@@ -76,7 +77,7 @@ public final class GrpcPeerNetwork implements PeerNetwork {
     this.timer = seams.scheduler().serial("peer-" + self.name());
     this.uploads = seams.scheduler().serial("upload-" + self.name());
     this.heartbeat = heartbeat;
-    this.headers = new PeerHeaders(self, table);
+    this.self = self;
     this.versions = self.versions();
     this.linksVersion = versions.cluster();
     this.serve = serve;
@@ -97,7 +98,9 @@ public final class GrpcPeerNetwork implements PeerNetwork {
   @Override
   public void start(PeerHandler handler) {
     final PeerService started = new PeerService(handler, seams, this::streamOpened);
+    linksMark = handler.restoreMark();
     service = started;
+    final PeerHeaders headers = new PeerHeaders(self, table, handler);
     final ServerServiceDefinition.Builder calls =
         ServerServiceDefinition.builder(PeerGrpc.SERVICE_NAME);
     started.bindService().getMethods().forEach(calls::addMethod);
@@ -125,17 +128,32 @@ public final class GrpcPeerNetwork implements PeerNetwork {
     if (started != null) {
       started.dropRemoved(removed);
       started.dropOlderThan(versions.cluster());
+      followRestoreMark(started, others.keySet());
     }
     versions.forget(removed);
     final int version = versions.cluster();
     if (version > linksVersion) {
       linksVersion = version;
       for (long member : others.keySet()) {
-        final PeerLink link = table.link(member);
-        if (link != null) {
-          link.versionRaised(versions.of(member).orElse(version) >= version);
-        }
+        headersChanged(member, versions.of(member).orElse(version) >= version);
       }
+    }
+  }
+
+  /** A member that has started empty gets its mark with its first data. */
+  private void followRestoreMark(PeerService started, Set<Long> members) {
+    final Optional<String> mark = started.restoreMark();
+    if (!mark.equals(linksMark)) {
+      linksMark = mark;
+      final List<Long> refused = started.dropOtherRestores();
+      members.forEach(member -> headersChanged(member, !refused.contains(member)));
+    }
+  }
+
+  private void headersChanged(long member, boolean mayStayOpen) {
+    final PeerLink link = table.link(member);
+    if (link != null) {
+      link.headersChanged(mayStayOpen);
     }
   }
 
@@ -317,7 +335,8 @@ public final class GrpcPeerNetwork implements PeerNetwork {
     return result;
   }
 
-  private record Answer<W, T>(CompletableFuture<T> result, Function<W, T> decoder)
+  /** Completes a future with the answer to a unary call. */
+  record Answer<W, T>(CompletableFuture<T> result, Function<W, T> decoder)
       implements StreamObserver<W> {
     @Override
     public void onNext(W wire) {

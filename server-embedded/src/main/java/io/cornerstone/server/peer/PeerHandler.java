@@ -9,6 +9,7 @@ import io.cornerstone.server.snapshot.IncomingSnapshot;
 import io.cornerstone.server.version.Program;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Handles calls and events from the peer network. Called on any thread; must not block. */
@@ -39,6 +40,11 @@ public interface PeerHandler {
   /** Answers {@link PeerNetwork#version}. The first version never marks a directory. */
   default CompletableFuture<Integer> version(int mark) {
     return CompletableFuture.completedFuture(Program.FIRST);
+  }
+
+  /** Returns which restore this member's data comes from, in ASCII. Empty if that is unknown. */
+  default Optional<String> restoreMark() {
+    return Optional.empty();
   }
 
   /** Answers {@link PeerNetwork#pace}. */

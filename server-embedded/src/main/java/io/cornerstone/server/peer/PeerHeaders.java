@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Calls meant for another cluster or member are refused, since a reused port or a copied data
  * directory must never mix two logs. Calls of removed members are refused with a distinct status,
  * which tells them about their removal. Calls between programs of which one is too old for the
- * cluster are refused.
+ * cluster are refused, and so are calls between members of different restores.
  */
 final class PeerHeaders implements ServerInterceptor {
   /** Context key for the id of the calling member. */
@@ -50,10 +50,12 @@ final class PeerHeaders implements ServerInterceptor {
 
   private final PeerIdentity self;
   private final PeerTable table;
+  private final PeerHandler handler;
 
-  PeerHeaders(PeerIdentity self, PeerTable table) {
+  PeerHeaders(PeerIdentity self, PeerTable table, PeerHandler handler) {
     this.self = self;
     this.table = table;
+    this.handler = handler;
   }
 
   /** Status that tells a removed member about its removal. */
@@ -73,6 +75,7 @@ final class PeerHeaders implements ServerInterceptor {
         version == Program.FIRST ? CLUSTER : RAISED_CLUSTER, Long.toHexString(self.clusterId()));
     headers.put(SENDER, Long.toHexString(self.memberId()));
     headers.put(RECEIVER, Long.toHexString(member));
+    handler.restoreMark().ifPresent(mark -> headers.put(RestoreHeader.KEY, mark));
     if (!table.ownUrls().isEmpty()) {
       headers.put(SENDER_URLS, String.join(",", table.ownUrls()));
     }
@@ -98,7 +101,9 @@ final class PeerHeaders implements ServerInterceptor {
     self.versions().clusterHas(VersionHeaders.cluster(headers));
     final FrameReceiver.Request frames = FrameReceiver.Request.of(call.getAttributes(), headers);
     return Contexts.interceptCall(
-        Context.current().withValues(FROM, from, VERSION, version, FRAMES, frames),
+        Context.current()
+            .withValues(FROM, from, VERSION, version, FRAMES, frames)
+            .withValue(RestoreHeader.CALLER, headers.get(RestoreHeader.KEY)),
         call,
         headers,
         next);
@@ -110,6 +115,11 @@ final class PeerHeaders implements ServerInterceptor {
     }
     if (id(headers, RECEIVER) != self.memberId()) {
       return mismatch(OTHER_MEMBER + Long.toHexString(self.memberId()));
+    }
+    final Status otherRestore =
+        RestoreHeader.refusal(headers.get(RestoreHeader.KEY), handler.restoreMark());
+    if (otherRestore != null) {
+      return otherRestore; // A removal in this history says nothing about a member of another one.
     }
     final long sender = id(headers, SENDER);
     final Status tooOld = VersionHeaders.refusal(headers, self.versions());

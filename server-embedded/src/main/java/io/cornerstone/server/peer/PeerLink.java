@@ -104,16 +104,16 @@ final class PeerLink {
   }
 
   /**
-   * Replaces a stream whose headers are from before a raise of the cluster version, since a program
-   * that is too old would accept it.
+   * Replaces a stream or an attempt whose headers have an earlier cluster version or restore mark,
+   * since a peer that must refuse this member would accept them.
    *
-   * @param isPeerCapable whether an open stream may stay
+   * @param mayStayOpen whether an open stream may stay
    */
-  void versionRaised(boolean isPeerCapable) {
+  void headersChanged(boolean mayStayOpen) {
     turns.execute(
         () -> {
-          if (exchange != null && !(isOpen && isPeerCapable)) {
-            exchange.cancel("the cluster version was raised");
+          if (exchange != null && !(isOpen && mayStayOpen)) {
+            exchange.cancel("the headers have changed");
           }
         });
   }

@@ -27,12 +27,14 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** gRPC service for other members on the peer port. */
 final class PeerService extends PeerGrpc.PeerImplBase {
@@ -56,7 +58,9 @@ final class PeerService extends PeerGrpc.PeerImplBase {
 
   @Override
   public StreamObserver<PeerBatch> exchange(StreamObserver<PeerWelcome> answers) {
-    final Inbound stream = new Inbound(PeerHeaders.FROM.get(), PeerHeaders.VERSION.get(), answers);
+    final Inbound stream =
+        new Inbound(
+            PeerHeaders.FROM.get(), PeerHeaders.VERSION.get(), RestoreHeader.CALLER.get(), answers);
     final FrameReceiver.Request frames = PeerHeaders.FRAMES.get();
     if (frames != null) {
       FrameReceiver.offer(frames, stream);
@@ -67,7 +71,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
       stream.endRemoved();
     } else if (stream.version < clusterVersion) {
       stream.endTooOld();
-    } else {
+    } else if (!stream.endIfOtherRestore()) {
       onStream.accept(stream.from);
     }
     return stream;
@@ -94,6 +98,24 @@ final class PeerService extends PeerGrpc.PeerImplBase {
         stream.endTooOld();
       }
     }
+  }
+
+  Optional<String> restoreMark() {
+    return handler.restoreMark();
+  }
+
+  /**
+   * Closes the streams of other restores, which this member accepted before it had data. Returns
+   * their senders. Thread-safe.
+   */
+  List<Long> dropOtherRestores() {
+    final List<Long> senders = new ArrayList<>();
+    for (Inbound stream : inbound) {
+      if (stream.endIfOtherRestore()) {
+        senders.add(stream.from);
+      }
+    }
+    return senders;
   }
 
   @Override
@@ -192,10 +214,13 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   private final class Inbound implements StreamObserver<PeerBatch>, FrameReceiver.Sink {
     private final long from;
     private final int version;
+    private final @Nullable String restoreMark;
     private final StreamObserver<PeerWelcome> answers;
     private final AtomicBoolean hasEnded = new AtomicBoolean();
 
-    Inbound(long from, int version, StreamObserver<PeerWelcome> answers) {
+    Inbound(
+        long from, int version, @Nullable String restoreMark, StreamObserver<PeerWelcome> answers) {
+      this.restoreMark = restoreMark;
       this.version = version;
       this.from = from;
       this.answers = answers;
@@ -258,6 +283,15 @@ final class PeerService extends PeerGrpc.PeerImplBase {
       end(
           () ->
               answers.onError(VersionHeaders.tooOld(version, clusterVersion).asRuntimeException()));
+    }
+
+    boolean endIfOtherRestore() {
+      final Status refusal =
+          restoreMark == null ? null : RestoreHeader.refusal(restoreMark, handler.restoreMark());
+      if (refusal != null) {
+        end(() -> answers.onError(refusal.asRuntimeException()));
+      }
+      return refusal != null;
     }
 
     void endRemoved() {

@@ -108,7 +108,7 @@ class LogElsewhereTest {
     disk.faults()
         .setHook(
             (kind, path) -> {
-              if (kind == SimFaults.Kind.RENAME && path.getNameCount() == 1) {
+              if (kind == SimFaults.Kind.RENAME && path.endsWith("member")) {
                 throw new IOException("on purpose");
               }
             });

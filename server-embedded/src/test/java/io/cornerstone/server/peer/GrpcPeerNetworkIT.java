@@ -17,6 +17,7 @@ import io.cornerstone.server.raft.LogPosition;
 import io.cornerstone.server.raft.Message;
 import io.cornerstone.server.raft.SnapshotMeta;
 import io.cornerstone.server.snapshot.SnapshotSource;
+import io.cornerstone.server.version.Program;
 import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.Server;
@@ -34,6 +35,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
@@ -260,6 +262,25 @@ class GrpcPeerNetworkIT {
   }
 
   @Test
+  void dropsAnotherRestoreOnceItHasDataOfItsOwn() throws IOException {
+    final Side restored = side(1, 0);
+    final Side empty = side(2, 0);
+    restored.restoreMark = Optional.of("restored");
+    restored.talkTo(empty, 7, 7);
+    empty.talkTo(restored, 7, 7);
+    Waits.until(
+        "connected", () -> restored.network().isConnected(2) && empty.network().isConnected(1));
+    restored.network().send(2, List.of(BEAT));
+    Waits.until("received", () -> empty.received.size() == 1);
+
+    empty.restoreMark = Optional.of("not restored");
+    empty.network().update(List.of(), new TreeMap<>(Map.of(1L, List.of(restored.url()))), Set.of());
+
+    Waits.until(
+        "apart", () -> !restored.network().isConnected(2) && !empty.network().isConnected(1));
+  }
+
+  @Test
   void connectsToAnUnknownMemberThatAnnouncesItself() throws IOException {
     final Side known = side(1, 0);
     final Side stranger = side(3, 0);
@@ -353,7 +374,8 @@ class GrpcPeerNetworkIT {
   void describesTheClusterToANewMember() throws Exception {
     final Side one = side(1, 0);
     one.talkTo(7, 7, Map.of());
-    final ClusterIntroduction told = ClusterIntroduction.ask(one.loops, one.url(), TIMEOUT);
+    final ClusterIntroduction told =
+        Introductions.ask(one.loops, List.of(one.url()), Program.CURRENT, TIMEOUT).answers().get(0);
     assertThat(told.clusterId()).isEqualTo(7);
     assertThat(told.members()).extracting(Member::getID).containsExactly(1L);
     assertThat(told.founders()).isEmpty();

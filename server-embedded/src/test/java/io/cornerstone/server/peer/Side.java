@@ -28,6 +28,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
 import java.util.TreeMap;
@@ -55,6 +56,7 @@ final class Side implements PeerHandler, AutoCloseable {
   final AtomicInteger removed = new AtomicInteger();
   final ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
   volatile boolean refuses;
+  volatile Optional<String> restoreMark = Optional.empty();
   boolean isHasty;
   private boolean isClosed;
   volatile boolean hasReceivedByGrpc;
@@ -170,6 +172,11 @@ final class Side implements PeerHandler, AutoCloseable {
         isAborted = true;
       }
     };
+  }
+
+  @Override
+  public Optional<String> restoreMark() {
+    return restoreMark;
   }
 
   @Override

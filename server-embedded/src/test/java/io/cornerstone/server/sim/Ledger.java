@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.Event;
 import io.cornerstone.protocol.KeyValue;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +21,11 @@ final class Ledger {
   private static final int FIRST_REVISION = 2;
 
   private final SimWorld world;
-  private final List<List<Event>> revisions = new ArrayList<>();
+  private final Map<Long, List<Event>> revisions = new HashMap<>();
   private final TreeMap<String, TreeMap<Long, Event>> keys = new TreeMap<>();
   private final Set<ByteString> values = new HashSet<>();
   private final List<Listener> listeners = new ArrayList<>();
+  private long last = FIRST_REVISION - 1;
 
   /** Called once for each new revision. */
   interface Listener {
@@ -40,13 +42,18 @@ final class Ledger {
 
   /** The last revision that any member has applied. */
   long last() {
-    return revisions.size() + FIRST_REVISION - 1;
+    return last;
+  }
+
+  /** A forced start may have raised the revision. The skipped revisions have no events. */
+  void skipTo(long revision) {
+    last = Math.max(last, revision);
   }
 
   /** Checks the events that a member has at this revision. */
   void observe(String member, long revision, List<Event> events) {
     if (revision <= last()) {
-      final List<Event> known = revisions.get((int) (revision - FIRST_REVISION));
+      final List<Event> known = at(revision);
       world.check(
           known.equals(events),
           "%s has at revision %d\n%s, others have\n%s",
@@ -57,7 +64,8 @@ final class Ledger {
       return;
     }
     world.check(revision == last() + 1, "%s: revision %d follows %d", member, revision, last());
-    revisions.add(events);
+    revisions.put(revision, events);
+    last = revision;
     for (Event event : events) {
       final KeyValue kv = event.getKv();
       keys.computeIfAbsent(kv.getKey().toStringUtf8(), key -> new TreeMap<>()).put(revision, event);
@@ -71,7 +79,7 @@ final class Ledger {
   }
 
   List<Event> at(long revision) {
-    return revisions.get((int) (revision - FIRST_REVISION));
+    return revisions.getOrDefault(revision, List.of());
   }
 
   /** The events with keys in [key, rangeEnd) and revisions in [from, until]. */

@@ -159,6 +159,17 @@ final class Mutations {
 
   private static final List<Mutation> OF_MEMBERSHIP =
       List.of(
+          new Mutation(
+              "lost disk: the member votes under its old id",
+              List.of(ServerBug.LOST_DISK),
+              List.of(
+                  new Mutation.Edit(
+                      "membership/ServedCheck.java", "throw served(self.getName(), self);", ""))),
+          new Mutation(
+              "lost disk: a restarted peer reports only what it has applied",
+              List.of(ServerBug.LOST_DISK),
+              List.of(
+                  new Mutation.Edit("member/PeerEvents.java", ".map(publications::addTo)", ""))),
           ServerBug.of(
               "a membership change is not passed to the Raft core",
               "replica/ApplyLoop.java",

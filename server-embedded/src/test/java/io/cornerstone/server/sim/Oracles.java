@@ -92,6 +92,10 @@ final class Oracles {
     raft.sent(member, message);
   }
 
+  void wiped(SimMember member) {
+    raft.wiped(member);
+  }
+
   void ended(SimMember member) {
     seen.remove(member.name());
   }

@@ -44,6 +44,11 @@ final class RaftOracle {
     forgetTermsNobodyHeardOf(member, promised);
   }
 
+  /** A member without data has no term. The other invariants still apply to it. */
+  void wiped(SimMember member) {
+    promisedTerms.remove(member.id());
+  }
+
   /** A sole voter leads before its term is durable, so it may lead the same term again. */
   private void forgetTermsNobodyHeardOf(SimMember leader, long promised) {
     final Set<Long> unheard = new HashSet<>();

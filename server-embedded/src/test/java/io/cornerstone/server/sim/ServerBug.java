@@ -59,6 +59,9 @@ final class ServerBug {
   /** Scripted starts of copied data directories. */
   static final String COPIES = SERVER + "autopilot.CopiedDirectoryTest";
 
+  /** The loss of one disk in a cluster with a fixed list. */
+  static final String LOST_DISK = SERVER + "sim.LostDiskSimulationTest";
+
   /** Scripted stops of a member. */
   static final String STOPS = SERVER + "sim.StoppingMemberTest";
 

@@ -11,6 +11,8 @@ import io.cornerstone.server.member.MemberStart;
 import io.cornerstone.server.member.MemberTuning;
 import io.cornerstone.server.member.RunningMember;
 import io.cornerstone.server.membership.MemberRemovedException;
+import io.cornerstone.server.membership.ServedCheck;
+import io.cornerstone.server.peer.ClusterIntroduction;
 import io.cornerstone.server.store.SegmentEngine;
 import io.cornerstone.server.wal.Wal;
 import io.cornerstone.testkit.simulation.internal.env.SimClock;
@@ -22,6 +24,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A member across restarts: its disk persists while processes come and go. */
@@ -163,6 +166,24 @@ final class SimMember {
     start(new MemberStart(DIRECTORY, null, () -> initial, initial, true, SIZES));
   }
 
+  /** Kills the process, and replaces the disk by an empty one. */
+  void wipe() {
+    crash(false);
+    world.trace("%s loses its disk", name);
+    disk = new SimDisk();
+    world.oracles().wiped(this);
+  }
+
+  /** Starts a founder on an empty disk, unless the answers of its peers forbid that. */
+  void startEmpty(List<ClusterIntroduction> answers) {
+    try {
+      ServedCheck.checkFounder(initial, answers);
+      start();
+    } catch (IOException e) {
+      lastFailure = e;
+    }
+  }
+
   private void start(MemberStart origin) {
     if (life != null) {
       return;
@@ -190,6 +211,9 @@ final class SimMember {
               cause -> failed(number, cause));
       life = new Life(member, new MemberProbe(member), scheduler, clock, number);
       world.trace("%s starts, applied %d", name, member.appliedIndex());
+      if (origin.forcesNewCluster()) {
+        world.ledger().skipTo(member.compactRevision());
+      }
       if (!isTampered) {
         world.oracles().started(this);
       }

@@ -1,0 +1,75 @@
+package io.cornerstone.server.membership;
+
+import io.cornerstone.protocol.Member;
+import io.cornerstone.server.datadir.InitialCluster;
+import io.cornerstone.server.peer.ClusterIntroduction;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Keeps a member with a new directory from using an id that has already served. Such a member has
+ * forgotten its votes and the entries that it has acknowledged, so it could elect a leader that
+ * lacks a confirmed write. An id has served once it has published its client URLs.
+ */
+public final class ServedCheck {
+  private ServedCheck() {}
+
+  /**
+   * Checks an initial member against the answers of its peers.
+   *
+   * @throws IOException with the remedy, if a peer knows that its id has served or was removed
+   */
+  public static void checkFounder(InitialCluster initial, List<ClusterIntroduction> answers)
+      throws IOException {
+    final Member self = initial.self();
+    for (ClusterIntroduction answer : answers) {
+      // Each member of a cluster lists a founder until that one is removed.
+      if (answer.clusterId() == initial.id()
+          && answer.members().stream().noneMatch(member -> member.getID() == self.getID())) {
+        throw removed(self, answer);
+      }
+    }
+    if (hasServed(initial.id(), self.getID(), answers)) {
+      throw served(self.getName(), self);
+    }
+  }
+
+  /** Whether any of the answers knows that this member has served. */
+  public static boolean hasServed(
+      long clusterId, long memberId, List<ClusterIntroduction> answers) {
+    return answers.stream()
+        .filter(answer -> answer.clusterId() == clusterId)
+        .flatMap(answer -> answer.members().stream())
+        .anyMatch(member -> member.getID() == memberId && member.getClientURLsCount() > 0);
+  }
+
+  /** Returns the refusal of a member that has served. It starts with etcd's words. */
+  public static IOException served(String name, Member member) {
+    return new IOException(
+        ("member %x has already been bootstrapped, and its data is gone. To replace it, run"
+                + " \"cornerstone ctl member remove %1$x\" and %s. If the others have lost their"
+                + " majority for good, first start one of them with --force-new-cluster")
+            .formatted(member.getID(), addition(name, member)));
+  }
+
+  private static IOException removed(Member self, ClusterIntroduction cluster) {
+    final String fact = "member %x was removed from its cluster".formatted(self.getID());
+    for (Member successor : cluster.members()) {
+      if (!Collections.disjoint(successor.getPeerURLsList(), self.getPeerURLsList())) {
+        return successor.getClientURLsCount() > 0
+            ? served(self.getName(), successor)
+            : new IOException(
+                fact
+                    + " and added again: start it with an empty data directory and --initial-cluster-state=existing");
+      }
+    }
+    return new IOException(fact + ". To add it again, run " + addition(self.getName(), self));
+  }
+
+  private static String addition(String name, Member member) {
+    return ("\"cornerstone ctl member add %s --peer-urls=%s\" at another member, and start it"
+            + " with an empty data directory and --initial-cluster-state=existing")
+        .formatted(name, String.join(",", member.getPeerURLsList()));
+  }
+}
