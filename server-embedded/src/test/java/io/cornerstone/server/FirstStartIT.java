@@ -27,6 +27,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +81,7 @@ class FirstStartIT {
   }
 
   @Test
+  @Tag("long")
   void aSilentPeerNeitherHidesAnAnswerNorPreventsAStart() throws IOException {
     final int port = cluster.config(0).listeners().peerUrls().get(0).getPort();
     try (ServerSocket unused = new ServerSocket(port, 50, InetAddress.getLoopbackAddress())) {

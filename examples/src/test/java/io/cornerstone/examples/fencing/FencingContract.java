@@ -173,6 +173,23 @@ abstract class FencingContract {
     }
   }
 
+  @Test
+  void theManualHasTheErrorAndTheWayOutWhenTokensHaveGoneBack() throws SQLException {
+    String name = newName();
+    String error =
+        dialect == Dialect.POSTGRESQL
+            ? "null value in column \"token\""
+            : "Column 'token' cannot be null";
+    fence(admin, 1_000_000, name);
+    assertThatThrownBy(() -> fence(admin, 34, name)).hasMessageContaining(error);
+    assertThat(RecoveryPage.text()).contains(error);
+
+    update(admin, RecoveryPage.blocks("Tokens have gone back").get(0));
+
+    fence(admin, 34, name);
+    assertRefused(admin, 33, name);
+  }
+
   /** The second name has its row, and its holder stores a token that is there already. */
   @ParameterizedTest
   @MethodSource("options")

@@ -76,6 +76,11 @@ final class Program implements AutoCloseable {
     return run(output.resolveSibling("."), command);
   }
 
+  int exitCode() {
+    awaitExit();
+    return process.exitValue();
+  }
+
   void awaitExit() {
     assertThat(process.onExit()).succeedsWithin(PATIENCE.multipliedBy(3));
   }

@@ -76,7 +76,12 @@ class DeployFilesIT {
     }
     all.forEach(pod -> pods.await("readiness", () -> pod.status(2381, "/readyz") == 200));
 
-    Pod recover = pods.run(program(commands.get(1), 0), Application.VARIABLES);
+    String recovery =
+        Files.readString(Pods.ROOT.resolve("docs/operations/recovery.md"))
+            .replaceFirst("(?s).*\\ncornerstone (recover [^\\n]*).*", "$1")
+            .replace("\"$JOIN\"", "peers.example.internal:2380")
+            .replace("\"$CLUSTER_NAME\"", "shop-production");
+    Pod recover = pods.run(program(List.of(recovery.split(" +")), 0), Application.VARIABLES);
 
     assertThat(recover.output()).contains("nothing to recover");
     assertThat(recover.exitCode()).isZero();
