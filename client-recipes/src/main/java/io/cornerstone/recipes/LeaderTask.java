@@ -21,20 +21,21 @@ public final class LeaderTask implements AutoCloseable {
   public interface Listener {
     /**
      * This instance leads from now on, until {@link #onRevoked} is called. The call is interrupted
-     * if the leadership must end before it has returned, and {@link #onRevoked} then follows in any
-     * case.
+     * if the leadership must end before it has returned. {@link #onRevoked} follows however this
+     * call ends.
      *
      * @param hold the leadership; releasing it is the same as {@link LeaderTask#resign}
-     * @throws Exception is logged. Unless the call was interrupted, the instance resigns without a
-     *     call of {@link #onRevoked}, so this method must undo what it has started.
+     * @throws Exception is logged, and the instance resigns after {@link #onRevoked}. If that
+     *     repeats, its pause before the next campaign doubles from one second to eight.
      */
     void onElected(CoordinatedHold hold) throws Exception;
 
     /**
-     * Stops what {@link #onElected} has started. The instance resigns when this call has returned.
-     * Closing the coordinator does not interrupt it, and waits for it up to the close timeout. In
-     * an outage, the call comes about a second before the session can expire, and the next leader
-     * does not wait for it.
+     * Stops what {@link #onElected} has started, which may be only a part, or nothing, if that call
+     * has thrown. The instance resigns when this call has returned. Closing the coordinator does
+     * not interrupt it, and waits for it up to the close timeout. In an outage, the call comes the
+     * {@linkplain CoordinatorOptions#withStopMargin stop margin} before the session can expire, and
+     * the next leader does not wait for it.
      *
      * @throws Exception is logged, and the instance resigns all the same
      */
@@ -55,6 +56,7 @@ public final class LeaderTask implements AutoCloseable {
   static LeaderTask start(Context context, String name, Listener listener) {
     LeaderWork work =
         LeaderWork.ofCallbacks(
+            context,
             term -> listener.onElected(holdOf(context, term)),
             term -> listener.onRevoked(holdOf(context, term)));
     return new LeaderTask(LeaderLoop.start(context, name, NameUse.ELECTION, work));
@@ -70,7 +72,11 @@ public final class LeaderTask implements AutoCloseable {
         new CoordinatedHold.Ending(term::resignAsync, term::awaitResignation));
   }
 
-  /** Whether this instance is guaranteed to lead at this moment. */
+  /**
+   * Whether this instance is guaranteed to lead at this moment, and its term has not begun to end.
+   * It turns true before {@link Listener#onElected}, and false before {@link Listener#onRevoked} or
+   * the interrupt of a task.
+   */
   public boolean isLeader() {
     return loop.isLeader();
   }

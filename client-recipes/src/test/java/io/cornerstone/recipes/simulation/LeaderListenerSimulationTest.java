@@ -181,7 +181,7 @@ class LeaderListenerSimulationTest {
           pair.world.await("a start", () -> !calls.isEmpty());
           LeaderTask bert = lead(pair.bert, "bert", hold -> {}, fail);
           bert.awaitLeadership(WAIT);
-          assertThat(calls).containsExactly("anna threw", "bert started");
+          assertThat(calls).containsExactly("anna threw", "anna stopped", "bert started");
 
           anna.close();
           bert.resign();

@@ -2,11 +2,13 @@ package io.cornerstone.recipes.coordinator.internal;
 
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.coordinator.internal.LeaderWork.Code;
 import io.cornerstone.recipes.internal.context.Execution;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Once;
+import io.cornerstone.recipes.internal.plumbing.Threads;
 import io.cornerstone.recipes.internal.work.CallbackTerm;
 import io.cornerstone.recipes.internal.work.Task;
 import io.cornerstone.recipes.internal.work.Tasks;
@@ -46,13 +48,18 @@ final class LeaderExecutions {
     abstract void run() throws Exception;
 
     @Override
-    public CompletableFuture<?> start() {
+    public CompletableFuture<WorkEnd> start() {
       Task.Code code =
           () -> {
             term.markBegun();
             run();
           };
-      return tasks.start(task, term.hold(), code).thenAccept(this::ended);
+      return tasks.start(task, term.hold(), code).whenComplete((end, never) -> ended(end));
+    }
+
+    @Override
+    public boolean isToldToEnd() {
+      return task.wasInterrupted();
     }
 
     private void ended(WorkEnd end) {
@@ -140,13 +147,21 @@ final class LeaderExecutions {
   }
 
   static final class OfCallbacks implements LeaderWork.Execution {
+    private final Context context;
     private final String name;
     private final LeaderLoop.Term term;
     private final Code onElected;
     private final Code onRevoked;
     private final CallbackTerm callbacks;
 
-    OfCallbacks(Tasks tasks, String name, LeaderLoop.Term term, Code onElected, Code onRevoked) {
+    OfCallbacks(
+        Context context,
+        Tasks tasks,
+        String name,
+        LeaderLoop.Term term,
+        Code onElected,
+        Code onRevoked) {
+      this.context = context;
       this.name = name;
       this.term = term;
       this.onElected = onElected;
@@ -155,19 +170,39 @@ final class LeaderExecutions {
     }
 
     @Override
-    public CompletableFuture<?> start() {
+    public CompletableFuture<WorkEnd> start() {
       return callbacks
           .start(term.hold(), this::begin, this::end)
-          .thenAccept(end -> logBadEnd(name, term, end));
+          .whenComplete((end, never) -> logBadEnd(name, term, end));
+    }
+
+    @Override
+    public boolean isToldToEnd() {
+      return callbacks.isToldToEnd();
     }
 
     private void begin() throws Exception {
-      onElected.run(term);
+      Thread thread = Thread.currentThread();
+      Duration patience = context.lifecycle().closeTimeout();
+      Registration warning =
+          Environment.of(context.client()).after(patience, () -> warnOfHang(thread, patience));
+      try (warning) {
+        onElected.run(term);
+      }
       term.markBegun();
     }
 
+    private void warnOfHang(Thread thread, Duration time) {
+      LOG.warn(
+          "onElected of {} has not returned after {}, and no other instance can lead meanwhile;"
+              + " if it is meant to run for the whole term, pass it to lead as a task",
+          name,
+          Durations.text(time),
+          Threads.stackOf(thread));
+    }
+
     private void end() throws Exception {
-      if (term.markEnding()) {
+      if (term.markEnding() && isToldToEnd()) {
         LOG.info("this instance gives up the leadership of {}: it is no longer certain", name);
       }
       onRevoked.run(term);

@@ -18,7 +18,9 @@ import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.work.Tasks;
+import io.cornerstone.recipes.internal.work.WorkEnd;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
@@ -40,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaderLoop implements Registration {
   private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Duration PAUSE_MAX = Duration.ofSeconds(8);
 
   private final Context context;
   private final String name;
@@ -61,6 +64,8 @@ public final class LeaderLoop implements Registration {
       new AtomicReference<>(new CompletableFuture<>());
 
   private State state = State.PAUSING;
+  private Duration pause = PAUSE;
+  private boolean hasLastTermFailed;
   private volatile @Nullable Term term; // The current or the last one. Only steps write it.
 
   private volatile Registration part = () -> {};
@@ -95,8 +100,7 @@ public final class LeaderLoop implements Registration {
 
   public boolean isLeader() {
     Term current = term;
-    Leadership leadership = current == null ? null : current.leadership;
-    return leadership != null && leadership.isHeld();
+    return current != null && current.isLasting();
   }
 
   /** Waits until the work of a term has begun, and that term is not about to end. */
@@ -189,12 +193,21 @@ public final class LeaderLoop implements Registration {
     }
   }
 
+  /** The pause doubles while terms fail one after the other, each soon after its start. */
+  private void adjustPause(boolean hasFailed, boolean wasShort) {
+    pause =
+        hasFailed && wasShort && hasLastTermFailed
+            ? Collections.min(List.of(pause.multipliedBy(2), PAUSE_MAX))
+            : PAUSE;
+    hasLastTermFailed = hasFailed;
+  }
+
   private void pause() {
     if (stopped.isDone()) {
       end();
     } else {
       state = State.PAUSING;
-      timer.put(steps.schedule(PAUSE, this::campaign));
+      timer.put(steps.schedule(pause, this::campaign));
     }
   }
 
@@ -226,7 +239,7 @@ public final class LeaderLoop implements Registration {
     /** Whether this instance leads, and nobody has asked it to stop. */
     boolean isLasting() {
       Leadership won = leadership;
-      return won != null && won.isHeld() && !mustEnd.isDone();
+      return won != null && won.isHeld() && !mustEnd.isDone() && !execution.isToldToEnd();
     }
 
     boolean isLoopOver() {
@@ -288,9 +301,20 @@ public final class LeaderLoop implements Registration {
               state = State.LEADING;
               leadership = won;
               timer.put(() -> {});
-              steps.deliver(() -> steps.whenDone(execution.start(), this::closeCandidate));
+              steps.deliver(this::work);
             }
           });
+    }
+
+    private void work() {
+      Deadline trial = Deadline.after(PAUSE_MAX, context.client());
+      steps.whenDone(
+          execution.start(),
+          end -> {
+            adjustPause(end instanceof WorkEnd.Failed, trial.leftNanos() > 0);
+            closeCandidate();
+          },
+          failure -> closeCandidate());
     }
 
     /** Closes the candidate, which must not campaign again while the work may still run. */

@@ -3,6 +3,7 @@ package io.cornerstone.recipes.coordinator.internal;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.internal.plumbing.Once;
 import io.cornerstone.recipes.internal.work.Tasks;
+import io.cornerstone.recipes.internal.work.WorkEnd;
 import java.util.concurrent.CompletableFuture;
 
 /** What a leader does in each term of a {@link LeaderLoop}. */
@@ -21,7 +22,10 @@ public interface LeaderWork {
    */
   interface Execution {
     /** Completes when the work has ended and that is logged. */
-    CompletableFuture<?> start();
+    CompletableFuture<WorkEnd> start();
+
+    /** Whether the work was told to stop, also by its hold. */
+    boolean isToldToEnd();
 
     /** Asks the work to end at once. */
     void interrupt();
@@ -52,8 +56,8 @@ public interface LeaderWork {
   }
 
   /** The instance leads from one callback to the other. */
-  static LeaderWork ofCallbacks(Code onElected, Code onRevoked) {
+  static LeaderWork ofCallbacks(Context context, Code onElected, Code onRevoked) {
     return (tasks, name, term) ->
-        new LeaderExecutions.OfCallbacks(tasks, name, term, onElected, onRevoked);
+        new LeaderExecutions.OfCallbacks(context, tasks, name, term, onElected, onRevoked);
   }
 }

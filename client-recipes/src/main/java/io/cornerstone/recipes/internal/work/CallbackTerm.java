@@ -7,17 +7,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Work that lasts from one callback of the user to another, and has no thread in between. The
- * second callback runs if the first one has returned.
+ * second callback runs if the first one has returned, whatever the interceptor does.
  */
 public final class CallbackTerm {
   private final Tasks tasks;
   private final Task opening;
   private final Task closing;
+  private final Task closingDirectly;
   private final boolean isStrict;
   private final CompletableFuture<Void> mustEnd = new CompletableFuture<>();
   private final CompletableFuture<WorkEnd> ended = new End();
   private final AtomicBoolean isInterrupted = new AtomicBoolean();
-  private volatile boolean isOpen;
+  private volatile boolean isOpen; // The second callback is due, and has not begun.
 
   /**
    * Cancelling this future only asks the term to end. So a release of the hold waits until the
@@ -35,6 +36,7 @@ public final class CallbackTerm {
     this.tasks = tasks;
     this.opening = tasks.createCallback(id);
     this.closing = tasks.createCallback(id);
+    this.closingDirectly = tasks.createLoop(id);
     this.isStrict = isStrict;
   }
 
@@ -45,8 +47,7 @@ public final class CallbackTerm {
 
   /**
    * Creates a term for work that must have stopped before a successor starts. Closing does not
-   * interrupt the second callback. The second callback also runs if the first one has thrown after
-   * an interrupt of ours.
+   * interrupt the second callback. The second callback also runs if the first one has thrown.
    */
   public static CallbackTerm strict(Tasks tasks, WorkId id) {
     return new CallbackTerm(tasks, id, true);
@@ -70,6 +71,7 @@ public final class CallbackTerm {
             end -> meter.count(end instanceof WorkEnd.Returned ? WorkEnd.CutOff.STOPPED : end));
     Task.Code open =
         () -> {
+          isOpen |= isStrict;
           onBegin.run();
           isOpen = true;
         };
@@ -82,18 +84,46 @@ public final class CallbackTerm {
   }
 
   private CompletableFuture<WorkEnd> close(WorkEnd first, Task.Code onEnd) {
-    boolean wasBrokenOff =
-        first instanceof WorkEnd.CutOff cutOff
-            && (cutOff.cause() == WorkEnd.Cause.INTERRUPTED
-                || cutOff.cause() == WorkEnd.Cause.HOLD_LOST);
-    if (!isOpen && !(isStrict && wasBrokenOff)) {
+    if (!isOpen) {
       return CompletableFuture.completedFuture(first);
     } else if (first instanceof WorkEnd.Returned) {
-      return mustEnd.thenCompose(now -> tasks.startCleanUp(closing, !isStrict, onEnd));
+      return mustEnd.thenCompose(now -> callOnEnd(onEnd));
     }
+    return callOnEnd(onEnd).thenApply(last -> combine(first, last));
+  }
+
+  /** If the interceptor fails before it proceeds, the callback runs without it. */
+  private CompletableFuture<WorkEnd> callOnEnd(Task.Code onEnd) {
+    Task.Code code =
+        () -> {
+          isOpen = false;
+          onEnd.run();
+        };
     return tasks
-        .startCleanUp(closing, !isStrict, onEnd)
-        .thenApply(last -> last instanceof WorkEnd.Returned ? first : last);
+        .startCleanUp(closing, !isStrict, code)
+        .thenCompose(
+            intercepted ->
+                isOpen
+                    ? tasks
+                        .startCleanUp(closingDirectly, !isStrict, code)
+                        .thenApply(direct -> combine(intercepted, direct))
+                    : CompletableFuture.completedFuture(intercepted));
+  }
+
+  /** The first failure counts, since it has often caused the second. */
+  private static WorkEnd combine(WorkEnd first, WorkEnd last) {
+    if (!(first instanceof WorkEnd.Failed failed)) {
+      return last instanceof WorkEnd.Returned ? first : last;
+    }
+    if (last instanceof WorkEnd.Failed also && !also.failure().equals(failed.failure())) {
+      failed.failure().addSuppressed(also.failure());
+    }
+    return first;
+  }
+
+  /** Whether the hold, the closing or {@link #end} has asked this term to end. */
+  public boolean isToldToEnd() {
+    return mustEnd.isDone() || opening.wasInterrupted();
   }
 
   /**
@@ -109,7 +139,8 @@ public final class CallbackTerm {
 
   /** Gives up a callback that has called {@code System.exit}, and returns whether one has. */
   public boolean endIfThreadGone() {
-    boolean isGone = opening.isThreadGone() || closing.isThreadGone();
+    boolean isGone =
+        opening.isThreadGone() || closing.isThreadGone() || closingDirectly.isThreadGone();
     if (isGone) {
       ended.complete(WorkEnd.CutOff.STOPPED);
     }
