@@ -9,7 +9,6 @@ import io.cornerstone.client.ClientConfig;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.LeaderTask;
-import io.cornerstone.recipes.election.Election;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.fault.Fault;
 import io.cornerstone.testkit.junit.WithCluster;
@@ -81,8 +80,7 @@ class FailOverTest {
         Coordinator bert = instance(cluster)) {
       anna.lead("leaders/scheduler", first).awaitLeadership(WAIT);
       bert.lead("leaders/scheduler", second);
-      Election election = new Election(bert.client(), "leaders/scheduler");
-      cluster.await("both candidates", () -> election.candidates().join().size() == 2);
+      cluster.awaitCandidates("leaders/scheduler", 2);
 
       cluster.faults().expire("leaders/scheduler");
 

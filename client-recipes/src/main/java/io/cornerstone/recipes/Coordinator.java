@@ -87,7 +87,7 @@ public final class Coordinator implements AutoCloseable {
 
   /** Connects with a client of this configuration, and with options. */
   public static Coordinator connect(ClientConfig config, CoordinatorOptions options) {
-    requireNonNull(options, "options");
+    Context.requireConsistent(requireNonNull(options, "options")); // Before a client exists.
     return new Coordinator(Client.connect(config), true, options);
   }
 

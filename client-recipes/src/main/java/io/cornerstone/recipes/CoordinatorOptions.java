@@ -3,6 +3,7 @@ package io.cornerstone.recipes;
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.recipes.internal.contention.HeldWork;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.shared.ThisProcess;
 import java.time.Duration;
@@ -19,6 +20,7 @@ public final class CoordinatorOptions {
 
   private static final class Values {
     Duration sessionTtl = Duration.ofSeconds(10);
+    Optional<Duration> stopMargin = Optional.empty();
     Duration closeTimeout = Duration.ofSeconds(5);
     String instanceName = ThisProcess.name();
     Optional<String> applicationName = Optional.empty();
@@ -36,6 +38,7 @@ public final class CoordinatorOptions {
   private CoordinatorOptions with(Consumer<Values> change) {
     Values copy = new Values();
     copy.sessionTtl = values.sessionTtl;
+    copy.stopMargin = values.stopMargin;
     copy.closeTimeout = values.closeTimeout;
     copy.instanceName = values.instanceName;
     copy.applicationName = values.applicationName;
@@ -52,6 +55,27 @@ public final class CoordinatorOptions {
   public CoordinatorOptions withSessionTtl(Duration sessionTtl) {
     Arguments.requirePositive(sessionTtl, "sessionTtl");
     return with(copy -> copy.sessionTtl = sessionTtl);
+  }
+
+  /**
+   * Sets how much time work gets to stop in an outage. Work under any hold is interrupted, and a
+   * listener gets {@code onRevoked}, so long before the session can expire. No work begins in that
+   * time. By default it is one second, or less if under four seconds of the session remain when the
+   * work begins.
+   *
+   * <p>With a longer margin, a shorter outage stops the work: one of two thirds of the TTL minus
+   * the margin can. So raise the TTL too. The time to stop at a shutdown is the {@linkplain
+   * #withCloseTimeout close timeout}.
+   *
+   * @param margin from one second to a third of the {@linkplain #withSessionTtl TTL}. The TTL is
+   *     checked when the coordinator is created.
+   */
+  public CoordinatorOptions withStopMargin(Duration margin) {
+    checkArgument(
+        requireNonNull(margin, "margin").compareTo(HeldWork.MARGIN_MAX) >= 0,
+        "the stop margin must be at least one second: %s",
+        margin);
+    return with(copy -> copy.stopMargin = Optional.of(margin));
   }
 
   /** Sets the bound of {@link Coordinator#close}; positive. Running work may use half of it. */
@@ -152,6 +176,11 @@ public final class CoordinatorOptions {
   /** See {@link #withSessionTtl}. */
   public Duration sessionTtl() {
     return values.sessionTtl;
+  }
+
+  /** See {@link #withStopMargin}; empty for the default. */
+  public Optional<Duration> stopMargin() {
+    return values.stopMargin;
   }
 
   /** See {@link #withCloseTimeout}. */

@@ -127,7 +127,8 @@ public interface Hold extends Guard, AutoCloseable {
    * Runs work that needs the hold, on the calling thread. Interrupts the thread when the hold is
    * lost, or released by another thread. If the cluster does not respond, it interrupts the thread
    * earlier, when the {@linkplain #remaining guaranteed time} falls below a {@linkplain
-   * HeldWork#marginFor safety margin} of at most one second.
+   * HeldWork#marginFor safety margin} of at most one second, or the {@linkplain
+   * CoordinatorOptions#withStopMargin stop margin} of its coordinator.
    *
    * <pre>{@code
    * try (Hold hold = mutex.acquire().join()) {

@@ -1,7 +1,5 @@
 package com.example.bank;
 
-import io.cornerstone.client.Client;
-import io.cornerstone.recipes.election.Election;
 import io.cornerstone.spring.test.ApplicationInstances;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.junit.WithCluster;
@@ -16,8 +14,7 @@ class FailOverTest {
       cluster.await("the first instance to lead", first::isFetching);
       try (var bert = ApplicationInstances.start(cluster, Bank.class)) {
         Rates second = bert.getBean(Rates.class);
-        Election election = new Election(bert.getBean(Client.class), "leaders/rates");
-        cluster.await("both candidates", () -> election.candidates().join().size() == 2);
+        cluster.awaitCandidates("leaders/rates", 2);
 
         cluster.faults().expire("leaders/rates");
 

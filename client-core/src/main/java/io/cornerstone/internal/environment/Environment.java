@@ -85,4 +85,7 @@ public interface Environment extends Executor {
 
   /** Interrupts a thread, which ends its {@link #await}. */
   void interrupt(Thread thread);
+
+  /** Returns the work that runs under the leases of the client. */
+  LeaseWork leaseWork();
 }

@@ -23,6 +23,7 @@ public abstract class SystemEnvironment implements Environment {
   /** The user may supply the callback executor, so a callback is not known by its thread. */
   private static final ThreadLocal<Boolean> IS_IN_CALLBACK = ThreadLocal.withInitial(() -> false);
 
+  private final LeaseWork leaseWork = new LeaseWork(this);
   private final EventLoopWarning eventLoops = new EventLoopWarning();
 
   /** Passes a task to the callback executor. */
@@ -137,5 +138,10 @@ public abstract class SystemEnvironment implements Environment {
   @Override
   public final void interrupt(Thread thread) {
     thread.interrupt();
+  }
+
+  @Override
+  public LeaseWork leaseWork() {
+    return leaseWork;
   }
 }

@@ -105,7 +105,7 @@ final class TakenItem<T> extends AbstractHold
     this.countBefore = countBefore;
     this.giveBacks = new GiveBacks(spec, session, deliveries());
     this.body = body;
-    this.work = new WorkGroup(client());
+    this.work = new WorkGroup(session);
     this.steps = SerialExecutor.withoutHandOff(Environment.of(session.client()));
     this.visibility = new Visibility(Environment.of(client()), this::timeOut);
   }

@@ -2,6 +2,7 @@ package io.cornerstone.recipes.session;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.lease.KeepAlive;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import java.util.concurrent.CompletableFuture;
@@ -23,8 +24,16 @@ final class LostLease {
     this.keepAlive = keepAlive;
   }
 
-  /** Revokes the lease once the cluster responds. Call it once at most. */
+  /**
+   * Revokes the lease once its work has had time to stop, and the cluster responds. Call it once at
+   * most.
+   */
   void revoke() {
+    var unused =
+        Environment.of(client).leaseWork().stopped(keepAlive.id().value()).thenRun(this::revokeNow);
+  }
+
+  private void revokeNow() {
     if (!isLeft) {
       var unused = Retry.outcome(client, this::attempt, failure -> isLeft).thenRun(this::leave);
     }

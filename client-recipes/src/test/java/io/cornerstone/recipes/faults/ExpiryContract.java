@@ -7,10 +7,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.CoordinatedHold;
+import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.LeaderTask;
 import io.cornerstone.recipes.faults.Holder.Kind;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.fault.Fault;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +81,40 @@ abstract class ExpiryContract {
           .isThrownBy(() -> cluster.faults().expire("report"))
           .withMessage("report has no holder; these names are held: invoices, locks/report");
       assertThat(lock.awaitHold().isHeld()).isTrue();
+    }
+  }
+
+  @Test
+  void aLeaderGetsTimeToStopAndNoMoreThanItNeeds(TestCluster cluster) throws Exception {
+    List<String> calls = new CopyOnWriteArrayList<>();
+    LeaderTask.Listener consumer =
+        new LeaderTask.Listener() {
+          @Override
+          public void onElected(CoordinatedHold hold) {
+            calls.add("started");
+          }
+
+          @Override
+          public void onRevoked(CoordinatedHold hold) throws InterruptedException {
+            Thread.sleep(100); // The time that a consumer needs to stop.
+            calls.add("stopped");
+          }
+        };
+    CoordinatorOptions options =
+        CoordinatorOptions.DEFAULT
+            .withSessionTtl(Holder.LONG_TTL)
+            .withStopMargin(PATIENCE.multipliedBy(4));
+    try (Coordinator anna = Coordinator.of(cluster.newClient(), options);
+        Coordinator bert = Coordinator.of(cluster.newClient())) {
+      anna.lead("slow", consumer).awaitLeadership(PATIENCE);
+      LeaderTask next = bert.lead("slow", consumer);
+      cluster.awaitCandidates("slow", 2);
+
+      assertThat(CompletableFuture.runAsync(() -> cluster.faults().expire("slow")))
+          .succeedsWithin(PATIENCE);
+
+      next.awaitLeadership(PATIENCE);
+      assertThat(calls).containsExactly("started", "stopped", "started");
     }
   }
 }

@@ -12,6 +12,7 @@ import io.cornerstone.testkit.cluster.Faults;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.junit.WithCluster;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 @WithCluster
@@ -105,5 +106,21 @@ class ExpiryIT extends ExpiryContract {
     cluster.faults().expire("foreign");
 
     assertThat(client.leases().timeToLive(lease).join().remaining()).isEmpty();
+  }
+
+  @Test
+  void workThatDoesNotStopLosesItsLockAfterTheMargin(TestCluster cluster) throws Exception {
+    CompletableFuture<Void> end = new CompletableFuture<>();
+    try (Holder first = Holder.of(cluster);
+        Holder second = Holder.of(cluster)) {
+      first.coordinator.lead("deaf", hold -> end.join()).awaitLeadership(TestCluster.PATIENCE);
+      second.wants(Holder.Kind.LEADERSHIP, "deaf");
+      cluster.awaitCandidates("deaf", 2);
+
+      cluster.faults().expire("deaf");
+
+      assertThat(second.awaitHold().isHeld()).isTrue();
+      end.complete(null);
+    }
   }
 }

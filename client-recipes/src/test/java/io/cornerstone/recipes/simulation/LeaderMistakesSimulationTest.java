@@ -14,6 +14,7 @@ import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.LeaderTask;
 import io.cornerstone.recipes.PartitionHold;
 import io.cornerstone.recipes.Partitions;
+import io.cornerstone.recipes.coordinator.internal.LeaderLoop;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.recovery.CapturedLog;
 import java.time.Duration;
@@ -76,7 +77,7 @@ class LeaderMistakesSimulationTest {
                     failIf(isDown.get(), "no database");
                   },
                   hold -> calls.add(")"));
-          try (CapturedLog log = new CapturedLog()) {
+          try (CapturedLog log = new CapturedLog(LeaderLoop.class.getName())) {
             LeaderTask anna = pair.anna.lead(NAME, listener);
             LeaderTask bert = pair.bert.lead(NAME, listener);
             pair.world.advance(WAIT);

@@ -9,6 +9,8 @@ import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.lease.Leases;
+import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.LeaseWork;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.testkit.cluster.Holds.Place;
 import io.cornerstone.testkit.fault.Fault;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -46,6 +49,7 @@ final class Expiries {
     cluster.faults().note("lease " + lease + " expires");
     boolean isKept = keepers().containsKey(lease);
     tellClients(lease);
+    awaitStop(lease);
     if (!revoke(lease) && !isKept) {
       // Throws the cluster's own refusal: the test has named a lease that did not exist.
       leases().revoke(lease).join();
@@ -66,6 +70,7 @@ final class Expiries {
     LeaseId lease = awaitHolder(name).holds().holder(name).orElseThrow().lease();
     cluster.faults().note("the holder of " + name + " loses its lease " + lease);
     tellClients(lease);
+    awaitStop(lease);
     revoke(lease);
   }
 
@@ -126,6 +131,11 @@ final class Expiries {
     }
   }
 
+  void awaitCandidates(String name, int count) {
+    cluster.await(
+        count + " candidates for " + name, () -> survey().holds().countSessions(name) >= count);
+  }
+
   private Survey survey() {
     List<KeyValue> store = keys(GetOptions.DEFAULT);
     Map<LeaseId, GrpcClient> keepers = keepers(); // Second: a session is older than its keys.
@@ -155,6 +165,17 @@ final class Expiries {
 
   private static void tellClients(LeaseId lease) {
     GrpcClient.running().forEach(client -> client.expire(List.of(lease)).join());
+  }
+
+  /** Gives the holder's work the time that it would have in an outage. */
+  private static void awaitStop(LeaseId lease) {
+    for (GrpcClient client : GrpcClient.running()) {
+      LeaseWork work = Environment.of(client).leaseWork();
+      // The client's own timer does not fire if the client is closed meanwhile.
+      work.stopped(lease.value())
+          .completeOnTimeout(null, work.margin(lease.value()).toNanos(), TimeUnit.NANOSECONDS)
+          .join();
+    }
   }
 
   /**

@@ -317,8 +317,8 @@ public final class Faults implements Timeline.Source {
   }
 
   /**
-   * Ends a lease now. A client of this library in this JVM that keeps it alive loses it first, as
-   * if the lease had expired; to keep the client in the belief that it has the lease, revoke it
+   * Ends a lease. A client of this library in this JVM that keeps it alive loses it first, as if
+   * the lease had expired; to keep the client in the belief that it has the lease, revoke it
    * instead.
    */
   public void expire(LeaseId lease) {
@@ -336,7 +336,9 @@ public final class Faults implements Timeline.Source {
 
   /**
    * Ends the session that holds a lock, a leadership or a running job, and tells its client first.
-   * If several sessions hold the name, as with a semaphore, the oldest holder loses its session.
+   * As in an outage, the holder's work gets its stop margin to end, one second by default. The
+   * session ends as soon as the work has. If several sessions hold the name, as with a semaphore,
+   * the oldest holder loses its session.
    *
    * @param name the name as the application writes it; the client's key prefix may precede it
    * @throws IllegalStateException if the name gets no holder within two seconds; the message lists

@@ -121,6 +121,11 @@ final class Holds {
         .toList();
   }
 
+  /** Counts the sessions that hold a name or wait for it. */
+  long countSessions(String name) {
+    return holder(name).map(first -> 1 + rivalsOf(first).stream().distinct().count()).orElse(0L);
+  }
+
   /** Returns the names that are held, for a message. */
   String describe() {
     TreeSet<String> names =

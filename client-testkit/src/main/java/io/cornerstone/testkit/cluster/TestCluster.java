@@ -361,6 +361,20 @@ public final class TestCluster implements AutoCloseable {
     }
   }
 
+  /**
+   * Waits until at least so many instances campaign for a leadership, the leader included. For a
+   * lock, it counts the instances that hold it or wait for it.
+   *
+   * @param name as for {@link Faults#expire(String)}
+   * @throws IllegalStateException after {@link #PATIENCE}
+   */
+  public void awaitCandidates(String name, int count) {
+    if (count < 1) {
+      throw new IllegalArgumentException("count must be positive: " + count);
+    }
+    new Expiries(this).awaitCandidates(requireNonNull(name, "name"), count);
+  }
+
   private IllegalStateException described(IllegalStateException failure) {
     return new IllegalStateException(failure.getMessage() + "\n" + describe(), failure);
   }

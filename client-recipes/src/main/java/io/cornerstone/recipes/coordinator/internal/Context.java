@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.WorkInterceptor;
 import io.cornerstone.recipes.coordinator.internal.quota.Compactor;
@@ -11,6 +12,7 @@ import io.cornerstone.recipes.coordinator.internal.quota.QuotaCheck;
 import io.cornerstone.recipes.internal.commit.CallerTransactions;
 import io.cornerstone.recipes.internal.commit.CommitSender;
 import io.cornerstone.recipes.internal.commit.DeferredWrite;
+import io.cornerstone.recipes.internal.contention.StopMargin;
 import io.cornerstone.recipes.internal.layout.Identity;
 import io.cornerstone.recipes.internal.layout.JobKeys;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
@@ -38,10 +40,13 @@ public record Context(
     NameClaims names,
     OpenHolds openHolds) {
   public static Context of(Client client, CoordinatorOptions options) {
+    requireConsistent(options);
     SessionKeeper sessions = startSessions(client, options);
     PutTracer.attach(sessions, options.interceptor());
     RunningWork work = workOf(sessions);
-    Lifecycle lifecycle = new Lifecycle(sessions, work, options.closeTimeout());
+    Lifecycle lifecycle =
+        sessions.attachment(
+            Lifecycle.class, () -> new Lifecycle(sessions, work, options.closeTimeout()));
     CommitSender sender = senderOf(sessions);
     lifecycle.add(Lifecycle.Phase.FLUSH, sender::drained);
     lifecycle.add(Lifecycle.Phase.RELEASE, sender::close);
@@ -72,6 +77,21 @@ public record Context(
         new OpenHolds(Environment.of(client)));
   }
 
+  /**
+   * Refuses a stop margin that the TTL cannot support. A session is renewed after a third of its
+   * TTL, and the answer may take another third.
+   */
+  @CanIgnoreReturnValue
+  public static CoordinatorOptions requireConsistent(CoordinatorOptions options) {
+    Duration margin = options.stopMargin().orElse(Duration.ZERO);
+    if (margin.compareTo(options.sessionTtl().dividedBy(3)) > 0) {
+      throw new IllegalArgumentException(
+          "a stop margin of %s needs a session TTL of at least three times as much, but the TTL is %s"
+              .formatted(Durations.text(margin), Durations.text(options.sessionTtl())));
+    }
+    return options;
+  }
+
   @SuppressWarnings("deprecation") // Attachments are meant for the recipes.
   private static SessionKeeper startSessions(Client client, CoordinatorOptions options) {
     SessionKeeper sessions = SessionKeeper.start(client, options.sessionTtl());
@@ -81,6 +101,9 @@ public record Context(
             ? Optional.of(ThisProcess.identity(client, options.applicationName().orElse(""), name))
             : Optional.empty();
     var unused = sessions.attachment(Describer.class, () -> new Describer(name, identity));
+    options
+        .stopMargin()
+        .ifPresent(time -> sessions.attachment(StopMargin.class, () -> new StopMargin(time)));
     return sessions;
   }
 

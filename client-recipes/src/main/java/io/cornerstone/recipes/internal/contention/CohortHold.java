@@ -41,7 +41,7 @@ final class CohortHold extends AbstractHold {
     this.client = client;
     this.key = key;
     this.owner = owner;
-    this.work = new WorkGroup(client);
+    this.work = new WorkGroup(key.session());
     this.lossListeners = new Listeners<>(client.callbackExecutor());
   }
 

@@ -13,6 +13,7 @@ import io.cornerstone.recipes.internal.context.WorkContext;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.plumbing.Threads;
+import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -43,6 +44,8 @@ public final class HeldWork {
 
   private final Hold hold;
   private final Duration margin;
+  private final @Nullable Session session; // Null for a hold of the user.
+  private final Duration sessionMargin;
   private final Environment environment;
   private final Execution execution;
 
@@ -92,10 +95,11 @@ public final class HeldWork {
     this.hold = hold;
     this.groups = groups;
     this.margin = marginFor(hold.remaining());
+    this.session = groups.isEmpty() ? null : groups.get(0).session();
+    this.sessionMargin = session == null ? Duration.ZERO : StopMargin.of(session);
     this.cancel = cancel;
-
     this.environment = environment;
-    this.execution = new Execution(environment, Collections.min(List.of(margin, MARGIN_MAX)));
+    this.execution = new Execution(environment, margin);
   }
 
   /**
@@ -204,6 +208,11 @@ public final class HeldWork {
 
   private void start() {
     groups.forEach(group -> group.add(this));
+    if (session != null) {
+      environment
+          .leaseWork()
+          .add(session.leaseId().value(), sessionMargin.isZero() ? margin : sessionMargin, left);
+    }
     lossListener.put(hold.onLost(cause -> stop()));
     check();
   }
@@ -214,6 +223,10 @@ public final class HeldWork {
    */
   private void check() {
     Duration slack = hold.remaining().minus(margin);
+    if (session != null && !sessionMargin.isZero()) {
+      // This margin must not shorten a limit of the hold itself, such as a visibility timeout.
+      slack = Collections.min(List.of(slack, session.remaining().minus(sessionMargin)));
+    }
     if (slack.isNegative() || slack.isZero()) {
       stop();
       return;

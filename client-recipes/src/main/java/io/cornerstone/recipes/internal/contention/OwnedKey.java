@@ -98,7 +98,7 @@ public class OwnedKey extends AbstractHold {
     this.session = place.session();
     this.environment = Environment.of(session.client());
     this.fencingToken = fencingToken;
-    this.work = new WorkGroup(session.client());
+    this.work = new WorkGroup(session);
     this.lossListeners = new Listeners<>(environment);
     this.meter =
         place.subject().map(subject -> Meters.hold(session.client(), subject)).orElse(loss -> {});

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Client;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.internal.plumbing.Timeouts;
+import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -23,13 +24,19 @@ import org.slf4j.LoggerFactory;
 public final class WorkGroup {
   private static final Logger LOG = LoggerFactory.getLogger(WorkGroup.class);
 
+  private final Session session;
   private final Client client;
 
   @GuardedBy("this")
   private final Set<HeldWork> running = new LinkedHashSet<>();
 
-  public WorkGroup(Client client) {
-    this.client = client;
+  public WorkGroup(Session session) {
+    this.session = session;
+    this.client = session.client();
+  }
+
+  Session session() {
+    return session;
   }
 
   /** Adds work. It must check the hold afterwards, since a release may have missed it. */

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.LeaseWork;
 import io.cornerstone.internal.environment.ProcessFacts;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProcessExecutor extends AbstractExecutorService
     implements ScheduledExecutorService, RandomGenerator, InstantSource, Environment {
+  private final LeaseWork leaseWork = new LeaseWork(this);
   private final ProcessThreads threads;
   private boolean isShutdown;
   private boolean isStopped; // Runs not even the tasks that are queued.
@@ -237,5 +239,10 @@ public final class ProcessExecutor extends AbstractExecutorService
     public int compareTo(Delayed other) {
       return Long.compare(getDelay(TimeUnit.NANOSECONDS), other.getDelay(TimeUnit.NANOSECONDS));
     }
+  }
+
+  @Override
+  public LeaseWork leaseWork() {
+    return leaseWork;
   }
 }

@@ -75,7 +75,7 @@ public final class OwnedPartition extends AbstractHold {
     this.store = store;
     this.owner = claimed.owner();
     this.checkpoint = new Checkpoint(store, claimed, countChange);
-    this.work = new WorkGroup(client);
+    this.work = new WorkGroup(session);
     this.meter = Meters.hold(client, new Subject(RecipeKind.PARTITIONS, store.name()));
     this.lossListeners = new Listeners<>(environment);
   }

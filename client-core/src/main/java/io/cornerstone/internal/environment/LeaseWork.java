@@ -1,0 +1,60 @@
+package io.cornerstone.internal.environment;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.cornerstone.client.Registration;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The work that runs under the leases of one client. A lease that the client has lost is revoked
+ * only when its work has had time to stop, because a successor starts at once. Thread-safe.
+ */
+public final class LeaseWork {
+  private final Environment environment;
+
+  @GuardedBy("this")
+  private final Set<Piece> running = new LinkedHashSet<>();
+
+  private record Piece(long lease, Duration margin, CompletableFuture<?> ended) {}
+
+  public LeaseWork(Environment environment) {
+    this.environment = environment;
+  }
+
+  /** Adds work until it has ended. It may take the margin to stop. */
+  public void add(long lease, Duration margin, CompletableFuture<?> ended) {
+    Piece piece = new Piece(lease, margin, ended);
+    synchronized (this) {
+      running.add(piece);
+    }
+    var unused = ended.thenRun(() -> remove(piece));
+  }
+
+  private synchronized void remove(Piece piece) {
+    running.remove(piece);
+  }
+
+  /** Returns the longest margin of the work under a lease; zero if there is no work. */
+  public Duration margin(long lease) {
+    return of(lease).stream().map(Piece::margin).max(Duration::compareTo).orElse(Duration.ZERO);
+  }
+
+  /** Completes when the work under a lease has ended, or after its {@link #margin}. */
+  public CompletableFuture<Void> stopped(long lease) {
+    CompletableFuture<Void> stopped =
+        CompletableFuture.allOf(
+            of(lease).stream().map(Piece::ended).toArray(CompletableFuture<?>[]::new));
+    if (!stopped.isDone()) {
+      Registration limit = environment.after(margin(lease), () -> stopped.complete(null));
+      var unused = stopped.thenRun(limit::close);
+    }
+    return stopped;
+  }
+
+  private synchronized List<Piece> of(long lease) {
+    return running.stream().filter(piece -> piece.lease() == lease).toList();
+  }
+}

@@ -1,0 +1,16 @@
+package io.cornerstone.recipes.internal.contention;
+
+import io.cornerstone.recipes.session.Session;
+import java.time.Duration;
+
+/**
+ * The time before the possible end of a session at which its work is stopped.
+ *
+ * @param time zero if only the {@linkplain HeldWork#marginFor margin of each hold} applies
+ */
+public record StopMargin(Duration time) {
+  @SuppressWarnings("deprecation") // Attachments are meant for the recipes.
+  static Duration of(Session session) {
+    return session.attachment(StopMargin.class, () -> new StopMargin(Duration.ZERO)).time();
+  }
+}
