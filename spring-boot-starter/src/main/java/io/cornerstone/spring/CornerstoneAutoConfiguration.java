@@ -4,6 +4,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CoordinatorOptions;
+import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.grpc.ServiceNameResolverProvider;
 import io.cornerstone.spring.internal.Clients;
 import io.cornerstone.spring.internal.ClusterProbe;
@@ -204,6 +205,11 @@ public final class CornerstoneAutoConfiguration {
       options = SetupException.set("history-retention", options::withHistoryRetention, retention);
     }
     options = SetupException.set("session-ttl", options::withSessionTtl, properties.sessionTtl());
+    Duration margin = properties.stopMargin();
+    if (margin != null) {
+      options = SetupException.set("stop-margin", options::withStopMargin, margin);
+      options = SetupException.set("stop-margin", Context::requireConsistent, options);
+    }
     return SetupException.set(
         "close-timeout", options::withCloseTimeout, properties.closeTimeout());
   }

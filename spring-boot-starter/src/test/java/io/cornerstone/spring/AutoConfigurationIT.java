@@ -148,6 +148,7 @@ class AutoConfigurationIT {
           call-timeout=0             | cornerstone.call-timeout is invalid
           connect-timeout=-1s        | cornerstone.connect-timeout is invalid
           member-sync-interval=-1s   | cornerstone.member-sync-interval is invalid
+          stop-margin=4s             | cornerstone.stop-margin is invalid: a stop margin of 4 s needs
           session-ttl=0              | cornerstone.session-ttl is invalid
           history-retention=0        | cornerstone.history-retention is invalid
           close-timeout=0            | cornerstone.close-timeout is invalid

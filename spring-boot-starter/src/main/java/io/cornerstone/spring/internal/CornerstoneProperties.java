@@ -22,6 +22,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param memberSyncInterval How often the endpoints are replaced by the cluster's member list. Zero
  *     for never.
  * @param sessionTtl Time after which the cluster frees what a dead instance has held.
+ * @param stopMargin Time that work gets to stop in an outage, from one second to a third of the
+ *     session TTL. By default it is about one second.
  * @param closeTimeout Bound of closing the coordinator. Running work may use half of it.
  * @param historyRetention Span of history to keep; the application compacts the rest, for all users
  *     of the cluster. By default it does not compact.
@@ -52,6 +54,7 @@ public record CornerstoneProperties(
     @DefaultValue("2s") Duration connectTimeout,
     @DefaultValue("0s") Duration memberSyncInterval,
     @DefaultValue("10s") Duration sessionTtl,
+    @Nullable Duration stopMargin,
     @DefaultValue("5s") Duration closeTimeout,
     @Nullable Duration historyRetention,
     @Nullable String instanceName,

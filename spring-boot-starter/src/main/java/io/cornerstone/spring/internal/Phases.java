@@ -14,5 +14,11 @@ public final class Phases {
   /** Leader tasks and queue listeners. */
   public static final int WORK = SmartLifecycle.DEFAULT_PHASE - 512;
 
+  /**
+   * Leaders and partitions that the application has started itself. They end right after the
+   * annotated ones.
+   */
+  public static final int TERMS = WORK - 1;
+
   private Phases() {}
 }

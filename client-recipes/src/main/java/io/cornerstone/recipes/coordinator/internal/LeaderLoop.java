@@ -92,7 +92,7 @@ public final class LeaderLoop implements Registration {
   public static LeaderLoop start(Context context, String name, NameUse use, LeaderWork work) {
     LeaderLoop loop = new LeaderLoop(context, name, use, work);
     loop.claim.put(context.names().claim(name, use));
-    loop.part = context.lifecycle().addWork(loop::stop, loop.tasks::includesCaller);
+    loop.part = context.lifecycle().addTerms(loop::stop, loop.tasks::includesCaller);
     loop.steps.execute(loop::campaign);
     loop.closing.put(context.lifecycle().whenClosing(() -> loop.steps.execute(loop::withdraw)));
     return loop;

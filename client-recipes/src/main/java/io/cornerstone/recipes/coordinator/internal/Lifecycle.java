@@ -88,6 +88,8 @@ public final class Lifecycle {
     private final Phase phase;
     private final Supplier<? extends CompletableFuture<?>> closer;
 
+    private volatile boolean isOpenTerm; // See endTerms.
+
     private Part(Phase phase, Supplier<? extends CompletableFuture<?>> closer) {
       this.phase = phase;
       this.closer = closer;
@@ -102,6 +104,7 @@ public final class Lifecycle {
 
     @CanIgnoreReturnValue
     private CompletableFuture<?> closeAsync() {
+      isOpenTerm = false;
       return closer.get().whenComplete((done, failure) -> forget());
     }
 
@@ -120,6 +123,16 @@ public final class Lifecycle {
     this.sessions = sessions;
     this.work = work;
     this.closeTimeout = closeTimeout;
+  }
+
+  /** Returns the life cycle of the coordinator that has these sessions. */
+  @SuppressWarnings("deprecation") // Attachments are meant for the recipes.
+  public static Lifecycle of(SessionKeeper sessions) {
+    return sessions.attachment(
+        Lifecycle.class,
+        () -> {
+          throw new IllegalArgumentException("these are not the sessions of a coordinator");
+        });
   }
 
   public Duration closeTimeout() {
@@ -207,7 +220,36 @@ public final class Lifecycle {
   /** Adds work to stop. The result waits for the stop, unless the work itself closes it. */
   public Registration addWork(
       Supplier<? extends CompletableFuture<?>> closer, BooleanSupplier includesCaller) {
+    return handleOf(add(Phase.STOP, closer), includesCaller);
+  }
+
+  /**
+   * As {@link #addWork}, for a leader or the owner of partitions, whose work lasts until it is told
+   * to stop.
+   */
+  public Registration addTerms(
+      Supplier<? extends CompletableFuture<?>> closer, BooleanSupplier includesCaller) {
     Part part = add(Phase.STOP, closer);
+    part.isOpenTerm = true;
+    return handleOf(part, includesCaller);
+  }
+
+  /**
+   * Closes the parts of {@link #addTerms} ahead of all others, while a framework still has what
+   * their code needs. Waits for them at most for the close timeout, unless work calls it.
+   */
+  public void endTerms() {
+    CompletableFuture<?>[] ends =
+        partsOf(Phase.STOP).stream()
+            .filter(part -> part.isOpenTerm)
+            .map(Part::closeAsync)
+            .toArray(CompletableFuture<?>[]::new);
+    if (!work.includesCaller()) {
+      Deadline.after(closeTimeout, client).awaitUninterruptibly(CompletableFuture.allOf(ends));
+    }
+  }
+
+  private static Registration handleOf(Part part, BooleanSupplier includesCaller) {
     return () -> {
       if (includesCaller.getAsBoolean()) {
         part.closeAsync();

@@ -127,7 +127,7 @@ public final class PartitionMember {
           return this;
         });
     registration.put(() -> members.remove(store.name(), this));
-    Registration part = context.lifecycle().addWork(this::leave, work::includesCaller);
+    Registration part = context.lifecycle().addTerms(this::leave, work::includesCaller);
     closing.put(context.lifecycle().whenClosing(() -> steps.execute(this::drain)));
     steps.whenDone(predecessorLeft, this::join);
     return part;
