@@ -96,8 +96,8 @@ public final class ClusterInstance implements AutoCloseable {
    * {@link #kill}, and exceptionally if the instance cannot go on. The application should then end,
    * so that it is started again. That happens after thirty errors or failed starts in a row, which
    * take about a minute; if one restart takes two minutes; or if the only voter loses its temporary
-   * data. An outage of the cluster never completes the future. It completes on an internal thread,
-   * as {@link #ready} does.
+   * data. A full disk or an outage of the cluster never completes the future. It completes on an
+   * internal thread, as {@link #ready} does.
    */
   public CompletableFuture<Void> stopped() {
     return run.stopped();

@@ -12,6 +12,7 @@ final class Affiliation {
   private final Effects effects;
   private InstanceState state;
   private Phase phase;
+  private long damagedId; // The last member whose files were found damaged.
 
   Affiliation(Stored stored, RandomGenerator random, Effects effects) {
     this.state = stored.state();
@@ -162,14 +163,22 @@ final class Affiliation {
     }
   }
 
-  /** Gives up a member whose files may lack writes that it has acknowledged. */
+  /**
+   * Notes that the member's files may lack writes that it has acknowledged. They stay until a
+   * leader or a recovery decides, since the same may have happened to all voters.
+   */
   void dataLost() {
-    if (phase == Phase.MEMBER) {
+    if (phase == Phase.MEMBER && !isDamaged()) {
+      damagedId = id();
       effects.warn(
-          "the temporary data of member %x is deleted, and the instance goes on under a new id"
+          "the temporary data of member %x is damaged, so it does not vote; the leader replaces it, and without a leader the cluster needs a recovery"
               .formatted(id()));
-      becomeStandby(false);
     }
+  }
+
+  /** Whether the member will never run again. */
+  boolean isDamaged() {
+    return phase == Phase.MEMBER && damagedId == id();
   }
 
   /**

@@ -242,7 +242,7 @@ public final class Autopilot {
   }
 
   /**
-   * Gives up a member that has stopped and must not run on its data again. Repeated calls do no
+   * Notes that the member has stopped, and must not run on its data again. Repeated calls do no
    * harm.
    */
   public void dataLost() {

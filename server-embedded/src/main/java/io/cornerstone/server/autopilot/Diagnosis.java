@@ -95,11 +95,21 @@ final class Diagnosis {
                         .noneMatch(one -> one.id() == voter.id() && one.hasWorkingMember()))
             .toList();
     final Optional<Report> served = heard.stream().filter(Report::hasLeader).findFirst();
+    final List<MemberInfo> failed =
+        missing.stream()
+            .filter(
+                voter ->
+                    heard.stream()
+                        .anyMatch(one -> one.id() == voter.id() && one.state().isMember()))
+            .toList();
+    final int working = voters.size() - missing.size();
     if (isStarting) {
       notices.awaitsVoters(voters, missing);
     } else if (isSure && served.isPresent()) {
       notices.cutOff(served.get());
-    } else if (isSure && voters.size() - missing.size() <= voters.size() / 2) {
+    } else if (!failed.isEmpty() && working + failed.size() > voters.size() / 2) {
+      notices.membersFailed(failed);
+    } else if (isSure && working <= voters.size() / 2) {
       notices.majorityLost(voters, missing);
     } else {
       notices.noLeader(voters, missing);

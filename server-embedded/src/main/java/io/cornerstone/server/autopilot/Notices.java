@@ -213,6 +213,14 @@ final class Notices {
     report("this instance finds no leader, and keeps trying: " + absence(voters, missing));
   }
 
+  /** A recovery could lose the writes of these voters, which may only be waiting for room. */
+  void membersFailed(List<MemberInfo> failed) {
+    report(
+        ("this instance finds no leader: %s answer, but their members have failed; keep them running, and see their logs;"
+                + " if their disks are full, make room; only if their data is damaged, run %s")
+            .formatted(failed.stream().map(MemberInfo::name).toList(), command(url)));
+  }
+
   void cutOff(Report served) {
     report(
         "this instance cannot reach the leader, although %s can: check the network between the peer ports"

@@ -13,7 +13,7 @@ package io.cornerstone.server.autopilot;
  * returning  → member      its leader answers, or its addresses have led to no larger cluster
  * returning,
  * member     → standby     the leader reports that its id was removed or copied; it takes a new one
- * member     → standby     its temporary data has met an I/O error or damage; it takes a new id
+ * member     → joining     its temporary data is damaged, and a recovery finds no survivor
  * member     → joining     it is a founder, and the others are gone before the first election
  * member     → recovering  it is the best survivor of a lost majority; back when that is done
  * standby    → empty       no data is left, and it is asked to recover or finds a live cluster

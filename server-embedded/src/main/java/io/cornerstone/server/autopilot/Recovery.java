@@ -234,6 +234,8 @@ final class Recovery {
       }
       stage = Stage.DECIDED;
       own.recover();
+    } else if (own.isDamaged()) {
+      binding.giveUp(now); // The next tick goes on as for an instance without data.
     } else if (own.state().isMember()) {
       end(RecoveryResult.refusal("the member cannot start: see the log of the instance"));
     } else if (own.phase() != Phase.CREATING) {

@@ -30,7 +30,7 @@ public record Report(
     /** There is no member, or it is starting or catching up. */
     IDLE,
     SERVING,
-    /** The member has failed, and has not found a leader since. */
+    /** The member has failed, and has neither found a leader nor kept running since. */
     BROKEN
   }
 

@@ -2,12 +2,14 @@ package io.cornerstone.server.env;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A disk for files that no later process reads, which therefore leaves out all syncs. A write can
@@ -20,6 +22,15 @@ public final class TemporaryDisk implements Disk {
   /** The files that were written here, and the sizes that they must have at least. */
   private final Map<Path, AtomicLong> sizes = new ConcurrentHashMap<>();
 
+  /** The files lack something that was written to them. That never passes. */
+  public static final class LostWritesException extends IOException implements Damage {
+    private static final long serialVersionUID = 1;
+
+    LostWritesException(String message, @Nullable Throwable cause) {
+      super(message, cause);
+    }
+  }
+
   public TemporaryDisk(Disk disk) {
     this.disk = disk;
   }
@@ -28,15 +39,18 @@ public final class TemporaryDisk implements Disk {
    * Syncs all files, which reports the writes that have failed since. Nothing may use the files
    * meanwhile.
    *
-   * @throws IOException if a write has failed, or a file is missing or too short
+   * @throws LostWritesException if a write has failed unseen, or a file is missing or too short
+   * @throws IOException if the files cannot be checked now
    */
   public void checkWrites() throws IOException {
     for (Map.Entry<Path, AtomicLong> written : sizes.entrySet()) {
       try (DiskFile file = disk.open(written.getKey(), true)) {
         if (file.size() < written.getValue().get()) {
-          throw new IOException(written.getKey() + " has lost its end");
+          throw new LostWritesException(written.getKey() + " has lost its end", null);
         }
         sync(file, written.getValue());
+      } catch (NoSuchFileException e) {
+        throw new LostWritesException(written.getKey() + " is missing", e);
       }
     }
   }
@@ -47,7 +61,7 @@ public final class TemporaryDisk implements Disk {
       file.sync();
     } catch (IOException e) {
       sizeMin.set(Long.MAX_VALUE);
-      throw e;
+      throw new LostWritesException(String.valueOf(e.getMessage()), e);
     }
   }
 

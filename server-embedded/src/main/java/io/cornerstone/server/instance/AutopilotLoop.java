@@ -269,6 +269,7 @@ public final class AutopilotLoop {
     if (autopilot.isOnlyVoter()) {
       host.lostOnlyCopy(cause);
     } else {
+      watch.forget();
       autopilot.dataLost();
     }
   }

@@ -100,6 +100,9 @@ public final class Housekeeping {
       }
       try (DiskFile file = disk.create(unfinished)) {
         copy(new SnapshotContent(view), file);
+      } catch (IOException e) {
+        disk.delete(unfinished); // It may take the room that a member on this disk waits for.
+        throw e;
       }
       disk.rename(unfinished, path.resolve(name));
       disk.syncDirectory(path);

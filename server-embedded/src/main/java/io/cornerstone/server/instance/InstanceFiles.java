@@ -1,5 +1,6 @@
 package io.cornerstone.server.instance;
 
+import java.util.List;
 import io.cornerstone.server.autopilot.BootstrapConfig;
 import io.cornerstone.server.autopilot.InstanceState;
 import io.cornerstone.server.autopilot.MemberInfo;
@@ -43,6 +44,7 @@ public record InstanceFiles(
     @Nullable TemporaryFiles temporary) {
   private static final ServerLog log = ServerLog.of(InstanceFiles.class);
   private static final String KEPT = "instance.kept";
+  private static final int ROOM_BYTES_MIN = 1 << 20;
 
   public InstanceFiles(Disk disk, Path dataDir, @Nullable Path walDir, FileSizes sizes) {
     this(
@@ -68,6 +70,21 @@ public record InstanceFiles(
   void checkWrites() throws IOException {
     if (temporary != null) {
       temporary.checkWrites();
+    }
+  }
+
+  /** Fails unless a new file of some size can be written beside the store and the log. */
+  void checkRoom() throws IOException {
+    for (Path directory : walDir == null ? List.of(dataDir) : List.of(dataDir, walDir)) {
+      if (disk.exists(directory)) { // Waiting would not bring it back.
+        final Path probe = directory.resolve("instance.probe");
+        disk.delete(probe);
+        try (DiskFile file = disk.create(probe)) {
+          file.write(ByteBuffer.allocate(ROOM_BYTES_MIN), 0);
+        } finally {
+          disk.delete(probe);
+        }
+      }
     }
   }
 

@@ -26,11 +26,18 @@ import org.jspecify.annotations.Nullable;
  * Creates, runs and deletes the member of an instance, on a thread of its own, since all of that
  * blocks. A member that stops is started again until it is discarded.
  *
- * <p>Temporary files are not synced, so a write may have failed unseen. After an I/O error or
- * damage, a member on such files could have forgotten votes and entries, and does not start again.
+ * <p>After a failure, the member waits until its disk has room, for any length of time. Temporary
+ * files are not synced, so they are also checked for writes that have failed unseen. A member on
+ * damaged ones could have forgotten votes and entries. It does not start again, and its files stay
+ * until it is discarded.
  */
 final class MemberKeeper {
   private static final ServerLog log = ServerLog.of(MemberKeeper.class);
+
+  /**
+   * One in this many starts does without room: it deletes unfinished files, which may make some.
+   */
+  private static final int ATTEMPTS_PER_BLIND_START = 30;
 
   private final Host host;
   private final InstanceFiles files;
@@ -52,6 +59,7 @@ final class MemberKeeper {
   private volatile @Nullable Throwable lossOfData;
   private boolean isWanted;
   private boolean isUnused; // The files were created here, and no member has run on them yet.
+  private int attemptsSinceStart;
   private String lastFailure = "";
 
   /**
@@ -276,12 +284,42 @@ final class MemberKeeper {
   private void startIfWanted() {
     if (isWanted && hosted == null) {
       try {
+        checkRoom();
         checkFiles();
         start();
+        forgetFailureLater();
       } catch (IOException | RuntimeException e) {
         report("cannot start the member", e);
         retry(e);
       }
+    }
+  }
+
+  /** A member that fails again and again would fill the log, and look too alive to be replaced. */
+  private void checkRoom() throws IOException {
+    if (brokenBy.get() != null && ++attemptsSinceStart < ATTEMPTS_PER_BLIND_START) {
+      try {
+        files.checkRoom();
+      } catch (IOException e) {
+        throw new IOException(
+            "it keeps its data, and waits until the disk has room: " + e.getMessage(), e);
+      }
+    }
+    attemptsSinceStart = 0;
+  }
+
+  /** A member that keeps running works even if it finds no leader. A recovery may need it. */
+  private void forgetFailureLater() {
+    final Host.Hosted started = hosted;
+    if (started != null && brokenBy.get() != null) {
+      thread.schedule(
+          pause,
+          () -> {
+            if (started.equals(hosted)) {
+              brokenBy.set(null);
+              lastFailure = "";
+            }
+          });
     }
   }
 
@@ -329,8 +367,7 @@ final class MemberKeeper {
       return; // The instance has ended a start that was in progress.
     }
     final TemporaryFiles temporary = files.temporary();
-    if (failure != null && temporary != null && DiskFailures.mayHaveLostWrites(failure)) {
-      temporary.memberLost(failure);
+    if (failure != null && temporary != null && temporary.memberFailed(failure)) {
       isWanted = false;
       lossOfData = failure;
     } else {

@@ -1,6 +1,8 @@
 package io.cornerstone.server.instance;
 
+import com.google.common.base.Throwables;
 import io.cornerstone.server.autopilot.InstanceState;
+import io.cornerstone.server.env.Damage;
 import io.cornerstone.server.env.TemporaryDisk;
 import java.io.IOException;
 import java.util.Map;
@@ -35,9 +37,19 @@ public final class TemporaryFiles {
     return smallFiles;
   }
 
-  /** Notes an I/O error or damage, after which the member must not start again. */
-  void memberLost(Throwable cause) {
-    loss = cause;
+  /**
+   * Notes why the member has stopped or could not start. Only proof of damage counts. A lack of
+   * space or any other error can hit all voters at once, and a write that has failed openly was
+   * never acknowledged.
+   *
+   * @return whether the member must not start again
+   */
+  boolean memberFailed(Throwable cause) {
+    if (loss == null
+        && Throwables.getCausalChain(cause).stream().anyMatch(Damage.class::isInstance)) {
+      loss = cause;
+    }
+    return loss != null;
   }
 
   void memberDeleted() {
@@ -48,7 +60,7 @@ public final class TemporaryFiles {
   void checkWrites() throws IOException {
     final Throwable cause = loss;
     if (cause != null) {
-      throw new IOException("the temporary data has met an error: " + cause.getMessage(), cause);
+      throw new IOException("the temporary data is damaged: " + cause.getMessage(), cause);
     }
     disk.checkWrites();
   }

@@ -1,5 +1,6 @@
 package io.cornerstone.server.wal;
 
+import io.cornerstone.server.env.Damage;
 import io.cornerstone.server.env.Disk;
 import io.cornerstone.server.env.DiskFile;
 import io.cornerstone.server.env.Invariant;
@@ -326,7 +327,7 @@ public final class Wal implements AutoCloseable {
   }
 
   /** The log is damaged. The message is one line with file, offset and reason. */
-  public static final class DamagedException extends IOException {
+  public static final class DamagedException extends IOException implements Damage {
     private static final long serialVersionUID = 1;
 
     public DamagedException(Path file, long offset, String reason) {

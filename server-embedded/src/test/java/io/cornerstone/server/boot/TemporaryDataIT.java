@@ -2,12 +2,15 @@ package io.cornerstone.server.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.StorageConfig;
 import io.cornerstone.server.Waits;
 import io.cornerstone.server.env.FileDisk;
 import io.cornerstone.server.env.Invariant;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -60,15 +63,6 @@ class TemporaryDataIT extends RunningInstances {
     put(add(join(1), TEMPORARY.withStorage(storage), disk), "key");
 
     assertThat(synced.isEmpty()).as("no syncs among %s", synced).isEqualTo(set.equals("none"));
-  }
-
-  @Test
-  void aFailedWriteBringsANewId() throws IOException {
-    assertNewIdAfter(
-        victim -> {
-          victim.disk().once("write", ".wal", FAILS);
-          put(all.get(1), "during");
-        });
   }
 
   @Test
@@ -131,18 +125,35 @@ class TemporaryDataIT extends RunningInstances {
   }
 
   @Test
-  void theOnlyVoterStopsForGood() {
-    start(1, join(1), i -> TEMPORARY);
+  void theOnlyVoterWaitsForRoomAndStaysAlive() throws IOException {
+    final URI probes = URI.create("http://127.0.0.1:" + ports.get(3));
+    start(
+        1,
+        join(1),
+        i -> TEMPORARY.withListeners(ListenerConfig.DEFAULT.withMetricsUrls(List.of(probes))));
     final Instance only = all.get(0);
-    only.disk().once("write", ".wal", FAILS);
+    put(only, "before");
+    final CompletableFuture<Void> isWaiting = new CompletableFuture<>();
+    only.disk()
+        .set(
+            (operation, path) -> {
+              if (path.endsWith("instance.probe")) {
+                isWaiting.complete(null);
+              }
+              if (operation.equals("write")) {
+                FAILS.before(operation, path);
+              }
+            });
 
     var unused = only.client().kv().put("key", "value");
+    get(CompletableFuture.anyOf(isWaiting, only.run().stopped()));
+    try (InputStream answer = probes.resolve("/livez").toURL().openStream()) {
+      assertThat(answer).hasContent("ok");
+    }
+    only.disk().set((operation, path) -> {});
 
-    assertThat(only.run().stopped())
-        .failsWithin(DEADLINE)
-        .withThrowableThat()
-        .withMessageContaining("No space left");
-    assertThat(only.run().dataDir()).doesNotExist();
+    put(only, "after");
+    assertThat(count(only, "before")).isOne();
   }
 
   @Test

@@ -116,6 +116,11 @@ final class AutopilotMutations {
               "autopilot/LeaderReplies.java",
               "contact.report().profile().servesClients()",
               "false"),
+          ServerBug.ofOrchestrated(
+              "any I/O error counts as damage",
+              "instance/TemporaryFiles.java",
+              "Damage.class::",
+              "IOException.class::"),
           ServerBug.ofScripted(
               "instances never rest",
               ServerBug.QUIET,

@@ -1,5 +1,6 @@
 package io.cornerstone.server.sim;
 
+import com.google.common.base.Throwables;
 import io.cornerstone.protocol.Member;
 import io.cornerstone.protocol.PutRequest;
 import io.cornerstone.protocol.RangeRequest;
@@ -9,6 +10,7 @@ import io.cornerstone.server.member.RunningMember;
 import io.cornerstone.server.mvcc.RangeResult;
 import io.cornerstone.server.raft.Role;
 import io.cornerstone.testkit.simulation.internal.env.SimEvents;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +29,8 @@ final class Fleet {
   private final Map<Long, String> acknowledged = new TreeMap<>(); // Keys by revision.
   private SimInstance.Secrets secrets = new SimInstance.Secrets(0, 0);
   private boolean hasOpenClientPorts = true;
+  private boolean isDataTemporary;
+  private boolean mayDisksFail;
   private long clusterId;
   private long lostRevision; // The last one whose write may be lost.
   private int names;
@@ -62,6 +66,26 @@ final class Fleet {
   /** Leaves only the peer ports open between the machines. */
   void closeClientPorts() {
     hasOpenClientPorts = false;
+  }
+
+  boolean isDataTemporary() {
+    return isDataTemporary;
+  }
+
+  /** Gives the next processes temporary directories. They must start on empty disks. */
+  void useTemporaryDirectories() {
+    isDataTemporary = true;
+  }
+
+  void allowDiskFaults() {
+    mayDisksFail = true;
+  }
+
+  /** Fails the run, unless a fault of a disk explains this failure of a member. */
+  void checkIsDiskFault(String what, Throwable cause) {
+    if (!mayDisksFail || !(Throwables.getRootCause(cause) instanceof IOException)) {
+      throw site.failure(what, cause);
+    }
   }
 
   int voters() {

@@ -94,6 +94,18 @@ final class Orchestrator {
     checkServes();
   }
 
+  /** This must be the last event, since the pods may have temporary directories afterwards. */
+  void play(SharedFault fault) {
+    if (!keepsDisks) {
+      fleet.useTemporaryDirectories();
+      rollWithSurge();
+      checkServes();
+    }
+    fault.strike(fleet, random.nextLong(30 * SECOND));
+    site.run(15 * SECOND); // A member that has failed may still be replaced.
+    checkServes();
+  }
+
   private void rollWithSurge() {
     for (SimInstance old : site.shuffled(pods.staying())) {
       awaitReady(List.of(pods.startEmpty()));

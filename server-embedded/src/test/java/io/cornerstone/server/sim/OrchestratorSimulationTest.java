@@ -67,5 +67,8 @@ class OrchestratorSimulationTest {
           i == 0 ? (int) (seed % events.length) : site.random().nextInt(events.length);
       all.get(i % all.size()).play(events[event]);
     }
+    if (all.size() == 1) {
+      all.get(0).play(site.shuffled(List.of(SharedFault.values())).get(0));
+    }
   }
 }

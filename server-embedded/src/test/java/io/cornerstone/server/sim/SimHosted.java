@@ -48,4 +48,9 @@ record SimHosted(
       threads.close();
     }
   }
+
+  void fail(Throwable cause) {
+    kill();
+    stopped.completeExceptionally(cause);
+  }
 }

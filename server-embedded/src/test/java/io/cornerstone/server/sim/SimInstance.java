@@ -11,6 +11,8 @@ import io.cornerstone.server.autopilot.Targets;
 import io.cornerstone.server.autopilot.Timing;
 import io.cornerstone.server.datadir.FileSizes;
 import io.cornerstone.server.datadir.InitialCluster;
+import io.cornerstone.server.env.Disk;
+import io.cornerstone.server.env.TemporaryDisk;
 import io.cornerstone.server.instance.AutopilotLoop;
 import io.cornerstone.server.instance.Host;
 import io.cornerstone.server.instance.Housekeeping;
@@ -29,6 +31,7 @@ import io.cornerstone.testkit.simulation.internal.env.SimDisk;
 import io.cornerstone.testkit.simulation.internal.env.SimEvents;
 import io.cornerstone.testkit.simulation.internal.env.SimScheduler;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -225,6 +228,10 @@ final class SimInstance {
     disk = original.disk.kill();
   }
 
+  SimDisk disk() {
+    return disk;
+  }
+
   /** Holds up the threads with this prefix, as a starved processor does. */
   void stall(String prefix, long nanos) {
     Objects.requireNonNull(life).scheduler.stall(prefix, site.events().now() + nanos);
@@ -353,7 +360,7 @@ final class SimInstance {
             site.random().nextLong(1L << 50),
             1 + (site.random().nextDouble() * 2 - 1) * SimClock.DRIFT_MAX);
     private final SimScheduler scheduler = scheduler();
-    private final SimDisk used = disk;
+    private final Disk used = fleet.isDataTemporary() ? new TemporaryDisk(disk) : disk;
     private final AutopilotLoop loop;
     private final DialedUrls dialed = new DialedUrls();
     private SimScheduler memberThreads = scheduler();
@@ -427,8 +434,10 @@ final class SimInstance {
     }
 
     @Override
-    public Hosted start(BiFunction<PeerIdentity, PeerNetwork, PeerNetwork> network) {
+    public Hosted start(BiFunction<PeerIdentity, PeerNetwork, PeerNetwork> network)
+        throws IOException {
       final CompletableFuture<Void> stopped = new CompletableFuture<>();
+      final CompletableFuture<Throwable> failure = new CompletableFuture<>();
       final SimScheduler threads = scheduler();
       memberThreads = threads;
       try {
@@ -438,14 +447,17 @@ final class SimInstance {
                 new MemberSeams(clock, threads, site.random(), used),
                 new MemberStart(DIRECTORY, null, Life::noData, null, false, SIZES),
                 self -> network.apply(self, dialed.watch(site.network().of(self), self)),
-                cause -> failed(cause, stopped));
+                cause -> failed(cause, stopped, failure));
         fleet.started(member);
         member.start();
         final SimHosted running = new SimHosted(member, threads, stopped, new AtomicBoolean());
         var unused = stopped.thenRun(running::close);
+        var unusedToo = failure.thenAccept(running::fail);
         return running;
-      } catch (IOException e) {
-        throw site.failure(name + " cannot open its member", e);
+      } catch (IOException | UncheckedIOException e) {
+        fleet.checkIsDiskFault(name + " cannot open its member", e);
+        threads.close();
+        throw e;
       }
     }
 
@@ -453,11 +465,14 @@ final class SimInstance {
       throw new IOException("the member has no data");
     }
 
-    private void failed(Throwable cause, CompletableFuture<Void> stopped) {
-      if (!(cause instanceof MemberRemovedException)) {
-        throw site.failure("the member of " + name + " failed", cause);
+    private void failed(
+        Throwable cause, CompletableFuture<Void> stopped, CompletableFuture<Throwable> failure) {
+      if (cause instanceof MemberRemovedException) {
+        site.events().after(1, () -> stopped.complete(null));
+      } else {
+        fleet.checkIsDiskFault("the member of " + name + " failed", cause);
+        site.events().after(1, () -> failure.complete(cause));
       }
-      site.events().after(1, () -> stopped.complete(null));
     }
 
     @Override
