@@ -1,6 +1,7 @@
 package io.cornerstone.server;
 
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Services for HTTP clients: the JSON gateway, metrics, and which callers may use them.
@@ -8,22 +9,22 @@ import java.util.Set;
  * <p>Immutable. Start from {@link #DEFAULT}; the {@code with} methods return a changed copy.
  */
 public final class HttpConfig {
-  /** The JSON gateway and metrics without call durations, for all callers. */
-  public static final HttpConfig DEFAULT = new HttpConfig(true, false, Set.of("*"), Set.of("*"));
+  /** The JSON gateway and metrics without call durations. */
+  public static final HttpConfig DEFAULT = new HttpConfig(true, false, null, Set.of("*"));
 
   private final boolean hasJsonGateway;
   private final boolean hasCallDurations;
-  private final Set<String> corsOrigins;
+  private final @Nullable Set<String> corsOrigins;
   private final Set<String> allowedHosts;
 
   private HttpConfig(
       boolean hasJsonGateway,
       boolean hasCallDurations,
-      Set<String> corsOrigins,
+      @Nullable Set<String> corsOrigins,
       Set<String> allowedHosts) {
     this.hasJsonGateway = hasJsonGateway;
     this.hasCallDurations = hasCallDurations;
-    this.corsOrigins = Check.names("corsOrigins", corsOrigins);
+    this.corsOrigins = corsOrigins;
     this.allowedHosts = Check.names("allowedHosts", allowedHosts);
   }
 
@@ -39,10 +40,18 @@ public final class HttpConfig {
 
   /**
    * Returns the origins that may make cross-origin requests; empty or {@code *} allows all. Default
-   * {@code *}.
+   * {@code *}, but see {@link #hasCorsOrigins}.
    */
   public Set<String> corsOrigins() {
-    return corsOrigins;
+    return corsOrigins == null ? Set.of("*") : corsOrigins;
+  }
+
+  /**
+   * Returns whether the origins were set. If they were not, and the member chooses its client port
+   * itself, it refuses the requests of web pages there.
+   */
+  public boolean hasCorsOrigins() {
+    return corsOrigins != null;
   }
 
   /**
@@ -65,7 +74,8 @@ public final class HttpConfig {
 
   /** Sets the origins that may make cross-origin requests. */
   public HttpConfig withCorsOrigins(Set<String> origins) {
-    return new HttpConfig(hasJsonGateway, hasCallDurations, origins, allowedHosts);
+    return new HttpConfig(
+        hasJsonGateway, hasCallDurations, Check.names("corsOrigins", origins), allowedHosts);
   }
 
   /** Sets the allowed values of the {@code Host} header. */

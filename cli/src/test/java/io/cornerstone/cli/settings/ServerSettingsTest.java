@@ -78,6 +78,7 @@ class ServerSettingsTest {
         .usingRecursiveComparison()
         .isEqualTo(
             ServerConfig.DEFAULT
+                .withHttp(HttpConfig.DEFAULT.withCorsOrigins(Set.of("*")))
                 .withName("a")
                 .withListeners(
                     ListenerConfig.DEFAULT

@@ -1,6 +1,7 @@
 package io.cornerstone.server.boot;
 
 import io.cornerstone.client.internal.local.LocalPort;
+import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.server.LimitConfig;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;
@@ -201,11 +202,20 @@ final class ClientPorts {
               check -> routes.addReadiness(member, instruments, check, needsLeader));
           return routes;
         };
-    http.set(new Lazy<>(() -> withReadiness.apply(forClients(member, rules))));
+    final HttpRules clientRules = mayBeMeantForPages() ? rules : rules.refusingPages();
+    http.set(new Lazy<>(() -> withReadiness.apply(forClients(member, clientRules))));
     metricsHttp.set(
         new Lazy<>(
             () -> withReadiness.apply(HttpServices.metricsAlone(member, instruments, rules))));
     metrics.open();
+  }
+
+  /** A user who has set neither a port nor the origins may not know that there is a client port. */
+  private boolean mayBeMeantForPages() {
+    final List<URI> own = config.listeners().httpUrls();
+    return config.http().hasCorsOrigins()
+        || (own.isEmpty() ? config.listeners().clientUrls() : own)
+            .stream().anyMatch(url -> Endpoints.port(url) > 0);
   }
 
   private HttpServices forClients(RunningMember member, HttpRules rules) {

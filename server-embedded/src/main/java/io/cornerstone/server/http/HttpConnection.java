@@ -163,6 +163,11 @@ public final class HttpConnection extends ChannelDuplexHandler {
       refuse(begun, 421, "host " + rules.host(request.headers()) + " is not in host-whitelist");
       return;
     }
+    if (!rules.isOriginAllowed(request.headers())) {
+      refuse(
+          begun, 403, "this origin is refused: set a client port, or HttpConfig.withCorsOrigins");
+      return;
+    }
     rules.addCorsHeaders(request.headers(), extra);
     Route route = routes.find(begun.path());
     if (begun.method().equals("OPTIONS")) {

@@ -1,5 +1,6 @@
 package io.cornerstone.server.http;
 
+import com.google.common.net.InetAddresses;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderNames;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaders;
 import java.util.Set;
@@ -11,9 +12,31 @@ import java.util.Set;
  *     all
  * @param corsOrigins origins allowed to make cross-origin requests; empty or {@code *} allows all
  * @param bodyBytesMax maximum size of a request body
+ * @param refusesPages whether a request with a foreign origin is refused. A browser sends simple
+ *     requests without asking, so leaving out the CORS headers would not prevent a write
  */
-public record HttpRules(Set<String> hostWhitelist, Set<String> corsOrigins, int bodyBytesMax) {
+public record HttpRules(
+    Set<String> hostWhitelist, Set<String> corsOrigins, int bodyBytesMax, boolean refusesPages) {
   private static final String ANY = "*";
+
+  public HttpRules(Set<String> hostWhitelist, Set<String> corsOrigins, int bodyBytesMax) {
+    this(hostWhitelist, corsOrigins, bodyBytesMax, false);
+  }
+
+  public HttpRules refusingPages() {
+    return new HttpRules(hostWhitelist, corsOrigins, bodyBytesMax, true);
+  }
+
+  boolean isOriginAllowed(HttpHeaders headers) {
+    String origin = headers.get(HttpHeaderNames.ORIGIN);
+    if (!refusesPages || origin == null) {
+      return true;
+    }
+    // The owner of a page can let its DNS name point here, so a name proves nothing.
+    String host = host(headers);
+    return origin.endsWith("://" + headers.get(HttpHeaderNames.HOST))
+        && (host.equals("localhost") || InetAddresses.isUriInetAddress(host));
+  }
 
   boolean isHostAllowed(HttpHeaders headers) {
     return allowsAll(hostWhitelist) || hostWhitelist.contains(host(headers));
@@ -29,6 +52,9 @@ public record HttpRules(Set<String> hostWhitelist, Set<String> corsOrigins, int 
 
   /** Adds the CORS headers if the request's origin is allowed. */
   void addCorsHeaders(HttpHeaders request, HttpHeaders response) {
+    if (refusesPages) {
+      return;
+    }
     String origin = request.get(HttpHeaderNames.ORIGIN, "");
     if (allowsAll(corsOrigins)) {
       addCorsHeaders(response, ANY);
