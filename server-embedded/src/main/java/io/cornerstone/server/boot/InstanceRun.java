@@ -122,7 +122,15 @@ public final class InstanceRun {
       throw new ServerStartException(problem.get());
     }
     try {
-      return new InstanceRun(join, new InstancePlan(join, config, resolver), disk);
+      final InstanceRun run = new InstanceRun(join, new InstancePlan(join, config, resolver), disk);
+      if (run.setup.plan().lookup().isFromDns() && join.clusterName().isEmpty()) {
+        log.warn(
+            "the cluster behind {} has no name, so a second cluster that forms in a network split"
+                + " would go on beside it; set JoinConfig.withClusterName, --cluster-name or"
+                + " cornerstone.embedded.cluster-name, which a rolling deployment can add",
+            join.addresses().get(0));
+      }
+      return run;
     } catch (IOException e) {
       throw new ServerStartException(
           e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage()), e);

@@ -1,6 +1,5 @@
 package io.cornerstone.server.instance;
 
-import java.util.List;
 import io.cornerstone.server.autopilot.BootstrapConfig;
 import io.cornerstone.server.autopilot.InstanceState;
 import io.cornerstone.server.autopilot.MemberInfo;
@@ -25,6 +24,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -93,7 +93,11 @@ public record InstanceFiles(
     if (temporary != null) {
       return temporary.state();
     }
-    final Optional<byte[]> bytes = readChecked("instance");
+    final Optional<byte[]> bytes =
+        readChecked(
+            "instance",
+            "if the cluster serves without this instance, move the data directory away and start again;"
+                + " otherwise delete only this file, and the instance goes on with the data of its member");
     try {
       return bytes.isPresent() ? Optional.of(ReportCodec.state(bytes.get())) : Optional.empty();
     } catch (IOException e) {
@@ -102,8 +106,12 @@ public record InstanceFiles(
     }
   }
 
-  /** Returns the content of a file that {@link #writeChecked} has written, if it exists. */
-  Optional<byte[]> readChecked(String name) throws IOException {
+  /**
+   * Returns the content of a file that {@link #writeChecked} has written, if it exists.
+   *
+   * @param remedy what the operator should do if the file is damaged
+   */
+  Optional<byte[]> readChecked(String name, String remedy) throws IOException {
     if (temporary != null) {
       return Optional.ofNullable(temporary.smallFiles().get(name));
     }
@@ -117,7 +125,7 @@ public record InstanceFiles(
       file.read(bytes, 0);
       final int length = bytes.capacity() - Integer.BYTES;
       if (length < 0 || bytes.getInt(length) != checksum(bytes.array(), length)) {
-        throw new IOException("it is damaged");
+        throw new IOException("it is damaged; " + remedy);
       }
       return Optional.of(Arrays.copyOf(bytes.array(), length));
     } catch (IOException e) {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds what a new cluster starts from. One thread calls it; files are read on another. */
 final class OriginSearch {
   private static final ServerLog log = ServerLog.of(OriginSearch.class);
+  private static final int NAMES_MAX = 8;
 
   private final Optional<SnapshotFolder> snapshots;
   private final Clock clock;
@@ -67,6 +68,26 @@ final class OriginSearch {
       log.info("the new cluster starts from a snapshot file: file={}", origin.snapshot());
     } else if (!origin.equals(Origin.NONE)) {
       snapshots.ifPresent(folder -> reader.execute(() -> warnOfPredecessors(folder)));
+    }
+    snapshots
+        .filter(folder -> folder.isRestored() && !origin.equals(Origin.NONE))
+        .ifPresent(folder -> reader.execute(() -> warnOfIgnored(folder)));
+  }
+
+  private void warnOfIgnored(SnapshotFolder folder) {
+    try {
+      final List<String> files = folder.ignored();
+      if (!files.isEmpty()) {
+        log.warn(
+            "the new cluster ignores {}{} in {} because of their names; to start from one, stop all"
+                + " instances, rename it to {}, move the newer files away, and start all instances empty",
+            files.subList(0, Math.min(NAMES_MAX, files.size())),
+            files.size() > NAMES_MAX ? " and more" : "",
+            folder.path(),
+            folder.name(0, clock.wallMillis()));
+      }
+    } catch (IOException e) {
+      log.warn("cannot read {}: {}", folder.path(), e.getMessage());
     }
   }
 

@@ -21,6 +21,8 @@ record RankFiles(InstanceFiles files) {
 
   private static final String LINEAGE = "instance.lineage";
   private static final String STOPPED = "instance.stopped";
+  private static final String STOPPED_REMEDY =
+      "this instance had stopped for another cluster; to join that one, move the data directory away";
   private static final int VERSION = 1;
 
   private interface Content {
@@ -30,14 +32,15 @@ record RankFiles(InstanceFiles files) {
   /** Returns all that is stored about the instance with this state. */
   Stored read(InstanceState state) throws IOException {
     final Optional<DataInputStream> stop =
-        state.isMember() ? open(STOPPED, state.id()) : Optional.empty();
+        state.isMember() ? open(STOPPED, state.id(), STOPPED_REMEDY) : Optional.empty();
     return new Stored(state, lineage(state), stop.isPresent() ? stop.get().readUTF() : "");
   }
 
   /** A lineage that cannot be read prevents no start, since the leader tells it again. */
   private Lineage lineage(InstanceState state) {
     try {
-      final Optional<DataInputStream> in = open(LINEAGE, state.cluster().clusterId());
+      final Optional<DataInputStream> in =
+          open(LINEAGE, state.cluster().clusterId(), "a leader will replace it");
       return in.isPresent()
           ? new Lineage(in.get().readLong(), in.get().readLong())
           : Lineage.UNKNOWN;
@@ -76,8 +79,8 @@ record RankFiles(InstanceFiles files) {
   }
 
   /** Returns the content of a file after its header; empty if there is none about this id. */
-  private Optional<DataInputStream> open(String name, long id) throws IOException {
-    final Optional<byte[]> bytes = files.readChecked(name);
+  private Optional<DataInputStream> open(String name, long id, String remedy) throws IOException {
+    final Optional<byte[]> bytes = files.readChecked(name, remedy);
     if (bytes.isEmpty()) {
       return Optional.empty();
     }

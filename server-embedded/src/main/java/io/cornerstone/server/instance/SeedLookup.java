@@ -86,6 +86,11 @@ public record SeedLookup(List<String> addresses, String scheme, Resolver resolve
             && InetAddresses.forUriString(host).isLoopbackAddress());
   }
 
+  /** Returns whether DNS decides which instances there are, and not a list. */
+  public boolean isFromDns() {
+    return isName() || addresses.get(0).startsWith(SRV);
+  }
+
   private boolean isName() {
     final String first = addresses.get(0);
     return addresses.size() == 1

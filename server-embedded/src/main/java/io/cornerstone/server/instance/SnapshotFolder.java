@@ -82,6 +82,20 @@ public record SnapshotFolder(Disk disk, Path path, String clusterName, boolean i
   }
 
   /**
+   * Returns the files that an operator may have put here to start from, but whose names prevent it.
+   * Those of other cluster names count only if there is no predecessor, and come last.
+   */
+  List<String> ignored() throws IOException {
+    final boolean hasPredecessor = !predecessors().isEmpty();
+    return disk.list(path).stream()
+        .filter(name -> !name.startsWith(".") && !name.equals("lost+found"))
+        .filter(name -> !name.endsWith(UNFINISHED))
+        .filter(name -> !hasPredecessor || !NAME.matcher(name).matches())
+        .sorted(Comparator.comparing(name -> NAME.matcher(name).matches()))
+        .toList();
+  }
+
+  /**
    * Returns the newest of the predecessors that is intact; empty if there is none. Reads whole
    * files.
    *

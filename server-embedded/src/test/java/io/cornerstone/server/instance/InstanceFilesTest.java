@@ -75,7 +75,7 @@ class InstanceFilesTest {
     final byte[] bytes = HexFormat.of().parseHex(FIXTURE);
     for (int length : new int[] {0, 3, bytes.length - 1}) {
       Files.write(directory.resolve("instance"), Arrays.copyOf(bytes, length));
-      assertThatThrownBy(files(null)::read).hasMessageEndingWith("instance: it is damaged");
+      assertThatThrownBy(files(null)::read).hasMessageContaining("instance: it is damaged; if");
     }
   }
 

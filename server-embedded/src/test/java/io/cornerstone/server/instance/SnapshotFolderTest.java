@@ -6,17 +6,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.primitives.Longs;
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.KeyValue;
+import io.cornerstone.server.autopilot.Origin;
 import io.cornerstone.server.backup.SnapshotContent;
 import io.cornerstone.server.env.DiskFile;
+import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.mvcc.Engine;
 import io.cornerstone.server.mvcc.HeapEngine;
 import io.cornerstone.server.mvcc.Revision;
 import io.cornerstone.server.raft.LogPosition;
+import io.cornerstone.testkit.simulation.internal.env.SimClock;
 import io.cornerstone.testkit.simulation.internal.env.SimDisk;
+import io.cornerstone.testkit.simulation.internal.env.SimEvents;
 import io.cornerstone.testkit.simulation.internal.env.SimFaults;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -131,6 +137,30 @@ class SnapshotFolderTest {
     write(7, 2 * HOUR, 400);
 
     assertThat(folder("app").newestIntact()).contains(compacted);
+  }
+
+  @Test
+  void aWarningNamesAnIgnoredFileAndANameThatWorks() throws IOException {
+    disk.rename(PATH.resolve(write(7, 1_000, 10)), PATH.resolve("backup.db"));
+    disk.createDirectories(PATH.resolve("lost+found"));
+    String needed = "snapshot-19700101T000000Z-0000000000000000-app.db";
+    List<String> lines = new ArrayList<>();
+    ServerLog.Sink before = ServerLog.copyTo((level, line, cause) -> lines.add(level + line));
+    try {
+      new OriginSearch(
+              Optional.of(folder("app")), new SimClock(new SimEvents(), 0, 1), Runnable::run)
+          .announce(new Origin(5, ""));
+    } finally {
+      ServerLog.copyTo(before);
+    }
+
+    assertThat(lines)
+        .singleElement()
+        .asString()
+        .contains("WARN", "backup.db", UNNAMED, needed)
+        .doesNotContain("lost+found", ".part");
+    disk.rename(PATH.resolve("backup.db"), PATH.resolve(needed));
+    assertThat(folder("app").newestIntact()).contains(needed);
   }
 
   private String write(long clusterId, long millis, int revision) throws IOException {
