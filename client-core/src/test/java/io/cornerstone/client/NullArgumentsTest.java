@@ -10,6 +10,7 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.lease.KeepAlive;
 import io.cornerstone.client.observe.CallObserver;
 import io.cornerstone.client.observe.ClientObserver;
+import io.cornerstone.client.stm.BlockingTransaction;
 import io.cornerstone.client.stm.Stm;
 import io.cornerstone.client.stm.StmPlan;
 import io.cornerstone.client.stm.StmResult;
@@ -30,7 +31,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +55,7 @@ class NullArgumentsTest {
           Codec.CheckedDecoder.class,
           Codec.CheckedEncoder.class,
           KeepAlive.Listener.class,
+          Stm.Body.class,
           WatchListener.class);
 
   /** Records with the {@code result} of a transaction's body, which may be null. */
@@ -64,10 +68,12 @@ class NullArgumentsTest {
   private final Client prefixed = Client.connect(client.config().withKeyPrefix("x/"));
 
   private final Cache<String> cache = Cache.open(client, "x", Codec.UTF8);
+  private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
   private final Samples samples = new Samples(objects());
 
   @AfterEach
   void close() {
+    ended.complete(true);
     cache.close();
     prefixed.close();
     client.close();
@@ -171,6 +177,7 @@ class NullArgumentsTest {
             cache,
             Stm.of(client),
             transaction(),
+            blockingTransaction(),
             String.class,
             new com.fasterxml.jackson.databind.ObjectMapper(),
             new com.fasterxml.jackson.core.type.TypeReference<String>() {},
@@ -192,6 +199,14 @@ class NullArgumentsTest {
                   started.complete(transaction);
                   return new CompletableFuture<>();
                 });
+    return started.orTimeout(10, TimeUnit.SECONDS).join();
+  }
+
+  /** A transaction whose body lasts as long as the test. */
+  private BlockingTransaction blockingTransaction() {
+    CompletableFuture<BlockingTransaction> started = new CompletableFuture<>();
+    Callable<Boolean> call = () -> Stm.of(client).call(tx -> started.complete(tx) && ended.join());
+    new Thread(new FutureTask<>(call)).start();
     return started.orTimeout(10, TimeUnit.SECONDS).join();
   }
 }

@@ -81,6 +81,12 @@ public interface Hold extends Guard, AutoCloseable {
     return Optional.empty();
   }
 
+  /** Creates a {@link HoldLostException}. */
+  @Override
+  default RuntimeException newRefusal() {
+    return new HoldLostException("nothing was written, because the hold has ended: " + key());
+  }
+
   /**
    * Calls a listener once, on the client's callback executor, when the hold is lost, or immediately
    * if it is already lost. Never called after a release.

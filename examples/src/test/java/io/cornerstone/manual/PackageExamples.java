@@ -7,7 +7,6 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.stm.Stm;
 import io.cornerstone.client.stm.StmKey;
-import io.cornerstone.client.stm.StmResult;
 import java.util.Optional;
 
 /** The code in the Javadoc of packages that no page of the manual shows. */
@@ -28,19 +27,15 @@ abstract class PackageExamples extends Surroundings {
     }
   }
 
-  void stm() {
+  void stm() throws InterruptedException {
     StmKey<Long> visits = StmKey.of("visits", Codec.DECIMAL);
-    StmResult<Long> result =
+    long count =
         Stm.of(client)
-            .<Long>run(
-                tx ->
-                    tx.get(visits)
-                        .thenApply(
-                            old -> {
-                              long next = old.orElse(0L) + 1;
-                              tx.put(visits, next);
-                              return next;
-                            }))
-            .join();
+            .call(
+                tx -> {
+                  long next = tx.get(visits).orElse(0L) + 1;
+                  tx.put(visits, next);
+                  return next;
+                });
   }
 }

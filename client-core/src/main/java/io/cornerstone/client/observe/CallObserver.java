@@ -8,7 +8,8 @@ public interface CallObserver {
 
   /**
    * Called when the call has ended, after all its attempts. Runs on the callback executor, usually
-   * before the stages of the caller; if the caller cancels the call, on the caller's thread.
+   * before the stages of the caller; if the caller cancels the call, on the caller's thread. For a
+   * call of an STM transaction, it may run on the thread that waits for that call.
    */
   void ended(CallOutcome outcome);
 }

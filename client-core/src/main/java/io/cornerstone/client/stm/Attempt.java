@@ -1,36 +1,28 @@
 package io.cornerstone.client.stm;
 
-import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
-import io.cornerstone.client.kv.GetOptions;
+import io.cornerstone.client.Keyspace;
+import io.cornerstone.client.internal.stm.Mailbox;
+import io.cornerstone.client.internal.stm.SnapshotReader;
 import io.cornerstone.client.kv.GetResult;
-import io.cornerstone.client.kv.Kv;
-import io.cornerstone.client.kv.PutOptions;
-import io.cornerstone.client.lease.LeaseId;
-import io.cornerstone.client.txn.Op;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
 
-/** One run of the body: sends its reads and records its reads and writes. */
-final class Attempt implements Transaction {
-  private final Kv kv;
-  private final Isolation isolation;
+/** The reads and writes of one run of a body, in either form. Its futures complete in steps. */
+final class Attempt {
+  private final SnapshotReader reader;
   private final ReadWriteSet readWriteSet;
 
-  /** The read that decides the snapshot revision. Other reads wait for its result. */
-  private final AtomicReference<@Nullable CompletableFuture<GetResult>> first =
-      new AtomicReference<>();
-
-  private volatile boolean over;
-
-  Attempt(Kv kv, Isolation isolation) {
-    this.kv = kv;
-    this.isolation = isolation;
+  Attempt(Keyspace keyspace, Mailbox mailbox, Isolation isolation) {
+    this.reader = new SnapshotReader(keyspace, mailbox, isolation.pinsSnapshot());
     this.readWriteSet = new ReadWriteSet(isolation);
   }
 
@@ -38,73 +30,51 @@ final class Attempt implements Transaction {
     return readWriteSet;
   }
 
-  /** Ends the attempt; later calls of the body throw. */
-  void end() {
-    over = true;
+  boolean isCompacted() {
+    return reader.isCompacted();
   }
 
-  @Override
-  public CompletableFuture<Optional<Bytes>> get(Bytes key) {
-    requireOpen();
-    requireNonNull(key, "key");
-    Optional<Bytes> known = readWriteSet.known(key);
-    if (known != null) {
-      return CompletableFuture.completedFuture(known);
+  CompletableFuture<Optional<Bytes>> get(Bytes key) {
+    return getAll(List.of(key)).thenApply(values -> values.get(0));
+  }
+
+  /** Returns a value for each key, and asks the server only for the unknown ones. */
+  CompletableFuture<List<Optional<Bytes>>> getAll(List<Bytes> keys) {
+    Map<Bytes, Optional<Bytes>> values = new HashMap<>();
+    List<KeyRange> unknown = new ArrayList<>();
+    for (Bytes key : new LinkedHashSet<>(keys)) {
+      Optional<Bytes> known = readWriteSet.known(key);
+      if (known == null) {
+        unknown.add(KeyRange.single(key));
+      } else {
+        values.put(key, known);
+      }
     }
-    return fetch(KeyRange.single(key)).thenApply(result -> readWriteSet.read(key, result));
-  }
-
-  @Override
-  public CompletableFuture<List<StmEntry>> range(KeyRange range) {
-    requireOpen();
-    return fetch(requireNonNull(range, "range"))
-        .thenApply(result -> readWriteSet.read(range, result));
-  }
-
-  @Override
-  public void put(Bytes key, Bytes value, LeaseId lease) {
-    requireOpen();
-    readWriteSet.write(key, Op.put(key, value, PutOptions.DEFAULT.withLease(lease)));
-  }
-
-  @Override
-  public void delete(Bytes key) {
-    requireOpen();
-    readWriteSet.write(key, Op.delete(key));
-  }
-
-  @Override
-  public void discardWrites() {
-    requireOpen();
-    readWriteSet.discardWrites();
-  }
-
-  private CompletableFuture<GetResult> fetch(KeyRange range) {
-    if (!isolation.pinsSnapshot()) {
-      return kv.get(range, GetOptions.DEFAULT);
-    }
-    CompletableFuture<GetResult> mine = new CompletableFuture<>();
-    CompletableFuture<GetResult> earlier = first.compareAndExchange(null, mine);
-    if (earlier != null) {
-      return earlier.thenCompose(
-          done -> kv.get(range, GetOptions.DEFAULT.withRevision(readWriteSet.snapshot())));
-    }
-    kv.get(range, GetOptions.DEFAULT)
-        .whenComplete(
-            (result, failure) -> {
-              if (failure != null) {
-                mine.completeExceptionally(failure);
-              } else {
-                readWriteSet.pin(result.revision());
-                mine.complete(result);
+    return fetch(unknown)
+        .thenApply(
+            results -> {
+              for (int i = 0; i < unknown.size(); i++) {
+                Bytes key = unknown.get(i).key();
+                values.put(key, readWriteSet.read(key, results.get(i)));
               }
+              return keys.stream().map(values::get).toList();
             });
-    return mine;
   }
 
-  private void requireOpen() {
-    if (over) {
-      throw new IllegalStateException("this attempt of the transaction has ended");
+  CompletableFuture<List<StmEntry>> range(KeyRange range) {
+    return fetch(List.of(range)).thenApply(results -> readWriteSet.read(range, results.get(0)));
+  }
+
+  private CompletableFuture<List<GetResult>> fetch(List<KeyRange> ranges) {
+    if (ranges.isEmpty()) {
+      return completedFuture(List.of());
     }
+    return reader
+        .read(ranges)
+        .thenApply(
+            answer -> {
+              readWriteSet.pin(answer.revision());
+              return answer.results();
+            });
   }
 }

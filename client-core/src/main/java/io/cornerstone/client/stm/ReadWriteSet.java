@@ -1,9 +1,13 @@
 package io.cornerstone.client.stm;
 
+import static java.util.Objects.requireNonNull;
+
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.kv.PutOptions;
+import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
@@ -57,10 +61,6 @@ final class ReadWriteSet {
     }
   }
 
-  synchronized long snapshot() {
-    return snapshot;
-  }
-
   /** Records a key that was read, and returns the value that the body sees. */
   synchronized Optional<Bytes> read(Bytes key, GetResult result) {
     Optional<KeyValue> version = remember(key, result.first());
@@ -83,25 +83,53 @@ final class ReadWriteSet {
     return visible.entrySet().stream().map(e -> new StmEntry(e.getKey(), e.getValue())).toList();
   }
 
-  synchronized void write(Bytes key, Op op) {
-    writes.put(key, op);
+  synchronized void put(Bytes key, Bytes value, LeaseId lease) {
+    Op put = Op.put(key, value, PutOptions.DEFAULT.withLease(lease));
+    writes.put(key, put);
+  }
+
+  /** An earlier write of this attempt has already decided the lease. */
+  synchronized void putKeepingLease(Bytes key, Bytes value) {
+    Op earlier = writes.get(requireNonNull(key, "key"));
+    PutOptions options = earlier instanceof Op.Put put ? put.options() : PutOptions.DEFAULT;
+    writes.put(key, Op.put(key, value, earlier == null ? options.withIgnoreLease() : options));
+  }
+
+  synchronized void delete(Bytes key) {
+    writes.put(key, Op.delete(key));
   }
 
   synchronized void discardWrites() {
     writes.clear();
   }
 
-  synchronized boolean writesNothing() {
-    return writes.isEmpty();
+  /** Whether the attempt writes a key of this range. */
+  synchronized boolean changes(KeyRange range) {
+    Bytes first = writes.ceilingKey(range.key());
+    return first != null && range.contains(first);
   }
 
-  /** The writes, in order of keys. */
-  synchronized List<Op> ops() {
-    return List.copyOf(writes.values());
+  /** The commit as of now. A read that nobody waits for may still arrive later. */
+  synchronized <T> StmPlan<T> plan(T result) {
+    return new StmPlan<>(
+        result, snapshot, compares(), writes.values().stream().map(this::sendable).toList());
+  }
+
+  /** The server refuses to keep the lease of a missing key, so such a key gets a plain put. */
+  private Op sendable(Op write) {
+    if (!(write instanceof Op.Put put) || !put.options().ignoreLease()) {
+      return write;
+    }
+    Op create = Op.put(put.key(), put.value());
+    Optional<KeyValue> version = seen.get(put.key());
+    if (version == null) {
+      return Op.when(Compare.exists(put.key())).then(put).otherwise(create);
+    }
+    return version.isPresent() ? put : create; // A condition of the commit checks this version.
   }
 
   /** The conditions of the commit, keys before ranges. */
-  synchronized List<Compare> compares() {
+  private List<Compare> compares() {
     List<Compare> compares = new ArrayList<>();
     for (Map.Entry<Bytes, Optional<KeyValue>> entry : seen.entrySet()) {
       boolean written = writes.containsKey(entry.getKey());

@@ -2,13 +2,18 @@ package io.cornerstone.client.stm;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Keyspace;
 import io.cornerstone.client.internal.callback.Delays;
+import io.cornerstone.client.txn.Guard;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Optimistic transactions (software transactional memory). A body reads and writes keys as if it
@@ -16,33 +21,23 @@ import java.util.function.Function;
  * has changed. After a conflict the body runs again.
  *
  * <pre>{@code
- * Stm stm = Stm.of(client);
  * StmKey<Long> stock = StmKey.of("stock/bolts", Codec.DECIMAL);
- * StmResult<Boolean> sold =
- *     stm.<Boolean>run(
- *             tx ->
- *                 tx.get(stock)
- *                     .thenApply(
- *                         left -> {
- *                           if (left.orElse(0L) == 0) {
- *                             return false;
- *                           }
- *                           tx.put(stock, left.get() - 1);
- *                           return true;
- *                         }))
- *         .join();
+ * boolean isSold = Stm.of(client).call(tx -> {
+ *   long left = tx.get(stock).orElse(0L);
+ *   if (left > 0) {
+ *     tx.put(stock, left - 1);
+ *   }
+ *   return left > 0;
+ * });
  * }</pre>
  *
- * <p><b>The body</b> runs on the callback executor, possibly several times. It must have no effects
- * except through its transaction, and must not block: it chains on the futures that it gets. To
- * block, run the work on another thread and return its future, for example {@code
- * CompletableFuture.supplyAsync(() -> work(tx), executor)}. If the body throws or its future fails,
- * the transaction fails with that exception and writes nothing.
+ * <p><b>The body</b> may run several times, so it must have no effects except through its
+ * transaction. If it throws, the transaction fails with that exception and writes nothing.
  *
  * <p><b>Retries.</b> After a conflict, the body runs again after a random pause, up to {@link
- * StmOptions#attemptsMax()} times. Then the result is {@link StmResult.Contended}, which is not a
- * failure. A commit of unknown outcome fails with {@link
- * io.cornerstone.client.IndeterminateException} and is never repeated.
+ * StmOptions#attemptsMax()} times. Transactions of one client that conflict with each other take
+ * turns, and a turn delays the next one by a second at most. A commit of unknown outcome fails with
+ * {@link io.cornerstone.client.IndeterminateException} and is never repeated.
  *
  * <p>Immutable and thread-safe.
  */
@@ -51,8 +46,26 @@ public final class Stm {
   private final Keyspace keyspace;
   private final StmOptions options;
   private final ConflictBackoff backoff;
+  private final List<Guard> guards;
+
+  /**
+   * The body of {@link #call}.
+   *
+   * @param <T> the result
+   * @param <E> the checked exception of the body, which the compiler infers
+   */
+  @FunctionalInterface
+  public interface Body<T extends @Nullable Object, E extends Exception> {
+    /** Reads and writes through the transaction. May be called several times. */
+    T call(BlockingTransaction transaction) throws E, InterruptedException;
+  }
 
   Stm(Keyspace keyspace, StmOptions options, ConflictBackoff backoff) {
+    this(keyspace, options, backoff, List.of());
+  }
+
+  private Stm(Keyspace keyspace, StmOptions options, ConflictBackoff backoff, List<Guard> guards) {
+    this.guards = guards;
     this.keyspace = keyspace;
     this.options = options;
     this.backoff = backoff;
@@ -79,12 +92,27 @@ public final class Stm {
 
   /** Transactions with other options. */
   public Stm withOptions(StmOptions options) {
-    return new Stm(keyspace, requireNonNull(options, "options"), backoff);
+    return new Stm(keyspace, requireNonNull(options, "options"), backoff, guards);
   }
 
   /** Transactions with another isolation. */
   public Stm withIsolation(Isolation isolation) {
     return withOptions(options.withIsolation(isolation));
+  }
+
+  /**
+   * Transactions that commit only while a guard holds, such as the hold of a lock. Earlier guards
+   * apply too.
+   *
+   * <p>If the guard no longer holds, a transaction is not repeated, and fails with {@link
+   * Guard#newRefusal}: for a hold, with {@code HoldLostException}. That includes a transaction
+   * without writes. The guard's conditions count towards the server's limits of conditions and of
+   * writes.
+   */
+  public Stm guardedBy(Guard guard) {
+    List<Guard> all = new ArrayList<>(guards);
+    all.add(requireNonNull(guard, "guard"));
+    return new Stm(keyspace, options, backoff, List.copyOf(all));
   }
 
   /** The options. */
@@ -93,14 +121,40 @@ public final class Stm {
   }
 
   /**
-   * Runs a transaction.
+   * Runs a transaction on the calling thread, and returns the result of the committed attempt.
+   *
+   * @throws E the body's own exception; nothing was written
+   * @throws ContendedException if every attempt had a conflict; nothing was written
+   * @throws InterruptedException if the thread was interrupted, and nothing was written
+   * @throws io.cornerstone.client.IndeterminateException if the commit may have taken effect. That
+   *     includes an interrupt during the commit, after which the thread stays interrupted.
+   * @throws io.cornerstone.client.EtcdException if a request has failed
+   */
+  @CanIgnoreReturnValue
+  public <T extends @Nullable Object, E extends Exception> T call(Body<T, E> body)
+      throws E, InterruptedException {
+    return new BlockingRun<T, E>(newRun(), requireNonNull(body, "body")).call();
+  }
+
+  /**
+   * Runs a transaction whose body composes futures, on the callback executor. If every attempt has
+   * a conflict, the result is {@link StmResult.Contended}; see {@link StmResult#orElseThrow}.
+   *
+   * <p>The body's future must include every stage of its reads. If it does not, the commit waits
+   * for the reads that have stages, and then up to a second for those stages. If one of them fails,
+   * stays pending or uses the transaction, nothing is written, and the returned future fails with
+   * {@link IllegalStateException}.
+   *
+   * <p>On any executor, the body may join a read or a stage that is derived from it. Other futures,
+   * such as that of {@code CompletableFuture.allOf}, need a free thread of the executor. Prefer
+   * {@link #call} for a body that blocks.
    *
    * <p>If the returned future is cancelled, no further attempt starts. A commit that was already
    * sent may still take effect.
    */
   public <T> CompletableFuture<StmResult<T>> run(
       Function<? super Transaction, ? extends CompletionStage<T>> body) {
-    return new TransactionRun<T>(keyspace, options, backoff, requireNonNull(body, "body")).start();
+    return new AsyncRun<T>(newRun(), requireNonNull(body, "body")).start();
   }
 
   /**
@@ -110,6 +164,10 @@ public final class Stm {
    */
   public <T> CompletableFuture<StmPlan<T>> dryRun(
       Function<? super Transaction, ? extends CompletionStage<T>> body) {
-    return new TransactionRun<T>(keyspace, options, backoff, requireNonNull(body, "body")).plan();
+    return new AsyncRun<T>(newRun(), requireNonNull(body, "body")).plan();
+  }
+
+  private <T> TransactionRun<T> newRun() {
+    return new TransactionRun<>(keyspace, options, backoff, guards);
   }
 }

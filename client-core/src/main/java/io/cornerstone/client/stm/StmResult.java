@@ -2,6 +2,7 @@ package io.cornerstone.client.stm;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.txn.Compare;
 import java.util.List;
 import java.util.Optional;
@@ -15,8 +16,24 @@ public sealed interface StmResult<T> {
   /** How often the body ran. */
   int attempts();
 
-  /** The result of the committed attempt; empty if there is none. */
+  /**
+   * The result of the committed attempt. Empty if that is null, and also for {@link Contended},
+   * which {@link #orElseThrow} does not hide.
+   */
   Optional<T> value();
+
+  /**
+   * Returns the result of the committed attempt, which is null if the body's result was.
+   *
+   * @throws ContendedException if every attempt had a conflict
+   */
+  @CanIgnoreReturnValue
+  default T orElseThrow() {
+    if (this instanceof Committed<T> committed) {
+      return committed.result();
+    }
+    throw new ContendedException((Contended<T>) this);
+  }
 
   /** Whether the transaction took effect. */
   default boolean isCommitted() {

@@ -31,6 +31,23 @@ public interface Transaction {
   }
 
   /**
+   * Reads several keys at one revision, and returns their values in the same order. A request has
+   * up to 128 keys, or fewer if the server refuses that many.
+   *
+   * <p>The keys may have different types. Except with {@link Isolation#READ_COMMITTED}, a later
+   * {@code get} of one of them needs no request, and a key that was read before keeps its value.
+   */
+  default <T> CompletableFuture<List<Optional<T>>> getAll(
+      List<? extends StmKey<? extends T>> keys) {
+    List<StmKey<? extends T>> copy = List.copyOf(requireNonNull(keys, "keys"));
+    List<CompletableFuture<Optional<Bytes>>> reads =
+        copy.stream().map(key -> get(key.key())).toList();
+    return CompletableFuture.allOf(reads.toArray(CompletableFuture<?>[]::new))
+        .thenApply(
+            all -> StmKey.decode(copy, reads.stream().map(CompletableFuture::join).toList()));
+  }
+
+  /**
    * Reads the keys in a range, in ascending order.
    *
    * <p>The commit has a condition for each key found and one for the range. They count towards the
@@ -39,12 +56,12 @@ public interface Transaction {
    */
   CompletableFuture<List<StmEntry>> range(KeyRange range);
 
-  /** Writes a key. */
+  /** Writes a key, and detaches it from its lease. */
   default void put(Bytes key, Bytes value) {
     put(key, value, LeaseId.NONE);
   }
 
-  /** Writes a key. */
+  /** Writes a key, and detaches it from its lease. */
   default void put(String key, String value) {
     put(Bytes.of(requireNonNull(key, "key")), Bytes.of(requireNonNull(value, "value")));
   }
@@ -52,9 +69,25 @@ public interface Transaction {
   /** Writes a key and attaches it to a lease. */
   void put(Bytes key, Bytes value, LeaseId lease);
 
-  /** Writes a typed key. */
+  /** Writes a typed key, and detaches it from its lease. */
   default <T> void put(StmKey<T> key, T value) {
     put(requireNonNull(key, "key").key(), key.codec().encode(requireNonNull(value, "value")));
+  }
+
+  /**
+   * Writes a key, which keeps its lease. A key that does not exist is created without one.
+   *
+   * @throws UnsupportedOperationException in an implementation of the user that lacks this method
+   */
+  default void putKeepingLease(Bytes key, Bytes value) {
+    throw new UnsupportedOperationException(
+        getClass().getName() + " must override putKeepingLease");
+  }
+
+  /** As {@link #putKeepingLease(Bytes, Bytes)}, for a typed key. */
+  default <T> void putKeepingLease(StmKey<T> key, T value) {
+    putKeepingLease(
+        requireNonNull(key, "key").key(), key.codec().encode(requireNonNull(value, "value")));
   }
 
   /** Deletes a key. Does nothing if it does not exist. */

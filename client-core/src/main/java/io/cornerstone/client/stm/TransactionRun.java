@@ -1,163 +1,187 @@
 package io.cornerstone.client.stm;
 
-import io.cornerstone.client.CompactedException;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Keyspace;
 import io.cornerstone.client.internal.callback.ClientFuture;
+import io.cornerstone.client.internal.prefix.KvView;
+import io.cornerstone.client.internal.stm.Mailbox;
+import io.cornerstone.client.internal.stm.Turns;
+import io.cornerstone.client.kv.Kv;
 import io.cornerstone.client.txn.Compare;
+import io.cornerstone.client.txn.Guard;
 import io.cornerstone.client.txn.TxnResult;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the attempts of one transaction, on the callback executor, one step at a time. */
+/**
+ * The engine of one transaction: commits its attempts, and decides when the next one may begin.
+ * {@link BlockingRun} and {@link AsyncRun} call the body between {@link #begin} and {@link
+ * #finish}.
+ *
+ * <p>One step runs at a time. Only {@link #close} may be called beside it.
+ */
 final class TransactionRun<T> {
   private final Keyspace keyspace;
   private final StmOptions options;
   private final ConflictBackoff backoff;
-  private final Function<? super Transaction, ? extends CompletionStage<T>> body;
-  private final Executor executor;
-  private final ClientFuture<StmResult<T>> result;
-  private int attempts; // Only one step at a time accesses it.
-  private volatile @Nullable CompletableFuture<TxnResult> commit;
+  private final List<Guard> guards;
+  private final Turns turns;
+  private final Mailbox mailbox;
+  private int attempts;
+
+  // The keys of the last commit's conditions, as keys of the whole store.
+  private Set<KeyRange> checked = Set.of();
+  private Set<KeyRange> changed = Set.of();
+
+  private volatile Turns.@Nullable Turn turn;
+  private volatile @Nullable CompletableFuture<TxnResult> sent;
+  private volatile boolean isClosed;
 
   TransactionRun(
-      Keyspace keyspace,
-      StmOptions options,
-      ConflictBackoff backoff,
-      Function<? super Transaction, ? extends CompletionStage<T>> body) {
+      Keyspace keyspace, StmOptions options, ConflictBackoff backoff, List<Guard> guards) {
     this.keyspace = keyspace;
     this.options = options;
     this.backoff = backoff;
-    this.body = body;
-    this.executor = keyspace.callbackExecutor();
-    this.result = new ClientFuture<>(executor);
+    this.guards = guards;
+    this.turns = Turns.of(keyspace.callbackExecutor());
+    this.mailbox = new Mailbox(keyspace.callbackExecutor());
   }
 
-  CompletableFuture<StmResult<T>> start() {
-    result.onAbandoned(this::abandon);
-    executor.execute(this::attempt);
-    return result;
+  Mailbox mailbox() {
+    return mailbox;
   }
 
-  CompletableFuture<StmPlan<T>> plan() {
-    ClientFuture<StmPlan<T>> plan = new ClientFuture<>(executor);
-    executor.execute(
-        () -> {
-          Attempt attempt = new Attempt(keyspace.kv(), options.isolation());
-          runBody(
-              attempt,
-              plan,
-              (value, failure) -> {
-                if (failure != null) {
-                  plan.completeExceptionally(failure);
-                } else {
-                  plan.complete(planOf(attempt.readWriteSet(), value));
-                }
-              });
-        });
-    return plan;
-  }
-
-  private static <T> StmPlan<T> planOf(ReadWriteSet readWriteSet, T value) {
-    return new StmPlan<>(
-        value, readWriteSet.snapshot(), readWriteSet.compares(), readWriteSet.ops());
-  }
-
-  private void attempt() {
-    if (result.isDone()) {
-      return;
-    }
+  Attempt begin() {
     attempts++;
-    Attempt attempt = new Attempt(keyspace.kv(), options.isolation());
-    runBody(attempt, result, (value, failure) -> bodyDone(attempt.readWriteSet(), value, failure));
+    return new Attempt(keyspace, mailbox, options.isolation());
   }
 
-  /**
-   * Runs the body and passes its result or failure to {@code then}, on the callback executor.
-   *
-   * @param outcome fails if {@code then} throws
-   */
-  private void runBody(
-      Attempt attempt, CompletableFuture<?> outcome, BiConsumer<T, @Nullable Throwable> then) {
-    CompletionStage<T> stage;
-    try {
-      stage = Objects.requireNonNull(body.apply(attempt), "the body returned null, not a future");
-    } catch (RuntimeException | Error e) {
-      stage = CompletableFuture.failedFuture(e);
-    }
-    stage.whenCompleteAsync(
-        (value, failure) -> {
-          attempt.end();
-          step(outcome, () -> then.accept(value, failure == null ? null : unwrap(failure)));
-        },
-        executor);
+  /** Returns the commit of a dry run, with the conditions of the guards first. */
+  StmPlan<T> plan(Attempt attempt, T value) {
+    StmPlan<T> plan = attempt.readWriteSet().plan(value);
+    List<Compare> compares = new ArrayList<>();
+    guards.forEach(guard -> compares.addAll(Commit.comparesOf(guard)));
+    compares.addAll(plan.compares());
+    return new StmPlan<>(value, plan.snapshot(), List.copyOf(compares), plan.ops());
   }
 
-  /** Runs a step. If it throws, the outcome fails, because no later step would complete it. */
-  private static void step(CompletableFuture<?> outcome, Runnable step) {
-    try {
-      step.run();
-    } catch (RuntimeException | Error e) {
-      outcome.completeExceptionally(e);
+  /** Commits an attempt. The result is empty if the body must run again after {@link #nextTurn}. */
+  CompletableFuture<Optional<StmResult<T>>> finish(Attempt attempt, T value) {
+    StmPlan<T> plan = attempt.readWriteSet().plan(value);
+    if (plan.ops().isEmpty() && options.isolation().readsNeedNoCommit()) {
+      return guards.isEmpty()
+          ? completedFuture(committed(value, plan.snapshot()))
+          : send(new Commit(guards, List.of(), List.of()))
+              .thenApply(revision -> committed(value, plan.snapshot()));
+    }
+    checked = keysInStore(plan, range -> true);
+    changed = keysInStore(plan, attempt.readWriteSet()::changes);
+    if (turn == null) {
+      Turns.Turn free = turns.tryTake(changed);
+      if (free == null && attempts < options.attemptsMax()) {
+        // This commit would fail, or defeat a transaction that has waited for its turn.
+        return completedFuture(Optional.empty());
+      }
+      turn = free;
+    }
+    return send(new Commit(guards, plan.compares(), plan.ops()))
+        .thenApply(
+            revision ->
+                revision.isPresent()
+                    ? committed(value, revision.get())
+                    : conflict(plan.compares()));
+  }
+
+  /** As {@link #finish}, for an attempt whose revision is gone. The next one has a new revision. */
+  Optional<StmResult<T>> compacted() {
+    return conflict(List.of());
+  }
+
+  /** Completes when the next attempt may begin. */
+  CompletableFuture<Void> nextTurn() {
+    return mailbox
+        .send(this::pause)
+        .thenCompose(
+            paused -> {
+              Turns.Turn next = turns.take(changed, checked);
+              turn = next;
+              closeAgainIfClosed();
+              return next.begun();
+            });
+  }
+
+  /** Gives up the turn, and cancels a commit that is under way. */
+  void close() {
+    isClosed = true;
+    endTurn(false);
+    CompletableFuture<TxnResult> commit = sent;
+    if (commit != null && !commit.isDone()) {
+      commit.cancel(false);
     }
   }
 
-  private void bodyDone(ReadWriteSet readWriteSet, T value, @Nullable Throwable failure) {
-    if (failure instanceof CompactedException) {
-      conflict(List.of()); // The snapshot revision is compacted; the next attempt has a new one.
-    } else if (failure != null) {
-      result.completeExceptionally(failure);
-    } else if (readWriteSet.writesNothing() && options.isolation().readsNeedNoCommit()) {
-      result.complete(new StmResult.Committed<>(value, readWriteSet.snapshot(), attempts));
-    } else if (!result.isDone()) {
-      commit(readWriteSet, value);
+  /** Releases what a step has acquired while another thread closed the transaction. */
+  private void closeAgainIfClosed() {
+    if (isClosed) {
+      close();
     }
   }
 
-  private void commit(ReadWriteSet readWriteSet, T value) {
-    List<Compare> compares = readWriteSet.compares();
-    CompletableFuture<TxnResult> sent =
-        keyspace.txn().when(compares).then(readWriteSet.ops()).commit();
-    commit = sent;
-    if (result.isDone()) {
-      sent.cancel(false); // Cancelled since the last check.
-    }
-    sent.whenCompleteAsync(
+  private CompletableFuture<Void> pause() {
+    CompletableFuture<Void> paused = new CompletableFuture<>();
+    backoff.after(attempts, options, mailbox.callbacks(), () -> paused.complete(null));
+    return paused;
+  }
+
+  private Set<KeyRange> keysInStore(StmPlan<T> plan, Predicate<KeyRange> filter) {
+    Kv kv = keyspace.kv();
+    return plan.compares().stream()
+        .map(Compare::range)
+        .filter(filter)
+        .map(range -> KvView.inStore(kv, range))
+        .collect(Collectors.toCollection(LinkedHashSet::new));
+  }
+
+  /** Returns the revision of the commit; empty after a conflict. */
+  private CompletableFuture<Optional<Long>> send(Commit commit) {
+    CompletableFuture<TxnResult> call = mailbox.send(() -> commit.send(keyspace));
+    sent = call;
+    closeAgainIfClosed();
+    return call.handle(
         (answer, failure) -> {
           if (failure != null) {
-            result.completeExceptionally(unwrap(failure));
-          } else if (answer.succeeded()) {
-            result.complete(new StmResult.Committed<>(value, answer.revision(), attempts));
-          } else {
-            step(result, () -> conflict(compares));
+            throw new CompletionException(commit.explain(ClientFuture.unwrap(failure)));
           }
-        },
-        executor);
+          return commit.hasSucceeded(answer) ? Optional.of(answer.revision()) : Optional.empty();
+        });
   }
 
-  private void conflict(List<Compare> compares) {
-    if (attempts >= options.attemptsMax()) {
-      result.complete(new StmResult.Contended<>(attempts, compares));
-    } else {
-      backoff.after(attempts, options, executor, this::attempt);
+  private Optional<StmResult<T>> committed(T value, long revision) {
+    endTurn(true);
+    return Optional.of(new StmResult.Committed<>(value, revision, attempts));
+  }
+
+  private Optional<StmResult<T>> conflict(List<Compare> compares) {
+    endTurn(false);
+    return attempts < options.attemptsMax()
+        ? Optional.empty()
+        : Optional.of(new StmResult.Contended<>(attempts, compares));
+  }
+
+  private void endTurn(boolean hasCommitted) {
+    Turns.Turn last = turn;
+    if (last != null) {
+      turns.end(last, hasCommitted);
     }
-  }
-
-  private void abandon() {
-    CompletableFuture<TxnResult> sent = commit;
-    if (sent != null) {
-      sent.cancel(false);
-    }
-  }
-
-  private static Throwable unwrap(Throwable failure) {
-    Throwable cause = failure.getCause();
-    return failure instanceof CompletionException && cause != null ? cause : failure;
   }
 }

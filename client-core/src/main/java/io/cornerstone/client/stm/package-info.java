@@ -3,12 +3,11 @@
  *
  * <pre>{@code
  * StmKey<Long> visits = StmKey.of("visits", Codec.DECIMAL);
- * StmResult<Long> result =
- *     Stm.of(client).<Long>run(tx -> tx.get(visits).thenApply(old -> {
- *       long next = old.orElse(0L) + 1;
- *       tx.put(visits, next);
- *       return next;
- *     })).join();
+ * long count = Stm.of(client).call(tx -> {
+ *   long next = tx.get(visits).orElse(0L) + 1;
+ *   tx.put(visits, next);
+ *   return next;
+ * });
  * }</pre>
  */
 @NullMarked

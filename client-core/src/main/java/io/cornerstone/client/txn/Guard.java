@@ -14,4 +14,9 @@ import java.util.List;
 public interface Guard {
   /** The conditions that hold exactly while the state holds. */
   List<Compare> compares();
+
+  /** Creates the exception for a write that was refused because the state no longer holds. */
+  default RuntimeException newRefusal() {
+    return new IllegalStateException("nothing was written, because the guard no longer holds");
+  }
 }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Header;
 import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.internal.prefix.KvView;
 import io.cornerstone.client.internal.scan.Scan;
 import io.cornerstone.client.kv.CompactOptions;
 import io.cornerstone.client.kv.DeleteOptions;
@@ -21,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 
 /** Reads that go through a {@link RevisionGuard}. */
-record GuardedKv(Kv kv, RevisionGuard guard) implements Kv {
+record GuardedKv(Kv kv, RevisionGuard guard) implements Kv, KvView {
   @Override
   public CompletableFuture<GetResult> get(KeyRange range, GetOptions options) {
     return requireNonNull(options, "options").revision() > 0
@@ -54,5 +55,10 @@ record GuardedKv(Kv kv, RevisionGuard guard) implements Kv {
   @Override
   public Kv withTimeout(Duration timeout) {
     return new GuardedKv(kv.withTimeout(timeout), guard);
+  }
+
+  @Override
+  public KeyRange inStore(KeyRange range) {
+    return KvView.inStore(kv, range);
   }
 }

@@ -3,6 +3,7 @@ package io.cornerstone.client.view;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Header;
 import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.internal.prefix.KvView;
 import io.cornerstone.client.kv.CompactOptions;
 import io.cornerstone.client.kv.DeleteOptions;
 import io.cornerstone.client.kv.DeleteResult;
@@ -18,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 
 /** The keys and values of a {@link Namespace}. */
-record PrefixedKv(Kv kv, Prefix prefix) implements Kv {
+record PrefixedKv(Kv kv, Prefix prefix) implements Kv, KvView {
   @Override
   public CompletableFuture<GetResult> get(KeyRange range, GetOptions options) {
     return MappedFuture.ofPure(kv.get(prefix.add(range), options), prefix::strip);
@@ -48,5 +49,10 @@ record PrefixedKv(Kv kv, Prefix prefix) implements Kv {
   @Override
   public Kv withTimeout(Duration timeout) {
     return new PrefixedKv(kv.withTimeout(timeout), prefix);
+  }
+
+  @Override
+  public KeyRange inStore(KeyRange range) {
+    return KvView.inStore(kv, prefix.add(range));
   }
 }

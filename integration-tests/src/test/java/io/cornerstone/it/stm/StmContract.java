@@ -22,7 +22,6 @@ import io.cornerstone.client.stm.Transaction;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
-import io.cornerstone.it.view.LiveTarget;
 import io.cornerstone.protocol.StatusCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests of the client's software transactions that run against several kinds of servers. */
-abstract class StmContract {
+abstract class StmContract extends StmRequestsContract {
   private static final int ACCOUNTS = 8;
   private static final int TRANSFERS = Boolean.getBoolean("cornerstone.long") ? 12 : 4;
   private static final long OPENING = 100;
@@ -44,8 +43,6 @@ abstract class StmContract {
   private static final StmKey<Long> COUNT = StmKey.of("count", Codec.DECIMAL);
   private static final StmKey<Long> X = StmKey.of("x", Codec.DECIMAL);
   private static final StmKey<Long> Y = StmKey.of("y", Codec.DECIMAL);
-
-  protected abstract LiveTarget target();
 
   @ParameterizedTest
   @EnumSource(names = {"SERIALIZABLE_SNAPSHOT", "SERIALIZABLE", "SNAPSHOT", "REPEATABLE_READ"})

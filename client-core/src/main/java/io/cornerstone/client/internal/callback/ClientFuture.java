@@ -25,7 +25,7 @@ public final class ClientFuture<T> extends WaiterFuture<T> {
   private volatile @Nullable Mapping<T, ?> mapping;
 
   public ClientFuture(Executor callbacks) {
-    super(callbacks);
+    super(Redirect.resolve(callbacks));
     this.callbacks = callbacks;
   }
 
@@ -82,7 +82,8 @@ public final class ClientFuture<T> extends WaiterFuture<T> {
     return next.result();
   }
 
-  private static Throwable unwrap(Throwable failure) {
+  /** Returns the failure without the wrapper that a dependent stage adds. */
+  public static Throwable unwrap(Throwable failure) {
     Throwable cause = failure.getCause();
     return failure instanceof CompletionException && cause != null ? cause : failure;
   }

@@ -23,7 +23,8 @@ public final class Delays {
         ? task -> {
           Future<?> unused = timer.schedule(task, nanos, TimeUnit.NANOSECONDS);
         }
-        : CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, executor);
+        : CompletableFuture.delayedExecutor(
+            nanos, TimeUnit.NANOSECONDS, Redirect.resolve(executor));
   }
 
   /** Returns a source of randomness for the length of delays. */

@@ -1,0 +1,15 @@
+package io.cornerstone.client.internal.prefix;
+
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.kv.Kv;
+
+/** A {@link Kv} that passes its calls to another one, possibly with other keys. */
+public interface KvView {
+  /** Translates keys of this view into keys of the whole store. */
+  KeyRange inStore(KeyRange range);
+
+  /** As {@link #inStore(KeyRange)}. Assumes that a wrapper of the user changes no keys. */
+  static KeyRange inStore(Kv kv, KeyRange range) {
+    return kv instanceof KvView view ? view.inStore(range) : range;
+  }
+}

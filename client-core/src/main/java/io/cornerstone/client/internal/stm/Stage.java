@@ -1,0 +1,116 @@
+package io.cornerstone.client.internal.stm;
+
+import io.cornerstone.client.internal.callback.ClientFuture;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The future of a read, or a stage that the user has derived from it. Records how it is used. */
+final class Stage<T> extends MailboxFuture<T> {
+  private final Mailbox mailbox;
+  private final @Nullable Stage<?> parent; // Null for the read.
+
+  /** All stages that derive from the read. They share this queue. */
+  private final Queue<Stage<?>> family;
+
+  /** Counts the stages and the calls that receive the outcome. */
+  private final AtomicInteger uses = new AtomicInteger();
+
+  private volatile boolean hasChild;
+
+  private Stage(Mailbox mailbox, @Nullable Stage<?> parent) {
+    super(mailbox);
+    this.mailbox = mailbox;
+    this.parent = parent;
+    this.family = parent == null ? new ConcurrentLinkedQueue<>() : parent.family;
+  }
+
+  static <T> Stage<T> ofRead(Mailbox mailbox) {
+    return new Stage<>(mailbox, null);
+  }
+
+  /** This read and all its stages. */
+  Stream<Stage<?>> withStages() {
+    return Stream.concat(Stream.of(this), family.stream());
+  }
+
+  /** The ends of the chains that the user has built on the read. */
+  Stream<Stage<?>> lastStages() {
+    return family.stream().filter(stage -> !stage.hasChild);
+  }
+
+  /** Records uses such as {@code allOf}, which can be seen only before the completion. */
+  void noteDependents() {
+    lastStages().filter(Stage::isAwaited).forEach(stage -> stage.uses.incrementAndGet());
+  }
+
+  boolean isAwaited() {
+    return !isDone() && getNumberOfDependents() > 0;
+  }
+
+  /** Whether this stage has failed, and no code of the user has received that failure. */
+  boolean hasUnnoticedFailure() {
+    if (!hasFailed() || isCancelled() || uses.get() > 0) {
+      return false;
+    }
+    // A branch that only logs inherits a failure that another branch may have handled.
+    return parent == null || !parent.hasFailed() || parent.uses.get() == 1;
+  }
+
+  boolean hasFailed() {
+    return super.isCompletedExceptionally();
+  }
+
+  /** A copy whose stages do not count as stages of the user. */
+  CompletableFuture<T> untracked() {
+    return allOf(this).thenApply(nothing -> join());
+  }
+
+  /** The failure of a stage that has failed. */
+  Throwable failure() {
+    return allOf(this).handle((nothing, failure) -> ClientFuture.unwrap(failure)).join();
+  }
+
+  @Override
+  boolean beginWait() {
+    uses.incrementAndGet();
+    return true;
+  }
+
+  @Override
+  boolean mayDependOn(Future<?> recipient) {
+    return parent != null || equals(recipient);
+  }
+
+  @Override
+  public T getNow(T valueIfAbsent) {
+    uses.incrementAndGet();
+    return super.getNow(valueIfAbsent);
+  }
+
+  @Override
+  public boolean isCompletedExceptionally() {
+    uses.incrementAndGet();
+    return hasFailed();
+  }
+
+  /** The JDK calls this for the other stage of {@code thenCompose} and {@code thenCombine}. */
+  @Override
+  public CompletableFuture<T> toCompletableFuture() {
+    uses.incrementAndGet();
+    return this;
+  }
+
+  @Override
+  public <U> CompletableFuture<U> newIncompleteFuture() {
+    Stage<U> child = new Stage<>(mailbox, this);
+    family.add(child);
+    uses.incrementAndGet();
+    hasChild = true;
+    return child;
+  }
+}

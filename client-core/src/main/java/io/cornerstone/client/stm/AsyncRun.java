@@ -1,0 +1,80 @@
+package io.cornerstone.client.stm;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import io.cornerstone.client.CompactedException;
+import io.cornerstone.client.internal.callback.ClientFuture;
+import io.cornerstone.client.internal.stm.BodyStages;
+import io.cornerstone.client.internal.stm.MailboxFuture;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Runs the body of {@link Stm#run} or {@link Stm#dryRun} on the callback executor. */
+record AsyncRun<T>(
+    TransactionRun<T> run, Function<? super Transaction, ? extends CompletionStage<T>> body) {
+  CompletableFuture<StmResult<T>> start() {
+    MailboxFuture<StmResult<T>> result = new MailboxFuture<>(run.mailbox());
+    result.whenDone(run::close);
+    run.mailbox().deliver(result, () -> attempt(result));
+    return result;
+  }
+
+  CompletableFuture<StmPlan<T>> plan() {
+    CompletableFuture<StmPlan<T>> plan = new MailboxFuture<>(run.mailbox());
+    Attempt attempt = run.begin();
+    Consumer<T> report = value -> plan.complete(run.plan(attempt, value));
+    run.mailbox().deliver(plan, () -> after(runBody(attempt), plan, report));
+    return plan;
+  }
+
+  private void attempt(CompletableFuture<StmResult<T>> result) {
+    if (result.isDone()) {
+      return;
+    }
+    Attempt attempt = run.begin();
+    CompletableFuture<Optional<StmResult<T>>> outcome =
+        runBody(attempt)
+            .thenCompose(
+                value ->
+                    result.isDone()
+                        ? failedFuture(new CancellationException())
+                        : run.finish(attempt, value))
+            .exceptionallyCompose(
+                failure ->
+                    ClientFuture.unwrap(failure) instanceof CompactedException
+                        ? completedFuture(run.compacted())
+                        : failedFuture(failure));
+    Runnable retry = () -> after(run.nextTurn(), result, begun -> attempt(result));
+    after(outcome, result, last -> last.ifPresentOrElse(result::complete, retry));
+  }
+
+  private CompletableFuture<T> runBody(Attempt attempt) {
+    BodyStages stages = new BodyStages(run.mailbox());
+    try {
+      CompletionStage<T> returned = body.apply(new AsyncTransaction(attempt, stages));
+      return stages.resultOf(requireNonNull(returned, "the body returned null, not a future"));
+    } catch (Throwable e) {
+      return stages.resultOf(failedFuture(e));
+    }
+  }
+
+  /** Continues on the callback executor after a step. Any failure ends the transaction. */
+  private <V> void after(CompletableFuture<V> step, CompletableFuture<?> result, Consumer<V> next) {
+    Runnable delivery =
+        () -> {
+          try {
+            next.accept(step.join());
+          } catch (Throwable e) {
+            run.close(); // A slow stage of the result must not keep the turn.
+            result.completeExceptionally(ClientFuture.unwrap(e));
+          }
+        };
+    var unused = step.whenComplete((value, failure) -> run.mailbox().deliver(result, delivery));
+  }
+}

@@ -1,0 +1,130 @@
+package io.cornerstone.recipes.stm;
+
+import static io.cornerstone.recipes.stm.Bank.ANNA;
+import static io.cornerstone.recipes.stm.Bank.BERT;
+import static io.cornerstone.recipes.stm.Bank.simulate;
+import static io.cornerstone.recipes.stm.Bank.sneak;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.stm.StmKey;
+import io.cornerstone.client.stm.Transaction;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+/** Bodies whose future does not include all their work, and bodies that throw. */
+class LooseStagesSimulationTest {
+  private static final Bytes REFUSED = Bytes.EMPTY;
+  private static final IOException BROKEN = new IOException("made up");
+
+  private final Map<String, Function<Transaction, CompletableFuture<?>>> loose =
+      new LinkedHashMap<>();
+
+  @Test
+  void writesNothingIfALooseStageMayMatter() {
+    loose.put("writes", tx -> tx.get(BERT).thenAccept(to -> tx.put(BERT, 1L)));
+    loose.put("reads", tx -> tx.range(KeyRange.all()).thenCompose(all -> tx.get(BERT)));
+    loose.put("throws", tx -> tx.get(BERT).thenApply(to -> sneak(BROKEN)));
+    loose.put("hides", tx -> tx.get(BERT).thenApply(to -> sneak(BROKEN)).exceptionally(e -> 0));
+    loose.put("has thrown", tx -> tx.get(ANNA).thenApply(known -> sneak(BROKEN)));
+    loose.put("hangs", tx -> tx.get(BERT).thenCompose(to -> new CompletableFuture<>()));
+    loose.put("is refused", tx -> tx.get(REFUSED).thenAccept(to -> {}));
+    loose.put("writes later", tx -> tx.get(ANNA).thenRunAsync(() -> tx.put(BERT, 1L)));
+    loose.put(
+        "follows allOf",
+        tx -> CompletableFuture.allOf(tx.get(BERT)).thenRun(() -> tx.delete(BERT)));
+    simulate(
+        bank ->
+            loose.forEach(
+                (name, work) -> {
+                  assertThat(bank.failureOf(bank.stm.run(tx -> debit(tx, work))))
+                      .as(name)
+                      .isInstanceOf(IllegalStateException.class)
+                      .hasMessageContaining("thenCompose");
+                  assertThat(bank.failureOf(bank.stm.dryRun(tx -> debit(tx, work))))
+                      .as(name)
+                      .hasMessageContaining("thenCompose");
+                  assertThat(bank.balance(ANNA)).as(name).isEqualTo(1000);
+                }));
+  }
+
+  @Test
+  void commitsDespiteHarmlessReads() {
+    loose.put("unused", tx -> tx.get(BERT));
+    loose.put("unused and refused", tx -> tx.get(new StmKey<>(REFUSED, Codec.UTF8)));
+    loose.put("logs", tx -> tx.get(BERT).thenAccept(to -> {}));
+    loose.put("logs later", tx -> tx.get(BERT).thenAcceptAsync(to -> {}));
+    simulate(
+        bank -> {
+          loose.values().forEach(work -> bank.world.await(bank.stm.run(tx -> debit(tx, work))));
+          assertThat(bank.balance(ANNA)).isEqualTo(1000 - loose.size());
+        });
+  }
+
+  @Test
+  void commitsAfterAFailureThatTheBodyHandles() {
+    loose.put(
+        "composed",
+        tx -> tx.get(ANNA).thenCompose(from -> tx.get(BERT).thenApply(to -> sneak(BROKEN))));
+    loose.put("allOf", tx -> CompletableFuture.allOf(tx.get(BERT).thenApply(to -> sneak(BROKEN))));
+    loose.put(
+        "timed out",
+        tx ->
+            tx.get(BERT)
+                .thenCompose(to -> new CompletableFuture<>())
+                .orTimeout(1, TimeUnit.SECONDS));
+    loose.put(
+        "logged",
+        tx -> {
+          CompletableFuture<?> read = tx.get(REFUSED);
+          var unused = read.whenComplete((value, failure) -> {});
+          return read;
+        });
+    simulate(
+        bank -> {
+          for (var work : loose.values()) {
+            bank.world.await(
+                bank.stm.run(
+                    tx ->
+                        work.apply(tx).handle((value, failure) -> tx).thenCompose(Bank::transfer)));
+          }
+          assertThat(bank.balance(BERT)).isEqualTo(loose.size());
+        });
+  }
+
+  @Test
+  void failsWithWhateverABodyOrACodecThrows() {
+    simulate(
+        bank -> {
+          for (Throwable thrown :
+              List.of(BROKEN, new IllegalStateException(), new AssertionError())) {
+            StmKey<Long> bad =
+                StmKey.of("anna", Codec.of(value -> sneak(thrown), bytes -> sneak(thrown)));
+            assertThat(bank.failureOf(bank.stm.run(tx -> sneak(thrown)))).isSameAs(thrown);
+            assertThat(bank.failureOf(bank.stm.dryRun(tx -> sneak(thrown)))).isSameAs(thrown);
+            assertThat(bank.failureOf(bank.stm.run(tx -> tx.get(bad)))).isSameAs(thrown);
+            assertThat(
+                    bank.failureOf(bank.stm.run(tx -> tx.get(BERT).thenRun(() -> tx.put(bad, 1L)))))
+                .isSameAs(thrown);
+          }
+        });
+  }
+
+  private static CompletableFuture<Void> debit(
+      Transaction tx, Function<Transaction, CompletableFuture<?>> work) {
+    return tx.get(ANNA)
+        .thenAccept(
+            from -> {
+              tx.put(ANNA, from.orElseThrow() - 1);
+              var unused = work.apply(tx);
+            });
+  }
+}
