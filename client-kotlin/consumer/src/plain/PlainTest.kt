@@ -2,7 +2,11 @@ package example.plain
 
 import io.cornerstone.client.Client
 import io.cornerstone.client.codec.Codec
+import io.cornerstone.client.stm.Stm
+import io.cornerstone.client.stm.StmKey
 import io.cornerstone.client.txn.Op
+import io.cornerstone.kotlin.callBlocking
+import io.cornerstone.kotlin.callSuspending
 import io.cornerstone.kotlin.runOnce
 import io.cornerstone.kotlin.runSuspending
 import io.cornerstone.kotlin.withLock
@@ -97,5 +101,21 @@ class PlainTest {
     assertEquals("invoices", done.take())
     rival.queue("mails", Codec.UTF8).put("hello")
     assertEquals("hello", done.take())
+  }
+
+  @Test
+  fun transfersInACoroutine(client: Client) = runBlocking {
+    val anna = StmKey.of("accounts/anna", Codec.DECIMAL)
+    val bert = StmKey.of("accounts/bert", Codec.DECIMAL)
+    Stm.of(client).callBlocking { tx -> tx.put(anna, 7L) }
+    val isPaid = Stm.of(client).callSuspending { tx ->
+      val balance = tx.get(anna) ?: 0
+      if (balance >= 7) {
+        tx.put(anna, balance - 7)
+        tx.put(bert, (tx.get(bert) ?: 0) + 7)
+      }
+      balance >= 7
+    }
+    assertTrue(isPaid)
   }
 }
