@@ -2,15 +2,18 @@ package io.cornerstone.examples;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.stm.BlockingTransaction;
 import io.cornerstone.client.stm.Stm;
 import io.cornerstone.client.stm.StmKey;
-import io.cornerstone.client.stm.StmResult;
-import io.cornerstone.client.stm.Transaction;
+import io.cornerstone.client.txn.Op;
 import java.io.PrintStream;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 /**
  * Shows software transactional memory: many concurrent transfers between two accounts, each written
@@ -29,50 +32,40 @@ public final class TransferWithStm {
   }
 
   static void run(Client client, PrintStream out) {
-    Stm stm = Stm.of(client);
-    stm.run(
-            tx -> {
-              tx.put(ANNA, 100L);
-              tx.put(BERT, 0L);
-              return CompletableFuture.completedFuture(true);
-            })
-        .join();
+    client.txn().then(Op.put("accounts/anna", "100"), Op.put("accounts/bert", "0")).commit().join();
 
-    List<CompletableFuture<StmResult<Boolean>>> transfers = new ArrayList<>();
-    for (int i = 0; i < TRANSFERS; i++) {
-      transfers.add(stm.run(tx -> transfer(tx, 7)));
-    }
+    Stm stm = Stm.of(client);
+    Callable<Boolean> payment = () -> stm.call(tx -> transfer(tx, 7));
+    ExecutorService threads = Executors.newFixedThreadPool(4);
     int done = 0;
-    for (CompletableFuture<StmResult<Boolean>> transfer : transfers) {
-      if (transfer.join().value().orElse(false)) {
-        done++;
+    try {
+      for (Future<Boolean> isPaid : threads.invokeAll(Collections.nCopies(TRANSFERS, payment))) {
+        done += isPaid.get() ? 1 : 0;
       }
+      out.println("transfers of 7 from 100: " + done);
+      out.println("left: " + stm.call(TransferWithStm::balances));
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("a transfer has failed", e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      threads.shutdown();
     }
-    out.println("transfers of 7 from 100: " + done);
-    String left = stm.run(TransferWithStm::balances).join().value().orElseThrow();
-    out.println("left: " + left);
   }
 
   /** Returns false and writes nothing if the balance is too low. */
-  private static CompletableFuture<Boolean> transfer(Transaction tx, long amount) {
-    return tx.get(ANNA)
-        .thenCombine(
-            tx.get(BERT),
-            (anna, bert) -> {
-              if (anna.orElse(0L) < amount) {
-                return false;
-              }
-              tx.put(ANNA, anna.orElse(0L) - amount);
-              tx.put(BERT, bert.orElse(0L) + amount);
-              return true;
-            });
+  private static boolean transfer(BlockingTransaction tx, long amount) {
+    tx.getAll(List.of(ANNA, BERT)); // Optional: one request instead of one for each get.
+    long balance = tx.get(ANNA).orElse(0L);
+    if (balance < amount) {
+      return false;
+    }
+    tx.put(ANNA, balance - amount);
+    tx.put(BERT, tx.get(BERT).orElse(0L) + amount);
+    return true;
   }
 
-  private static CompletableFuture<String> balances(Transaction tx) {
-    return tx.get(ANNA).thenCombine(tx.get(BERT), TransferWithStm::describe);
-  }
-
-  private static String describe(Optional<Long> anna, Optional<Long> bert) {
-    return "anna " + anna.orElse(0L) + ", bert " + bert.orElse(0L);
+  private static String balances(BlockingTransaction tx) {
+    return "anna " + tx.get(ANNA).orElse(0L) + ", bert " + tx.get(BERT).orElse(0L);
   }
 }

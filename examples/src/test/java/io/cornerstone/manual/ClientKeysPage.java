@@ -3,12 +3,14 @@ package io.cornerstone.manual;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.kv.PutResult;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.TxnResult;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** The code of {@code docs/reference/client-keys.md}. */
 @SuppressWarnings("UnusedVariable")
@@ -34,5 +36,14 @@ abstract class ClientKeysPage extends Surroundings {
     if (!result.succeeded()) {
       Optional<KeyValue> current = result.get(0).first();
     }
+  }
+
+  void composed() {
+    CompletableFuture<PutResult> copied =
+        client
+            .kv()
+            .get("settings/color")
+            .thenApply(found -> found.first().map(kv -> kv.value().utf8()).orElse("white"))
+            .thenCompose(value -> client.kv().put("settings/border", value));
   }
 }

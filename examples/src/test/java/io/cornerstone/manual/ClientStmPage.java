@@ -4,6 +4,7 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.stm.Stm;
 import io.cornerstone.client.stm.StmKey;
 import io.cornerstone.client.stm.StmResult;
+import java.util.concurrent.CompletableFuture;
 
 /** The code of {@code docs/reference/client-stm.md}. */
 @SuppressWarnings("UnusedVariable")
@@ -11,22 +12,24 @@ abstract class ClientStmPage extends Surroundings {
   void example() throws Exception {
     StmKey<Long> anna = StmKey.of("accounts/anna", Codec.DECIMAL);
     StmKey<Long> bert = StmKey.of("accounts/bert", Codec.DECIMAL);
-    StmResult<Boolean> result =
+    boolean isPaid =
         Stm.of(client)
-            .<Boolean>run(
-                tx ->
-                    tx.get(anna)
-                        .thenCombine(
-                            tx.get(bert),
-                            (from, to) -> {
-                              if (from.orElse(0L) < 7) {
-                                return false;
-                              }
-                              tx.put(anna, from.orElse(0L) - 7);
-                              tx.put(bert, to.orElse(0L) + 7);
-                              return true;
-                            }))
-            .join();
-    boolean isPaid = result.value().orElse(false);
+            .call(
+                tx -> {
+                  long balance = tx.get(anna).orElse(0L);
+                  if (balance < 7) {
+                    return false;
+                  }
+                  tx.put(anna, balance - 7);
+                  tx.put(bert, tx.get(bert).orElse(0L) + 7);
+                  return true;
+                });
+  }
+
+  void withFutures(StmKey<Long> anna) {
+    CompletableFuture<Void> deposit =
+        Stm.of(client)
+            .run(tx -> tx.get(anna).thenAccept(old -> tx.put(anna, old.orElse(0L) + 7)))
+            .thenApply(StmResult::orElseThrow);
   }
 }

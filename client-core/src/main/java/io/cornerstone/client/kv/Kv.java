@@ -48,8 +48,12 @@ public interface Kv {
    * Reads the keys in a range. A range without keys gives an empty result.
    *
    * <p>If the response is too large for the server, the client reads the range in pages at one
-   * revision, within the same deadline. All such reads in progress may take half of the heap
-   * together; {@link #scan} has no limit.
+   * revision, within the same deadline. After a compaction it starts again, so it times out if
+   * compactions come faster than it reads.
+   *
+   * <p>All such reads in a JVM, and the fragments of watchers, may take half of the heap together.
+   * A read that finds too little left tries again after a pause. A result that does not fit alone
+   * fails with {@code RESOURCE_EXHAUSTED}; {@link #scan} has no limit.
    *
    * <p>Fails with {@link io.cornerstone.client.CompactedException} if the requested revision is
    * compacted, and with {@code FUTURE_REV} if it does not exist yet.

@@ -66,6 +66,14 @@ public interface Txn {
    * server can have applied it. Refused with {@code TOO_MANY_OPS} above the server's limit (128
    * operations by default), and with {@code DUPLICATE_KEY} if a branch writes a key twice. See
    * {@link io.cornerstone.client.Client} for other failures.
+   *
+   * <p>If the result of a write is too large for the server, the write is applied once, and the
+   * client reads the result from the history. So does a plain delete. That needs the permission to
+   * read. It fails after a compaction or a restore, with more than 511 nested transactions, or if
+   * the endpoint does not show in time that it belongs to the client's cluster. It also fails if no
+   * revision has what an operation has seen: a get between two writes to its range, or a delete
+   * that overlaps an earlier one. The call then fails with an {@code IndeterminateException} that
+   * says {@code the request was applied at revision N}. Do not repeat it.
    */
   CompletableFuture<TxnResult> commit();
 }
