@@ -123,7 +123,7 @@ public sealed class CoordinatedHold implements Hold permits PartitionHold {
   public TxnResult write(Op... ops) throws InterruptedException {
     TxnResult result = writer.write(ops);
     if (!result.succeeded()) {
-      throw new HoldLostException("nothing was written, because the hold has ended: " + key());
+      throw newRefusal();
     }
     return result;
   }
