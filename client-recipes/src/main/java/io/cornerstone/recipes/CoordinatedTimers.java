@@ -8,10 +8,12 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.coordinator.internal.Context;
+import io.cornerstone.recipes.coordinator.internal.timers.LastCreation;
 import io.cornerstone.recipes.coordinator.internal.timers.TimerStore;
 import io.cornerstone.recipes.coordinator.internal.timers.TimerWorker;
 import io.cornerstone.recipes.internal.commit.CallerTransactions.Recipe;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
+import io.cornerstone.recipes.internal.shared.SharedStates;
 import io.cornerstone.recipes.queue.QueueOptions;
 import java.time.Instant;
 import java.util.List;
@@ -46,6 +48,7 @@ import java.util.concurrent.CompletableFuture;
 public final class CoordinatedTimers<T> {
   private final Context context;
   private final TimerStore store;
+  private final SharedStates.Handle<LastCreation> last;
   private final Codec<T> codec;
   private final QueueOptions options;
 
@@ -70,6 +73,7 @@ public final class CoordinatedTimers<T> {
         "timers have no capacity and no visibility timeout; use withTimeout to limit a run");
     this.context = context;
     this.store = new TimerStore(context.client(), new TimerKeys(name));
+    this.last = context.states().handle(List.of(LastCreation.class, name), LastCreation::new);
     this.codec = requireNonNull(codec, "codec");
     this.options = options;
   }
@@ -86,7 +90,7 @@ public final class CoordinatedTimers<T> {
     requireTimes(schedule);
     Bytes encoded = encode(payload);
     context.transactions().onImmediateWrite(Recipe.TIMERS, store.keys().name());
-    context.get(store.set(key, schedule, encoded));
+    context.get(store.set(key, schedule, encoded, last.get()));
   }
 
   /**
@@ -97,7 +101,7 @@ public final class CoordinatedTimers<T> {
     requireTimes(schedule);
     Bytes encoded = encode(payload);
     TimerStore.requireStorable(key, encoded);
-    context.afterCommit(title(), () -> store.set(key, schedule, encoded));
+    context.afterCommit(title(), () -> store.set(key, schedule, encoded, last.get()));
   }
 
   private static void requireTimes(Schedule schedule) {

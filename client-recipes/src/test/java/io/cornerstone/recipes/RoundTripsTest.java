@@ -17,6 +17,7 @@ import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.World;
 import io.cornerstone.testkit.simulation.internal.etcd.Difference;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -32,6 +33,7 @@ class RoundTripsTest {
   private static final Duration TRIP = Duration.ofMillis(40);
 
   private static final Duration WAIT = Duration.ofMinutes(1);
+  private static final Schedule LATER = Schedule.at(Instant.parse("2200-01-01T00:00:00Z"));
   private static final int REPEATS = 15;
 
   private interface Call {
@@ -52,7 +54,41 @@ class RoundTripsTest {
             2,
             (s, n) -> (n % 2 == 0 ? s.anna : s.bert).counter("visits").increment()),
         call("publish", 1, (s, n) -> s.anna.topic("news", Codec.UTF8).publish("message")),
+        call(
+            "new timer", 1, (s, n) -> s.anna.timers("later", Codec.UTF8).set("key" + n, LATER, "")),
+        call("from a put to its idle handler", 4, RoundTripsTest::putAndHandle),
+        call("item of a backlog", 2, RoundTripsTest::handleItem),
+        call("due timer", 1, RoundTripsTest::handleTimer),
         call("put", 1, (s, n) -> s.anna.queue("items", Codec.UTF8).put("item")));
+  }
+
+  private static void handleItem(Stage stage, int number) throws Exception {
+    if (number == 0) {
+      for (int i = 0; i < REPEATS; i++) {
+        stage.anna.queue("backlog", Codec.UTF8).put("item");
+      }
+      stage.bert.queue("backlog", Codec.UTF8).onItem(1, item -> stage.turns++);
+    }
+    stage.awaitTurns(1);
+  }
+
+  private static void handleTimer(Stage stage, int number) throws Exception {
+    if (number == 0) {
+      for (int i = 0; i < REPEATS; i++) {
+        stage.anna.timers("due", Codec.UTF8).set("key" + i, Schedule.at(Instant.EPOCH), "");
+      }
+      stage.bert.timers("due", Codec.UTF8).onDue(1, timer -> stage.turns++);
+    }
+    stage.awaitTurns(1);
+  }
+
+  private static void putAndHandle(Stage stage, int number) throws Exception {
+    if (number == 0) {
+      stage.bert.queue("photos", Codec.UTF8).onItem(1, item -> stage.turns++);
+    }
+    stage.idle();
+    stage.anna.queue("photos", Codec.UTF8).put("item");
+    stage.awaitTurns(1);
   }
 
   private static Arguments call(String name, int trips, Call call) {
@@ -103,6 +139,7 @@ class RoundTripsTest {
     final Coordinator anna;
     final Coordinator bert;
     int turns;
+    Duration start = Duration.ZERO; // Of the call that is measured.
 
     Stage(World world) {
       SimulatedEtcd.only(Difference.KEYS_ONLY_WITHOUT_LEASES); // The one that can cost reads.
@@ -130,6 +167,12 @@ class RoundTripsTest {
               .thenRun(() -> takeTurns(acquire));
     }
 
+    /** Lets a second pass, which does not count for the call. */
+    void idle() {
+      world.advance(Duration.ofSeconds(1));
+      start = world.elapsed();
+    }
+
     void awaitTurns(int count) {
       int end = turns + count;
       world.await("the turns", () -> turns >= end);
@@ -139,7 +182,7 @@ class RoundTripsTest {
     void assertTrips(int expected, Call call) throws Exception {
       double[] trips = new double[REPEATS];
       for (int i = 0; i < REPEATS; i++) {
-        Duration start = world.elapsed();
+        start = world.elapsed();
         call.make(this, i);
         trips[i] = world.elapsed().minus(start).toNanos() / (double) TRIP.toNanos();
       }

@@ -172,27 +172,32 @@ public final class Worker<T> implements AutoCloseable {
     }
 
     @Override
-    public CompletableFuture<?> start() {
+    public CompletableFuture<?> start(Runnable takeNext) {
       if (!queue.spec().options().visibilityTimeout().isZero()) {
         // The handler can outlast its delivery. Operators must still see this consumer then.
         Registration inUse = queue.keepInUse();
-        return run().whenComplete((done, failure) -> inUse.close());
+        return run(takeNext).whenComplete((done, failure) -> inUse.close());
       }
-      return run();
+      return run(takeNext);
     }
 
-    private CompletableFuture<?> run() {
-      return tasks.start(task, item, this::handle).thenCompose(this::settle);
+    private CompletableFuture<?> run(Runnable takeNext) {
+      return tasks.start(task, item, this::handle).thenCompose(end -> settle(end, takeNext));
     }
 
     private void handle() throws Exception {
       results = List.copyOf(requireNonNull(handler.handle(item), "the handler returned null"));
     }
 
-    private CompletableFuture<?> settle(WorkEnd end) {
+    private CompletableFuture<?> settle(WorkEnd end, Runnable takeNext) {
       return switch (attempts.after(item.deliveries(), end)) {
-        case DONE ->
-            item.ack(results).exceptionallyCompose(refusal -> giveBack(Failures.unwrap(refusal)));
+        case DONE -> {
+          CompletableFuture<Void> acknowledged = item.ack(results);
+          if (results.isEmpty()) { // Results can be refused, and the item then returns.
+            takeNext.run();
+          }
+          yield acknowledged.exceptionallyCompose(refusal -> giveBack(Failures.unwrap(refusal)));
+        }
         case UNCOUNTED -> undo((WorkEnd.CutOff) end);
         case RETRY, GIVE_UP -> fail(end);
       };

@@ -51,7 +51,7 @@ class TimerMutationTest extends PlantedBugs {
         bug(
                 "a delayed copy of a set creates the timer again",
                 "TimerUpdate",
-                "answer.doubt() != null && stored.isEmpty()",
+                "answer.doubt() != null && revision == 0",
                 "false")
             .detectedBy(TimerRacesSimulationTest.class),
         bug(

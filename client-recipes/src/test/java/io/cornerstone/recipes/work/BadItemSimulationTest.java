@@ -105,7 +105,7 @@ class BadItemSimulationTest {
           service.crashWhileBusy(64, "a");
           service.crashWhileBusy(64, "a");
           service.add("a", numbered("new", 60));
-          service.start(21, "a");
+          Instance worker = service.start(21, "a");
           world.advance(ofSeconds(5));
           assertThat(service.running).hasSize(21).filteredOn(isSlow()).containsExactly("slow 10");
 
@@ -115,6 +115,7 @@ class BadItemSimulationTest {
 
           world.advance(Service.WORK.multipliedBy(62));
           assertThat(service.done).hasSize(124).doesNotHaveDuplicates();
+          worker.setClock(service.now().toString()); // The clocks have drifted apart.
           service.add("a", numbered("later", 30));
           world.advance(ofSeconds(5));
           assertThat(service.running).hasSize(21);

@@ -23,6 +23,9 @@ import org.slf4j.Logger;
  * then takes the next one. The lanes end when the worker, the queue or the session keeper is
  * closed. Thread-safe.
  *
+ * <p>After a success, a lane asks for its next item while the acknowledgement is on its way, which
+ * saves a round trip. The next handler still starts only after that acknowledgement.
+ *
  * @param <I> a taken item
  */
 public final class Lanes<I> {
@@ -66,8 +69,12 @@ public final class Lanes<I> {
 
     Task task();
 
-    /** Starts the handler. The result completes when the delivery has ended. */
-    CompletableFuture<?> start();
+    /**
+     * Starts the handler. The result completes when the delivery has ended.
+     *
+     * @param takeNext may be run before that, if the end cannot change which item comes next
+     */
+    CompletableFuture<?> start(Runnable takeNext);
 
     /** Whether the item recurs, and its next run is late by at least this time. */
     default boolean delaysNextRun(Duration late) {
@@ -135,6 +142,7 @@ public final class Lanes<I> {
     private Registration wait = () -> {};
 
     private @Nullable Handling current; // It is null unless the lane is BUSY.
+    private @Nullable CompletableFuture<I> requested; // The next item, while the lane is BUSY.
     private final Slot following = new Slot();
     private final Slot running = new Slot();
 
@@ -154,20 +162,28 @@ public final class Lanes<I> {
       current = null;
       following.put(() -> {});
       running.put(() -> {});
-      if (isClosed) {
+      request();
+      CompletableFuture<I> taking = requested;
+      requested = null;
+      if (taking == null) {
         end();
+      } else {
+        state = State.TAKING;
+        steps.whenDone(taking, this::taken, this::notTaken);
+      }
+    }
+
+    private void request() {
+      if (requested != null || isClosed) {
         return;
       }
-      CompletableFuture<I> taking;
       try {
-        taking = take.get();
+        CompletableFuture<I> taking = take.get();
+        requested = taking;
+        wait = () -> taking.cancel(false);
       } catch (IllegalStateException e) {
-        end(); // The queue is closed.
-        return;
+        // The queue is closed, so the lane ends.
       }
-      state = State.TAKING;
-      wait = () -> taking.cancel(false);
-      steps.whenDone(taking, this::taken, this::notTaken);
     }
 
     private void end() {
@@ -194,7 +210,8 @@ public final class Lanes<I> {
         current = handling;
         following.put(hung.follow(handling.task(), handling.item(), handling::delaysNextRun));
         running.put(handling.item().beginRun());
-        steps.deliver(() -> steps.whenDone(handling.start(), this::next));
+        steps.deliver(
+            () -> steps.whenDone(handling.start(() -> steps.execute(this::request)), this::next));
       }
     }
   }

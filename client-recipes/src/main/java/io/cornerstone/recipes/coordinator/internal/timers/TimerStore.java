@@ -51,12 +51,24 @@ public record TimerStore(Client client, TimerKeys keys) {
 
   /** Creates or changes a timer. Completes with the state before the change. */
   public CompletableFuture<TimerState> set(String key, Schedule schedule, Bytes payload) {
+    return set(key, schedule, payload, new LastCreation());
+  }
+
+  /** Sets one of many timers. */
+  public CompletableFuture<TimerState> set(
+      String key, Schedule schedule, Bytes payload, LastCreation last) {
     requireStorable(key, payload);
     if (!TimerState.ABSENT.set(schedule, payload, JobClock.now(client)).isSet()) {
       LOG.warn("a timer's schedule has no further time: timers={}, {}", keys.name(), schedule);
     }
     CompletableFuture<TimerState> result =
-        update(key, state -> state.set(schedule, payload, JobClock.now(client)));
+        new TimerUpdate(
+                client,
+                keys,
+                key,
+                state -> state.set(schedule, payload, JobClock.now(client)),
+                last)
+            .run();
     var unused = result.thenAccept(before -> warnOfSurprise(key, before, schedule));
     return result;
   }
@@ -143,7 +155,7 @@ public record TimerStore(Client client, TimerKeys keys) {
   }
 
   private CompletableFuture<TimerState> update(String key, UnaryOperator<TimerState> change) {
-    return new TimerUpdate(client, keys, key, change).run();
+    return new TimerUpdate(client, keys, key, change, new LastCreation()).run();
   }
 
   public CompletableFuture<Optional<Entry>> get(String key) {

@@ -15,6 +15,7 @@ import io.cornerstone.recipes.internal.plumbing.Outcome;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -36,13 +37,20 @@ final class TimerUpdate {
   private final TimerKeys keys;
   private final String key;
   private final UnaryOperator<TimerState> change;
+  private final LastCreation last;
   private final Deadline deadline;
   private final CompletableFuture<TimerState> result = new CompletableFuture<>();
 
   /** The state before a write that may have taken effect although it got no response. */
   private @Nullable TimerState beforeDoubt;
 
-  TimerUpdate(Client client, TimerKeys keys, String key, UnaryOperator<TimerState> change) {
+  TimerUpdate(
+      Client client,
+      TimerKeys keys,
+      String key,
+      UnaryOperator<TimerState> change,
+      LastCreation last) {
+    this.last = last;
     this.client = client;
     this.keys = keys;
     this.key = TimerKeys.requireKey(key);
@@ -52,7 +60,13 @@ final class TimerUpdate {
 
   /** Completes with the state before the change. Cancelling it stops further requests. */
   CompletableFuture<TimerState> run() {
-    send(client.txn().then(reads()), answer -> write(answer.response()));
+    OptionalLong fence = last.fenceRevision();
+    TimerState created = fence.isPresent() ? change.apply(TimerState.ABSENT) : TimerState.ABSENT;
+    if (created.isSet()) {
+      write(TimerState.ABSENT, created, 0, fence.getAsLong());
+    } else {
+      send(client.txn().then(reads()), answer -> write(answer.response()));
+    }
     return result;
   }
 
@@ -62,15 +76,21 @@ final class TimerUpdate {
 
   private void write(TxnResult read) {
     Optional<KeyValue> stored = read.get(0).first();
+    long fence = revisionOf(read.get(1).first());
+    last.note(stored.isEmpty(), fence);
     TimerState before = stored.map(kv -> TimerStore.decode(key, kv)).orElse(TimerState.ABSENT);
     TimerState after = change.apply(before);
     if (after.equals(before)) {
       result.complete(beforeDoubt == null ? before : beforeDoubt);
       return;
     }
-    Txn txn = client.txn().when(unchanged(keys.state(key), stored));
-    if (stored.isEmpty()) {
-      txn = txn.when(unchanged(keys.fence(), read.get(1).first()));
+    write(before, after, revisionOf(stored), fence);
+  }
+
+  private void write(TimerState before, TimerState after, long revision, long fence) {
+    Txn txn = client.txn().when(unchanged(keys.state(key), revision));
+    if (revision == 0) {
+      txn = txn.when(unchanged(keys.fence(), fence));
     }
     send(
         txn.then(new TimerWrites(keys, key, before).change(after)).otherwise(reads()),
@@ -78,9 +98,9 @@ final class TimerUpdate {
           if (answer.doubt() != null) {
             beforeDoubt = before;
           }
-          if (answer.doubt() != null && stored.isEmpty()) {
-            Txn fence = client.txn().then(Op.put(keys.fence(), Bytes.EMPTY));
-            send(fence, fenced -> written(before, answer.response()));
+          if (answer.doubt() != null && revision == 0) {
+            Txn raise = client.txn().then(Op.put(keys.fence(), Bytes.EMPTY));
+            send(raise, fenced -> written(before, answer.response()));
           } else {
             written(before, answer.response());
           }
@@ -95,8 +115,12 @@ final class TimerUpdate {
     }
   }
 
-  private static Compare unchanged(Bytes key, Optional<KeyValue> seen) {
-    return Compare.modRevision(key, Relation.EQUAL, seen.map(KeyValue::modRevision).orElse(0L));
+  private static long revisionOf(Optional<KeyValue> seen) {
+    return seen.map(KeyValue::modRevision).orElse(0L);
+  }
+
+  private static Compare unchanged(Bytes key, long revision) {
+    return Compare.modRevision(key, Relation.EQUAL, revision);
   }
 
   private void send(Txn txn, Consumer<Outcome.Answered<TxnResult>> next) {

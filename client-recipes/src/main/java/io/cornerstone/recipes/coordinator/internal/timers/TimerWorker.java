@@ -128,7 +128,7 @@ public final class TimerWorker {
     }
 
     @Override
-    public CompletableFuture<?> start() {
+    public CompletableFuture<?> start(Runnable takeNext) {
       TimerState claimed = timer.current().orElse(null);
       if (claimed == null) {
         return timer.settle(Next::withNewItem);
@@ -157,7 +157,7 @@ public final class TimerWorker {
       Attempt run = new Attempt(timer.key(), claimed.payload(), scheduledAt, attempt, item());
       return tasks
           .start(task, item(), () -> handler.handle(run))
-          .thenCompose(end -> ended(claimed, end));
+          .thenCompose(end -> ended(claimed, end, takeNext));
     }
 
     @Override
@@ -174,7 +174,7 @@ public final class TimerWorker {
       }
     }
 
-    private CompletableFuture<?> ended(TimerState claimed, WorkEnd end) {
+    private CompletableFuture<?> ended(TimerState claimed, WorkEnd end, Runnable takeNext) {
       Attempts.Sequel sequel = attempts.after(attempt, end);
       if (end instanceof WorkEnd.Failed failed) {
         failed.context().run(() -> log(claimed, failed.failure()));
@@ -182,7 +182,11 @@ public final class TimerWorker {
         LOG.info("a timer was lost while it ran: timers={}, key={}", keys.name(), timer.key());
       }
       return switch (sequel) {
-        case DONE -> finish(claimed, Optional.empty());
+        case DONE -> {
+          CompletableFuture<?> finished = finish(claimed, Optional.empty());
+          takeNext.run();
+          yield finished;
+        }
         case UNCOUNTED -> undo((WorkEnd.CutOff) end);
         case RETRY -> retry(claimed, Attempts.failureOf(end));
         case GIVE_UP ->

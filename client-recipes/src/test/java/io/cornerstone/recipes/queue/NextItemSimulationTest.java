@@ -1,0 +1,56 @@
+package io.cornerstone.recipes.queue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.client.codec.Codec;
+import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.TappedClient;
+import io.cornerstone.testkit.simulation.Simulation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A worker takes its next item while the last acknowledgement has no answer yet. */
+class NextItemSimulationTest {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theNextItemWaitsForTheAnswerAndReturnsUncountedAtAClose(boolean closes) {
+    Simulation.run(
+        2,
+        world -> {
+          TappedClient tapped = new TappedClient(world.cluster(1).newClient());
+          WorkQueue<String> queue = Coordinator.of(tapped.client()).queue("q", Codec.UTF8).async();
+          Stream.of("first", "second").forEach(item -> world.await(queue.put(item)));
+          List<String> handled = new ArrayList<>();
+          CompletableFuture<CompletableFuture<Void>> answer = new CompletableFuture<>();
+          Worker<String> worker =
+              Worker.start(
+                  queue,
+                  1,
+                  item -> {
+                    handled.add(item.payload());
+                    if (!answer.isDone()) {
+                      answer.complete(tapped.holdNextAnswer("commit"));
+                    }
+                    return List.of();
+                  });
+          world.advance(Duration.ofSeconds(2));
+          assertThat(handled).containsExactly("first");
+
+          if (closes) {
+            CompletableFuture<Void> closed = worker.closeAsync();
+            world.await(answer).complete(null);
+            world.await(closed);
+            assertThat(world.await(queue.tryTake()).orElseThrow().deliveries()).isOne();
+            assertThat(handled).containsExactly("first");
+          } else {
+            world.await(answer).complete(null);
+            world.await("the second item", () -> handled.contains("second"));
+          }
+        });
+  }
+}
