@@ -100,7 +100,9 @@ final class Arrivals {
         if (key.startsWith(layout.taken())) {
           added -= put.kv().version() == 1 && ItemIds.isId(put.kv().value().utf8()) ? 1 : 0;
         } else if (key.startsWith(ready)) {
-          added += put.kv().version() == 1 && layout.isItem(put.kv()) ? 1 : 0;
+          // A write on its own is a late report, which frees an item that was left as a suspect.
+          boolean isNews = put.kv().version() == 1 || transaction.size() == 1;
+          added += isNews && layout.isItem(put.kv()) ? 1 : 0;
         } else if (key.startsWith(later) && layout.isItem(put.kv())) {
           delay(key);
         }
