@@ -70,8 +70,7 @@ public interface ElectionService {
    * between are not reported. The future never completes normally. It fails if a server refuses the
    * call, the listener throws, or the client is closed.
    *
-   * @param listener called on the callback executor, one call at a time. If it throws, the future
-   *     fails
+   * @param listener called on the callback executor, one call at a time
    */
   CompletableFuture<Void> observe(Bytes name, Consumer<? super LeaderResult> listener);
 

@@ -55,6 +55,9 @@ final class ClientPlaces {
           new Place("start of a call", ClientPlaces::startOfACall),
           new Place("end of a call", ClientPlaces::endOfACall),
           new Place("token supplier", ClientPlaces::tokenSupplier),
+          new Place("stm body", ClientPlaces::stmBody),
+          new Place("stm stage", ClientPlaces::stmStage),
+          new Place("blocking stm body", ClientPlaces::blockingStmBody),
           new Place("stm codec", ClientPlaces::stmCodec));
 
   private ClientPlaces() {}
@@ -182,6 +185,19 @@ final class ClientPlaces {
     await(client.diagnose());
     trial.release();
     await(read);
+  }
+
+  private static void stmBody(Trial trial) throws Exception {
+    trial.checkOutcome(Stm.of(trial.client).run(tx -> tx.get(trial.pass(trial.key))));
+  }
+
+  private static void stmStage(Trial trial) throws Exception {
+    trial.checkOutcome(Stm.of(trial.client).run(tx -> tx.get(trial.key).thenApply(trial::pass)));
+  }
+
+  private static void blockingStmBody(Trial trial) throws Exception {
+    Stm stm = Stm.of(trial.client);
+    trial.checkOutcome(trial.onOwnThread(() -> stm.call(tx -> trial.pass(tx.get(trial.key)))));
   }
 
   private static void stmCodec(Trial trial) throws Exception {

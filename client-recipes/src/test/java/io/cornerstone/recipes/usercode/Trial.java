@@ -2,6 +2,7 @@ package io.cornerstone.recipes.usercode;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.google.common.base.Throwables;
 import io.cornerstone.client.Bytes;
@@ -10,6 +11,7 @@ import io.cornerstone.client.cache.Cache;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.fake.Eventually;
 import io.cornerstone.client.kv.PutResult;
+import io.cornerstone.client.stm.Stm;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.recovery.CapturedLog;
 import java.io.IOException;
@@ -61,6 +63,7 @@ final class Trial implements AutoCloseable {
       case BLOCKS -> released.join();
       case WAITS_FOR_THE_CLIENT -> {
         useClient("inside/" + key);
+        assertThatCode(() -> Stm.of(client).call(tx -> tx.get(key))).doesNotThrowAnyException();
         answered.complete(null);
       }
     }

@@ -10,6 +10,7 @@ import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.CoordinatedQueue;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CoordinatorOptions;
+import io.cornerstone.recipes.CurrentWork;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.LeaderTask;
 import io.cornerstone.recipes.PartitionHold;
@@ -25,6 +26,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
 
 /** Where the recipes run the user's work. */
 final class WorkPlaces {
@@ -44,6 +47,8 @@ final class WorkPlaces {
           new Place("queue codec", WorkPlaces::queueCodec),
           new Place("timer handler", WorkPlaces::timerHandler),
           new Place("timer codec", WorkPlaces::timerCodec),
+          new Place("resource of stopped work", WorkPlaces::resourceOfStoppedWork),
+          new Place("thread factory", WorkPlaces::threadFactory),
           new Place("interceptor", WorkPlaces::interceptor),
           new Place("interceptor of a put", WorkPlaces::interceptorOfAPut));
 
@@ -156,6 +161,27 @@ final class WorkPlaces {
     trial.checkNextValueArrives(name -> timers.set(name, Schedule.at(Instant.now()), name));
   }
 
+  private static void resourceOfStoppedWork(Trial trial) throws Exception {
+    LeaderTask leader =
+        trial.coordinator.lead(
+            trial.key,
+            hold -> {
+              CurrentWork.onStop(trial::misbehave);
+              trial.note("working");
+              new CountDownLatch(1).await();
+            });
+    trial.awaitReceived("working");
+    var closed = trial.onOwnThread(Executors.callable(leader::close));
+    trial.checkOthersAndRelease();
+    await(closed);
+  }
+
+  private static void threadFactory(Trial trial) throws Exception {
+    var options =
+        CoordinatorOptions.DEFAULT.withThreadFactory(task -> new Thread(trial.pass(task)));
+    trial.checkNextValueArrives(startWorker(options, trial)::put);
+  }
+
   private static void interceptor(Trial trial) throws Exception {
     var queue = startWorker(work -> trial.pass(work).proceed(), trial);
     trial.checkNextValueArrives(queue::put);
@@ -192,7 +218,10 @@ final class WorkPlaces {
   }
 
   private static CoordinatedQueue<String> startWorker(WorkInterceptor interceptor, Trial trial) {
-    CoordinatorOptions options = CoordinatorOptions.DEFAULT.withInterceptor(interceptor);
+    return startWorker(CoordinatorOptions.DEFAULT.withInterceptor(interceptor), trial);
+  }
+
+  private static CoordinatedQueue<String> startWorker(CoordinatorOptions options, Trial trial) {
     var queue = trial.own(Coordinator.of(trial.client, options)).queue(trial.key, Codec.UTF8);
     queue.onItem(1, trial::note);
     return queue;
