@@ -2,8 +2,7 @@
  * Watches: the changes in a range of keys, exactly once and in order, across connection losses.
  *
  * <pre>{@code
- * Watcher watcher =
- *     client.watch().prefix("config/").from(revision + 1).listen(event -> reload(event));
+ * Watcher watcher = client.watch().prefix("config/").listen(event -> reload(event));
  * watcher.created().join();
  * }</pre>
  */
