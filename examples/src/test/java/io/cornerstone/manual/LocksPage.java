@@ -2,14 +2,10 @@ package io.cornerstone.manual;
 
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Hold;
-import io.cornerstone.recipes.lock.CohortMutex;
-import io.cornerstone.recipes.lock.MultiLock;
 import io.cornerstone.recipes.lock.Mutex;
-import io.cornerstone.recipes.lock.ReadWriteLock;
 import io.cornerstone.recipes.lock.Semaphore;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
-import java.util.List;
 
 /** The code of {@code docs/recipes/locks.md}. */
 @SuppressWarnings("UnusedVariable")
@@ -41,23 +37,6 @@ abstract class LocksPage extends Surroundings {
       hold.call(() -> writeReport(hold.fencingToken()));
     }
     try (Hold two = new Semaphore(session, "limits/uploads", 5).acquire(2).join()) {
-      upload(files);
-    }
-  }
-
-  void otherLocks() throws Exception {
-    CohortMutex stock = new CohortMutex(session, "locks/stock"); // One object for all threads.
-    try (Hold hold = stock.acquire().join()) {
-      compute();
-    }
-    try (Hold both = new MultiLock(session, List.of("locks/a", "locks/b")).acquire().join()) {
-      compute();
-    }
-    ReadWriteLock catalog = new ReadWriteLock(session, "locks/catalog");
-    try (Hold writer = catalog.acquireWrite().join()) {
-      writeReport(writer.fencingToken());
-    }
-    try (Hold reader = catalog.acquireRead().join()) {
       upload(files);
     }
   }

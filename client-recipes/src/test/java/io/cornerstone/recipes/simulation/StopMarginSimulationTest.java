@@ -4,6 +4,7 @@ import static io.cornerstone.recipes.simulation.Pair.SECOND;
 import static io.cornerstone.recipes.simulation.Pair.WAIT;
 import static io.cornerstone.recipes.simulation.Pair.hang;
 import static io.cornerstone.recipes.simulation.Pair.onThread;
+import static io.cornerstone.recipes.simulation.Pair.sleep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,10 +12,12 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.Schedule;
+import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.simulation.LeaderMistakesSimulationTest.Calls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -82,5 +85,27 @@ class StopMarginSimulationTest {
                 .hasMessageContainingAll("5 s", "three times", "14 s"));
     assertThatThrownBy(() -> OPTIONS.withStopMargin(Duration.ofMillis(999)))
         .hasMessageContaining("at least one second");
+  }
+
+  @Test
+  void theMarginDoesNotShortenAVisibilityTimeout() {
+    Pair.run(
+        pair -> {
+          Coordinator one = Coordinator.of(pair.admin, OPTIONS);
+          var queue =
+              one.queue("a", Codec.UTF8, QueueOptions.DEFAULT.withVisibilityTimeout(MARGIN));
+          CompletableFuture<Void> done = new CompletableFuture<>();
+          queue.put("item");
+
+          queue.onItem(
+              1,
+              item -> {
+                sleep(one, SECOND.multipliedBy(3));
+                done.complete(null);
+              });
+
+          pair.world.advance(MARGIN);
+          assertThat(done).isDone();
+        });
   }
 }
