@@ -116,8 +116,9 @@ final class AutopilotMutations {
               "autopilot/LeaderReplies.java",
               "contact.report().profile().servesClients()",
               "false"),
-          ServerBug.ofOrchestrated(
+          ServerBug.ofScripted(
               "any I/O error counts as damage",
+              "io.cornerstone.server.sim.FailingDisksSimulationTest",
               "instance/TemporaryFiles.java",
               "Damage.class::",
               "IOException.class::"),
