@@ -2,6 +2,10 @@ package io.cornerstone.server.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.Client;
+import io.cornerstone.client.ClientConfig;
+import io.cornerstone.client.EtcdException;
+import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.StorageConfig;
@@ -154,6 +158,35 @@ class TemporaryDataIT extends RunningInstances {
 
     put(only, "after");
     assertThat(count(only, "before")).isOne();
+  }
+
+  /** Recipes wait through an outage, but give up after a refusal. */
+  @Test
+  void aStandbySeesAnOutageWhileTheVotersWaitForRoom() {
+    start(1, join(1), i -> TEMPORARY);
+    start(1, join(1), i -> TEMPORARY);
+    final Instance standby = all.get(1);
+    put(standby, "before");
+    all.get(0)
+        .disk()
+        .set(
+            (operation, path) -> {
+              if (operation.equals("write")) {
+                FAILS.before(operation, path);
+              }
+            });
+
+    final ClientConfig hasty = ClientConfig.DEFAULT.withCallTimeout(Duration.ofMillis(500));
+    try (Client client = standby.run().newClient(hasty)) {
+      Waits.until(
+          "the report of an outage",
+          DEADLINE,
+          () ->
+              get(client.kv().put("key", "value").handle((done, failure) -> failure))
+                      instanceof EtcdException e
+                  && e.code() == StatusCode.UNAVAILABLE
+                  && e.toString().contains("the member of this instance does not serve"));
+    }
   }
 
   @Test

@@ -278,7 +278,7 @@ final class Download<Q, P, R> {
         return Failure.of(
             true, StatusCode.DEADLINE_EXCEEDED, "the server sent nothing for too long");
       }
-      return Statuses.streamLoss(endpoint.address(), mark.isSent(), status);
+      return Statuses.streamLoss(endpoint, mark.isSent(), status);
     }
 
     @Override

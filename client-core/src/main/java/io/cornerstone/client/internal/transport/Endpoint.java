@@ -27,6 +27,7 @@ public final class Endpoint {
   private static final int FAILURES_COUNTED_MAX = 30;
 
   private final Address address;
+  private final boolean isInstance;
   private final Dialer dialer;
   private final ClientClock clock;
   private final OutageLog outages;
@@ -49,8 +50,9 @@ public final class Endpoint {
    */
   private record Trouble(int failures, long since, long retryAt, long askAt, String last) {}
 
-  Endpoint(Address address, Dialer dialer, ClientClock clock) {
+  Endpoint(Address address, boolean isInstance, Dialer dialer, ClientClock clock) {
     this.address = address;
+    this.isInstance = isInstance;
     this.dialer = dialer;
     this.clock = clock;
     this.outages = new OutageLog(address);
@@ -74,6 +76,11 @@ public final class Endpoint {
 
   Address address() {
     return address;
+  }
+
+  /** Whether this is the peer port of an instance, which serves clients while its member runs. */
+  boolean isInstance() {
+    return isInstance;
   }
 
   ManagedChannel channel() {

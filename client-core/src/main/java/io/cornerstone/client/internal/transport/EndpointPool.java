@@ -209,7 +209,10 @@ final class EndpointPool {
   private Endpoint newEndpoint(Address address) {
     Dialer dialer = dialerOf(address);
     return new Endpoint(
-        address, failed -> wrapper.wrap(address.toString(), dialer.dial(failed)), clock);
+        address,
+        peerTls.containsKey(address),
+        failed -> wrapper.wrap(address.toString(), dialer.dial(failed)),
+        clock);
   }
 
   @GuardedBy("lock")

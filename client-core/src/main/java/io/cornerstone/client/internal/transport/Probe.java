@@ -154,9 +154,7 @@ final class Probe<Q, P> extends ClientCall.Listener<P> {
       set.cancel();
     }
     Failure failure =
-        status.isOk()
-            ? null
-            : Statuses.failure(connection.endpoint().address(), mark.isSent(), status);
+        status.isOk() ? null : Statuses.failure(connection.endpoint(), mark.isSent(), status);
     transport.env().loop().execute(() -> then.accept(failure == null ? answer : null, failure));
   }
 }

@@ -25,7 +25,7 @@ final class Statuses {
     if (!sent) {
       return Failure.of(false, code(status), ConnectFailures.explain(address, status).orElse(text));
     }
-    if (status.getCode() == Status.Code.UNIMPLEMENTED && text.startsWith(NO_ETCD_SERVICE)) {
+    if (lacksService(status)) {
       // The request was not applied, and another endpoint may be right.
       String why = "the port does not serve etcd's client API (" + text + "); ";
       return Failure.of(false, code(status), why + ConnectFailures.PEER_PORT_HINT);
@@ -33,11 +33,23 @@ final class Statuses {
     return Failure.of(true, code(status), text);
   }
 
+  /** An instance whose member does not run is in an outage, and is no wrong address. */
+  static Failure failure(Endpoint endpoint, boolean sent, Status status) {
+    return endpoint.isInstance() && lacksService(status)
+        ? Failure.of(false, StatusCode.UNAVAILABLE, "the member of this instance does not serve")
+        : failure(endpoint.address(), sent, status);
+  }
+
+  private static boolean lacksService(Status status) {
+    return status.getCode() == Status.Code.UNIMPLEMENTED
+        && text(status).startsWith(NO_ETCD_SERVICE);
+  }
+
   /** Classifies the end of a stream that the client still needs, so that OK is a loss too. */
-  static Failure streamLoss(Address address, boolean sent, Status status) {
+  static Failure streamLoss(Endpoint endpoint, boolean sent, Status status) {
     Status reason =
         status.isOk() ? Status.UNAVAILABLE.withDescription("the server ended the stream") : status;
-    return failure(address, sent, reason);
+    return failure(endpoint, sent, reason);
   }
 
   /**

@@ -458,7 +458,7 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
 
     @Override
     public void onClose(Status status, Metadata trailers) {
-      Failure failure = Statuses.streamLoss(endpoint.address(), mark.isSent(), status);
+      Failure failure = Statuses.streamLoss(endpoint, mark.isSent(), status);
       transport.env().loop().execute(() -> lost(this, failure));
     }
   }

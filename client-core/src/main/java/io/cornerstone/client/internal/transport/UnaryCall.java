@@ -201,7 +201,7 @@ final class UnaryCall<Q, P, R> {
       return; // The user has cancelled the call.
     }
     Failure failure =
-        Statuses.failure(attempt.endpoint.address(), attempt.mark.isSent(), status)
+        Statuses.failure(attempt.endpoint, attempt.mark.isSent(), status)
             .ofRequestSize(request instanceof MessageLite sent ? sent.getSerializedSize() : -1);
     if (!withoutToken && transport.tokens().isRejected(attempt.token, failure.error())) {
       transport.tokens().discard(attempt.token);
