@@ -142,6 +142,13 @@ public final class CoordinatorOptions {
    * from an older revision afterwards. Of the instances with one key prefix and span, one compacts
    * at a time. Beside other compactors, the shortest span is in effect.
    *
+   * <p>The cluster keeps at least the span, and usually up to a third more. The instances measure
+   * the span by the time that they have been running, so the first compaction comes one span after
+   * you have turned the option on. With access control, their user needs the role {@code root}.
+   *
+   * <p>Compaction makes room inside the file of the database. A store that is full already accepts
+   * writes again after {@code ctl defrag --cluster} and {@code ctl alarm disarm}.
+   *
    * @param span from one second to one year
    */
   public CoordinatorOptions withHistoryRetention(Duration span) {

@@ -106,7 +106,9 @@ class ManualTest {
 
   @Test
   void theIndexListsEveryPage() throws IOException {
-    String index = prose(ROOT.resolve("docs/README.md"));
+    String index =
+        prose(ROOT.resolve("docs/README.md"))
+            + prose(ROOT.resolve("CONTRIBUTING.md")).replace("](docs/internals/", "](internals/");
     List<String> pages =
         files(".md").stream()
             .map(page -> ROOT.relativize(page).toString().replace('\\', '/'))

@@ -1,5 +1,10 @@
 package io.cornerstone.manual;
 
+import io.cornerstone.client.Client;
+import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.kv.PutOptions;
+import io.cornerstone.client.stm.Stm;
+import io.cornerstone.client.stm.StmKey;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Schedule;
 import java.time.Duration;
@@ -10,17 +15,37 @@ import java.time.ZoneId;
 abstract class ReadmePage {
   abstract void bill(Instant day);
 
-  abstract void writeReport();
-
-  void example() throws Exception {
-    Coordinator coordinator =
-        Coordinator.connect("http://127.0.0.1:2379").closeOnShutdown(); // An etcd, or our server.
-    coordinator.lock("locks/report").run(Duration.ofSeconds(5), hold -> writeReport());
-
+  void job(Coordinator coordinator) throws Exception {
     coordinator.schedule(
         "invoices",
         Schedule.cron("0 2 * * MON-FRI", ZoneId.of("Europe/Berlin")),
         run -> bill(run.scheduledAt()));
-    coordinator.awaitClose(); // Only in a main method that has nothing else to do.
+    coordinator
+        .closeOnShutdown()
+        .awaitClose(); // Only in a main method that has nothing else to do.
+  }
+
+  boolean client(Coordinator coordinator) throws Exception {
+    Client client = coordinator.client(); // Or Client.connect("http://127.0.0.1:2379").
+    client
+        .watch()
+        .prefix("hosts/")
+        .listen(event -> System.out.println(event))
+        .created()
+        .thenCompose(watching -> client.leases().grant(Duration.ofMinutes(1)))
+        .thenCompose(
+            lease -> client.kv().put("hosts/a", "up", PutOptions.DEFAULT.withLease(lease.id())))
+        .join();
+
+    StmKey<Long> stock = StmKey.of("stock/apples", Codec.DECIMAL);
+    boolean isSold =
+        Stm.of(client)
+            .call(
+                tx -> {
+                  long left = tx.get(stock).orElse(0L);
+                  tx.put(stock, Math.max(0, left - 1));
+                  return left > 0;
+                });
+    return isSold;
   }
 }

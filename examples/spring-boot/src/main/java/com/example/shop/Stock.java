@@ -9,7 +9,7 @@ import org.springframework.transaction.annotation.Transactional;
 public class Stock {
   /**
    * Stores a token, and fails if a greater one is there, since the column refuses null. This is the
-   * form for H2. The page docs/guide/concepts.md has those for PostgreSQL and MySQL.
+   * form for H2. The page docs/guide/fencing.md has those for PostgreSQL and MySQL.
    */
   private static final String FENCE =
       """

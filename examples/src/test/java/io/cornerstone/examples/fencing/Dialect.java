@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** The SQL of the page on concepts. The tests read it from that page, and have no copy. */
+/** The SQL of the page on fencing. The tests read it from that page, and have no copy. */
 enum Dialect {
   POSTGRESQL("For PostgreSQL"),
   MYSQL("For MySQL");
@@ -15,7 +15,7 @@ enum Dialect {
   private final String fence;
 
   Dialect(String introduction) {
-    Path page = Path.of(System.getProperty("cornerstone.root", ".."), "docs/guide/concepts.md");
+    Path page = Path.of(System.getProperty("cornerstone.root", ".."), "docs/guide/fencing.md");
     try {
       String[] statements =
           Pattern.compile("(?s)" + introduction + ".*?```sql\\R(.*?)```")

@@ -12,7 +12,7 @@ final class FencedSale {
 
   /**
    * @param fence the statement that stores a name and its token, and fails if a greater token is
-   *     there. The page docs/guide/concepts.md has it for PostgreSQL and MySQL.
+   *     there. The page docs/guide/fencing.md has it for PostgreSQL and MySQL.
    */
   FencedSale(String fence) {
     this.fence = fence;
