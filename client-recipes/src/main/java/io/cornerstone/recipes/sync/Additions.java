@@ -1,7 +1,5 @@
 package io.cornerstone.recipes.sync;
 
-import static org.assertj.core.api.Assertions.fail;
-
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
