@@ -53,7 +53,7 @@ class ReleasedTimerHandlersIT {
   }
 
   @Test
-  void theReleaseLeavesAPeriodWithAStartToOthers(TestCluster cluster, Client client)
+  void theReleaseRunsAPeriodWithAStartOrLeavesItToOthers(TestCluster cluster, Client client)
       throws Exception {
     try (Peer.Timers released = released(cluster, "start");
         Coordinator current = Coordinator.of(client)) {
@@ -63,6 +63,22 @@ class ReleasedTimerHandlersIT {
       assertThat(released.schedule("quartz")).isEqualTo("quartz 0 0 9 ? SEP MON 2199 (Z)");
       released.onDue(key -> runs.add("released " + key));
       TimerStore store = new TimerStore(client, new TimerKeys("start"));
+      if (!System.getProperty("cornerstone.released").matches(".*0\\.4\\.0/?")) {
+        Instant later = Instant.now().plus(Duration.ofDays(29));
+        Eventually.holds(
+            () ->
+                store
+                    .get("period")
+                    .join()
+                    .orElseThrow()
+                    .state()
+                    .due()
+                    .orElseThrow()
+                    .isAfter(later));
+        assertThat(runs).containsExactly("released period");
+        return;
+      }
+      // 0.4.0 cannot read this schedule.
       Eventually.holds(
           () -> store.get("period").join().orElseThrow().state().retryAt().isPresent());
       released.close();
