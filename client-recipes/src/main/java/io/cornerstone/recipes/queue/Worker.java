@@ -176,7 +176,8 @@ public final class Worker<T> implements AutoCloseable {
       if (!queue.spec().options().visibilityTimeout().isZero()) {
         // The handler can outlast its delivery. Operators must still see this consumer then.
         Registration inUse = queue.keepInUse();
-        return run(takeNext).whenComplete((done, failure) -> inUse.close());
+        // The time of the next item would already run while this one is acknowledged.
+        return run(() -> {}).whenComplete((done, failure) -> inUse.close());
       }
       return run(takeNext);
     }

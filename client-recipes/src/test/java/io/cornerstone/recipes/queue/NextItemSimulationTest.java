@@ -2,15 +2,21 @@ package io.cornerstone.recipes.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.TappedClient;
+import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.testkit.simulation.Simulation;
+import io.cornerstone.testkit.simulation.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -52,5 +58,48 @@ class NextItemSimulationTest {
             world.await("the second item", () -> handled.contains("second"));
           }
         });
+  }
+
+  @Test
+  void aLateAnswerDoesNotUseUpTheVisibilityTimeoutOfTheNextItem() {
+    QueueOptions options =
+        QueueOptions.DEFAULT.withVisibilityTimeout(Duration.ofSeconds(2)).withDeliveriesMax(1);
+    Simulation.run(1, world -> checkOrderAfterALateAnswer(world, options, 0));
+  }
+
+  @Test
+  void noItemOvertakesASuspectThatWaitsForTheAnswer() {
+    Simulation.run(1, world -> checkOrderAfterALateAnswer(world, QueueOptions.DEFAULT, 2));
+  }
+
+  private static void checkOrderAfterALateAnswer(World world, QueueOptions options, int suspects) {
+    Client client = world.cluster(1).newClient();
+    TappedClient tapped = new TappedClient(client);
+    WorkQueue<String> queue =
+        Coordinator.of(tapped.client()).queue("q", Codec.UTF8, options).async();
+    Bytes diedTwice = DeliveryCount.reported(0).claimed().claimed().encode();
+    for (int i = 0; i < 3; i++) {
+      world.await(queue.put("item " + i));
+    }
+    world.await(client.kv().get(KeyRange.prefix(queue.spec().layout().ready("")))).kvs().stream()
+        .limit(suspects)
+        .forEach(entry -> world.await(client.kv().put(entry.key(), diedTwice)));
+    List<String> handled = new ArrayList<>();
+    CompletableFuture<CompletableFuture<Void>> answer = new CompletableFuture<>();
+    var unused =
+        Worker.start(
+            queue,
+            1,
+            item -> {
+              handled.add(item.payload());
+              if (!answer.isDone()) {
+                answer.complete(tapped.holdNextAnswer("commit"));
+              }
+              return List.of();
+            });
+    world.advance(Duration.ofSeconds(4));
+    world.await(answer).complete(null);
+    world.advance(Duration.ofSeconds(4));
+    assertThat(handled).containsExactly("item 0", "item 1", "item 2");
   }
 }

@@ -210,8 +210,10 @@ public final class Lanes<I> {
         current = handling;
         following.put(hung.follow(handling.task(), handling.item(), handling::delaysNextRun));
         running.put(handling.item().beginRun());
-        steps.deliver(
-            () -> steps.whenDone(handling.start(() -> steps.execute(this::request)), this::next));
+        // Until an item that has returned from a death is acknowledged, a take skips the suspects.
+        boolean hasSeat = handling.item().countBefore().unreported() > 0;
+        Runnable takeNext = hasSeat ? () -> {} : () -> steps.execute(this::request);
+        steps.deliver(() -> steps.whenDone(handling.start(takeNext), this::next));
       }
     }
   }
