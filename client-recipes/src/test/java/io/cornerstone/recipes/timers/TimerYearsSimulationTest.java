@@ -184,6 +184,23 @@ class TimerYearsSimulationTest {
   }
 
   @Test
+  void aLateRunIsNotSkippedLongAfterACorrection() {
+    Stage.run(
+        stage -> {
+          Instance wrong = stage.start("wrong");
+          wrong.process().jumpClock(Duration.ofMinutes(150));
+          Stage.timersOf(wrong).set("bill", HOURLY, "x");
+          stage.timers.set("bill", HOURLY, "x");
+          Instance right = stage.handle("right");
+          stage.jumpTo("13:00");
+          stage.world.await(right.terminate());
+          stage.jumpTo("14:20");
+          stage.handle("late");
+          assertThat(stage.runs).containsExactly("bill x 13:00 #1", "bill x 14:00 #1");
+        });
+  }
+
+  @Test
   void aBackOffByTheWrongClockEnds() {
     Stage.run(
         stage -> {

@@ -29,7 +29,8 @@ import java.util.Optional;
  * @param failure the error of the dead letter. If there is no dead letter, it is the error of the
  *     last attempt, and a successful attempt removes it
  * @param rewoundFrom the latest due time that an instance has taken back as too far ahead. It stays
- *     until {@code due} has reached it, since the clock of that instance may be the wrong one
+ *     until the next due time has run, since the clock of that instance may be the wrong one. If it
+ *     stayed longer, a run that is merely late could be skipped
  */
 public record TimerState(
     String schedule,
@@ -256,7 +257,7 @@ public record TimerState(
         wasReplay ? Optional.empty() : replay,
         lastFailure.or(() -> failure.filter(kept -> dead.isPresent())),
         item,
-        rewoundFrom);
+        wasReplay ? rewoundFrom : Optional.empty());
   }
 
   private Optional<Instant> nextAfter(Instant scheduledAt, Instant covered) {
