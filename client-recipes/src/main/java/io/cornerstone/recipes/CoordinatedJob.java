@@ -74,9 +74,11 @@ public final class CoordinatedJob implements AutoCloseable {
 
   /**
    * Takes the job from a run that is {@linkplain JobStatus#isStuck stuck}. The next run can then
-   * start beside its work, whose guarded writes fail.
+   * start beside its work, whose guarded writes fail. While no run has the job, this gives up the
+   * runs that still work after the loss of their session, so that their instances start the job
+   * again.
    *
-   * @return false if no run is stuck
+   * @return false if there is no such run
    */
   @CanIgnoreReturnValue
   public boolean giveUp() throws InterruptedException {

@@ -393,6 +393,38 @@ class StuckRunsSimulationTest {
   }
 
   @Test
+  void anOperatorGivesUpARunThatHasOutlastedItsSession() {
+    Stage.run(
+        stage -> {
+          Instance only = stage.start("a", "01 12:00");
+          only.coordinator()
+              .schedule(
+                  JOB,
+                  NIGHTLY,
+                  run -> {
+                    stage.note(run);
+                    if (run.attempt() == 1) {
+                      only.sleepUninterruptibly(MINUTE.multipliedBy(3));
+                    }
+                  });
+          stage.jumpTo("02 02:00");
+          for (int outage = 0; outage < 2; outage++) {
+            stage.world.cut(only.process(), stage.cluster.members().get(0));
+            stage.pass(15);
+            stage.world.heal();
+            stage.pass(30);
+          }
+          assertThat(stage.runs).hasSize(1);
+
+          assertThat(only.coordinator().job(JOB).giveUp()).isTrue();
+          stage.pass(10);
+          assertThat(stage.runs).containsExactly("02 02:00 #1", "02 02:00 #2");
+          assertThat(only.coordinator().job(JOB).giveUp()).isFalse();
+          stage.pass(90);
+        });
+  }
+
+  @Test
   void aRunThatEndsSoonAfterTheLossOfItsHoldIsNotOverlappedByItsOwnInstance() {
     Stage.run(
         stage -> {

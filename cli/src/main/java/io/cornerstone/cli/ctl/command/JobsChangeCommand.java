@@ -48,7 +48,7 @@ abstract class JobsChangeCommand extends RecipesCommand {
     if (action == JobAction.RUN && job.view().instances().isEmpty()) {
       remark("No instance has this job now. It runs when one has started.");
     }
-    String instance = job.view().runningOn().orElse("");
+    String instance = job.view().runningOn().orElse("its instance");
     if (action == JobAction.STOP) {
       remark(
           "The run on "

@@ -11,9 +11,18 @@ import java.util.Optional;
  * @param since is the time from which the instance could run the job, by its own clock
  * @param firstRevision is the revision at which an earlier session of this instance declared the
  *     job. It is 0 in the first session
+ * @param awaitedRun is the token of a run that has outlasted an earlier session of this instance,
+ *     and keeps it from starting the job. It is 0 if there is none
+ * @param isGivenUp is written by an operator, to end the wait for that run
  */
 record Declaration(
-    String application, String instance, String schedule, Instant since, long firstRevision) {
+    String application,
+    String instance,
+    String schedule,
+    Instant since,
+    long firstRevision,
+    long awaitedRun,
+    boolean isGivenUp) {
   static Optional<Declaration> decode(Bytes value) {
     return Fields.decodeVersioned(
         value,
@@ -23,7 +32,17 @@ record Declaration(
                 fields.text("instance"),
                 fields.text("schedule"),
                 fields.time("since"),
-                fields.number("first")));
+                fields.number("first"),
+                fields.has("awaits") ? fields.number("awaits") : 0,
+                fields.flag("given-up")));
+  }
+
+  Declaration awaiting(long run) {
+    return new Declaration(application, instance, schedule, since, firstRevision, run, false);
+  }
+
+  Declaration givenUp() {
+    return new Declaration(application, instance, schedule, since, firstRevision, awaitedRun, true);
   }
 
   Bytes encode() {
@@ -33,6 +52,8 @@ record Declaration(
         .with("schedule", schedule)
         .with("since", since)
         .with("first", firstRevision)
+        .withAny("awaits", Optional.of(awaitedRun).filter(run -> run != 0))
+        .withAny("given-up", Optional.of(isGivenUp).filter(Boolean::booleanValue))
         .encodeVersioned();
   }
 }

@@ -61,6 +61,14 @@ final class Declarations {
     write(name);
   }
 
+  /** Changes the {@link Declaration#awaitedRun} of a job, if it is still declared. */
+  void setAwaitedRun(String name, long run) {
+    Declaration own = wanted.get(name);
+    if (own != null && own.awaitedRun() != run) {
+      add(name, own.awaiting(run));
+    }
+  }
+
   /**
    * Removes a declaration. The result completes when the key is gone, or as soon as the deletion
    * cannot be sent, because there is no session or the cluster refuses it.
@@ -96,7 +104,9 @@ final class Declarations {
                 own.instance(),
                 own.schedule(),
                 now,
-                firstRevisions.getOrDefault(name, 0L)));
+                firstRevisions.getOrDefault(name, 0L),
+                own.awaitedRun(),
+                false));
     unwritten.clear();
     unwritten.addAll(wanted.keySet());
     flush();

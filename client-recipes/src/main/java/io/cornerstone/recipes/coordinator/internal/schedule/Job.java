@@ -128,7 +128,9 @@ final class Job {
             planner.instance(),
             planner.schedule().toString(),
             JobClock.now(client),
-            0);
+            0,
+            0,
+            false);
     this.log = new JobLog(keys.name(), shared.application());
     this.times = new TrustedTimes(keys.name(), planner, declaration.since());
   }
@@ -209,6 +211,10 @@ final class Job {
   private void advance() {
     if (awaited != null && awaited.isGivenUpIn(live)) {
       awaited = null;
+    }
+    if (undeclared == null) {
+      long token = awaited != null && awaited.hasSessionEnded() ? awaited.fencingToken() : 0;
+      shared.declarations().setAwaitedRun(keys.name(), token);
     }
     if (undeclared != null && state != State.BUSY) {
       alarm.close();
@@ -294,8 +300,8 @@ final class Job {
               .formatted(keys.state().utf8());
     } else if (awaited != null) {
       problem =
-          "an earlier run has lost its session and still works; if it never returns, restart this"
-              + " instance, and see CurrentWork.onStop and JobOptions.withGiveUpAfter";
+          "an earlier run has lost its session and still works; if it never returns, give it up,"
+              + " and see CurrentWork.onStop and JobOptions.withGiveUpAfter";
     } else if (hanging >= HANGING_MAX) {
       problem = hanging + " earlier runs ignore their interrupts, and have not returned";
     } else if (!hasOwnSchedule(latest)) {

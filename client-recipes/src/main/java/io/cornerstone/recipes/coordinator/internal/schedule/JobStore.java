@@ -91,7 +91,7 @@ public final class JobStore {
 
   /**
    * Deletes the hold of a run that is stuck. The result is false if the run has ended, or is not
-   * stuck.
+   * stuck. While no run has the job, this gives up the runs that have outlasted their sessions.
    *
    * @param run is its {@link JobView#runToken}
    */
@@ -99,7 +99,9 @@ public final class JobStore {
     return live()
         .thenCompose(
             live -> {
-              if (!live.isStuck() || live.runToken() != run) {
+              if (live.hold().isEmpty() && run == 0) {
+                return giveUpAwaited(live);
+              } else if (!live.isStuck() || live.runToken() != run) {
                 return CompletableFuture.completedFuture(false);
               }
               KeyValue hold = live.hold().orElseThrow();
@@ -114,6 +116,23 @@ public final class JobStore {
     return rewrite(line, old -> old.givenUp(now))
         .thenCompose(put -> client.txn().guardedBy(run).then(put).then(Op.delete(hold)).commit())
         .thenApply(TxnResult::succeeded);
+  }
+
+  /** Such a run has no key left, so the declaration of its instance carries the request. */
+  private CompletableFuture<Boolean> giveUpAwaited(LiveKeys live) {
+    List<Compare> declared = new ArrayList<>();
+    List<Op> writes = new ArrayList<>();
+    for (LiveKeys.Instance one : live.instances()) {
+      if (one.declared().awaitedRun() != 0) {
+        Bytes key = keys.instance(one.lease());
+        declared.add(Compare.exists(key));
+        writes.add(
+            Op.put(key, one.declared().givenUp().encode(), PutOptions.DEFAULT.withIgnoreLease()));
+      }
+    }
+    return writes.isEmpty()
+        ? CompletableFuture.completedFuture(false)
+        : client.txn().when(declared).then(writes).commit().thenApply(TxnResult::succeeded);
   }
 
   /** Sets the end of a line of the history to now, while its run still has the job. */

@@ -32,12 +32,24 @@ final class RunHold extends OwnedKey {
     return session().isAlive();
   }
 
+  boolean hasSessionEnded() {
+    return session().state().isFinal();
+  }
+
+  /** Whether the run was given up, before or after the end of its session. */
+  boolean isGivenUpIn(LiveKeys live) {
+    return isDeletedIn(live)
+        || live.instances().stream()
+            .map(LiveKeys.Instance::declared)
+            .anyMatch(one -> one.isGivenUp() && one.awaitedRun() == fencingToken());
+  }
+
   /**
    * Whether the keys show that this hold was deleted while its session went on. The end of a
    * session also deletes its declaration, and the keys can show that before the session has noticed
    * it.
    */
-  boolean isGivenUpIn(LiveKeys live) {
+  private boolean isDeletedIn(LiveKeys live) {
     return hasSession()
         && live.stateRevision() >= fencingToken()
         && live.runToken() != fencingToken()

@@ -79,6 +79,7 @@ public final class Scheduler {
   record Shared(
       Context context,
       SerialExecutor steps,
+      Declarations declarations,
       Alarms alarms,
       FairGate limit,
       Tasks tasks,
@@ -91,16 +92,17 @@ public final class Scheduler {
     this.client = context.client();
     this.options = options;
     this.steps = new SerialExecutor(environment);
+    this.declarations = new Declarations(environment, steps, this::logRefusal);
     this.shared =
         new Shared(
             context,
             steps,
+            declarations,
             new Alarms(client, steps),
             new FairGate(options.runningJobsMax()),
             context.runner().tasks(),
             this::logRefusal,
             ThisProcess.identity(client, options.applicationName().orElse(""), "").application());
-    this.declarations = new Declarations(environment, steps, this::logRefusal);
   }
 
   /** Adds a job until the result is closed. */

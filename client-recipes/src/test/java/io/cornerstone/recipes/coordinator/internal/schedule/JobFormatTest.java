@@ -67,6 +67,15 @@ class JobFormatTest {
   }
 
   @Test
+  void aDeclarationCanNameARunThatIsAwaitedOrGivenUp() {
+    Bytes plain = keys.get(1).value();
+    Bytes stored = Bytes.of(plain.utf8().replace("first=17", "first=17\nawaits=23\ngiven-up=true"));
+    Declaration givenUp = Declaration.decode(plain).orElseThrow().awaiting(23).givenUp();
+    assertThat(Declaration.decode(stored)).contains(givenUp);
+    assertThat(givenUp.encode()).isEqualTo(stored);
+  }
+
+  @Test
   void skipsLaterFieldsAndRefusesLaterVersionsAndTruncatedValues() {
     String state = keys.get(0).value().utf8();
     assertThat(JobState.decode(Bytes.of(state.replace("lines=", "colour=red\nlines="))))
