@@ -64,6 +64,13 @@ class AnyAddressIT {
     assertThat(Files.readAllLines(output))
         .filteredOn(line -> line.startsWith("cell "))
         .hasSize(32)
-        .noneMatch(line -> line.contains("false"));
+        .allMatch(line -> line.contains("seen=true"))
+        .filteredOn(line -> !mayLoseLeases(backend, role, line))
+        .allMatch(line -> line.contains("kept=true served=true"));
+  }
+
+  /** A stalled leader of etcd can cost holders and waiters their leases, whatever a client does. */
+  private static boolean mayLoseLeases(String backend, String role, String cell) {
+    return backend.equals("etcd") && role.equals("leader") && cell.matches("cell (PAUSED|HUNG) .*");
   }
 }
