@@ -66,7 +66,8 @@ public interface ElectionService {
    * Observes the leader and its proclaimed values, starting with the current leader. Cancel the
    * returned future to stop.
    *
-   * <p>If its member fails, the observation continues at another one. Leaders that came and went in
+   * <p>If its member fails, the observation continues at another one. It also waits through an
+   * outage, in which the last reported leader may be out of date. Leaders that came and went in
    * between are not reported. The future never completes normally. It fails if a server refuses the
    * call, the listener throws, or the client is closed.
    *

@@ -106,6 +106,35 @@ class BehindRelayIT {
     }
   }
 
+  /** The value takes 16 s, and the answers to all probes wait behind it. */
+  @Test
+  @Tag("long")
+  @Timeout(value = 2, unit = TimeUnit.MINUTES)
+  void aLargeEventOrAnswerOnASlowLinkCostsNoStream() throws IOException {
+    Duration minute = Duration.ofMinutes(1);
+    try (TestCluster cluster = TestCluster.start(TestClusterConfig.DEFAULT);
+        Client direct = cluster.newClient();
+        RoundRobinRelay link = new RoundRobinRelay(1, 0, cluster.endpoints());
+        Client watching = Client.connect("127.0.0.1:" + link.port());
+        Client reading = Client.connect("127.0.0.1:" + link.port())) {
+      CompletableFuture<Object> seen = new CompletableFuture<>();
+      watching.watch().key("large").listen(event -> seen.complete(event)).created().join();
+      reading.watch().key("quiet").listen(event -> {}).created().join();
+      long ofWatching = streamsOpened(watching);
+      long ofReading = streamsOpened(reading);
+      link.throttle(25_000);
+      direct.kv().put("large", "x".repeat(400_000)).join();
+      reading.kv().withTimeout(minute).get("large").join();
+      assertThat(seen).succeedsWithin(PATIENCE);
+      assertThat(streamsOpened(watching)).as("beside an event").isEqualTo(ofWatching);
+      assertThat(streamsOpened(reading)).as("beside an answer").isEqualTo(ofReading);
+    }
+  }
+
+  private static long streamsOpened(Client client) {
+    return client.diagnose().join().watches().opened();
+  }
+
   @Test
   @Tag("long")
   @Timeout(value = 2, unit = TimeUnit.MINUTES)

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -27,6 +28,7 @@ final class RoundRobinRelay implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
   private final AtomicInteger accepted = new AtomicInteger();
+  private volatile long bytesPerSecond = Long.MAX_VALUE;
 
   /** Listens on 127.0.0.host. Port 0 means any. */
   RoundRobinRelay(int host, int port, List<String> targets) throws IOException {
@@ -37,6 +39,11 @@ final class RoundRobinRelay implements AutoCloseable {
 
   int port() {
     return listener.getLocalPort();
+  }
+
+  /** Limits each direction of each connection. */
+  void throttle(long bytesPerSecond) {
+    this.bytesPerSecond = bytesPerSecond;
   }
 
   int accepted() {
@@ -56,7 +63,7 @@ final class RoundRobinRelay implements AutoCloseable {
     }
   }
 
-  private Void serve(Socket caller, URI target) throws IOException {
+  private Void serve(Socket caller, URI target) throws IOException, InterruptedException {
     try (caller;
         Socket server = new Socket(target.getHost(), target.getPort())) {
       AtomicLong usedAt = new AtomicLong(System.nanoTime());
@@ -67,7 +74,8 @@ final class RoundRobinRelay implements AutoCloseable {
     }
   }
 
-  private static Void copy(Socket from, Socket to, AtomicLong usedAt) throws IOException {
+  private Void copy(Socket from, Socket to, AtomicLong usedAt)
+      throws IOException, InterruptedException {
     try (to) {
       to.setTcpNoDelay(true);
       byte[] bytes = new byte[16_384];
@@ -76,6 +84,7 @@ final class RoundRobinRelay implements AutoCloseable {
         if (System.nanoTime() - usedAt.get() < IDLE_MAX.toNanos()) {
           usedAt.set(System.nanoTime());
           to.getOutputStream().write(bytes, 0, count);
+          TimeUnit.MILLISECONDS.sleep(count * 1000L / bytesPerSecond);
         }
       }
       return null;

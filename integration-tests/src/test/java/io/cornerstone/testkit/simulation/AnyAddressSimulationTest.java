@@ -4,16 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.client.ClientConfig;
+import io.cornerstone.client.Credentials;
 import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.election.ElectionService;
 import io.cornerstone.client.election.LeaderKey;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.lock.LockService;
 import io.cornerstone.protocol.CampaignRequest;
+import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.LockRequest;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.testkit.simulation.RoutedClient.Route;
+import io.grpc.Status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -204,6 +208,83 @@ class AnyAddressSimulationTest {
   }
 
   @Test
+  void aSlowMemberThatAnswersWithinTheCallTimeoutKeepsItsWaits() {
+    Simulation.run(
+        1,
+        world -> {
+          SimulatedCluster cluster = world.cluster(1);
+          ClientConfig patient = ClientConfig.DEFAULT.withCallTimeout(Duration.ofSeconds(10));
+          Waits waits = new Waits(world, cluster.awaitLeader(), cluster.newClient(), patient);
+          world.await(waits.routed.client.watch().key("quiet").listen(event -> {}).created());
+          waits.routed.delay = Duration.ofSeconds(7);
+          world.advance(Duration.ofMinutes(1));
+          assertThat(world.await(waits.routed.client.diagnose()).watches().opened()).isOne();
+          waits.assertServedAfterTheOwner(world);
+        });
+  }
+
+  @Test
+  void aVeryLongCallTimeoutDoesNotHideAFailedMember() {
+    Simulation.run(
+        1,
+        world -> {
+          SimulatedMember victim = world.cluster(3).awaitFollower();
+          ClientConfig patient = ClientConfig.DEFAULT.withCallTimeout(LONG);
+          Waits waits = new Waits(world, victim, besides(world, victim), patient);
+          RoutedClient.cutOff(world, victim);
+          world.advance(Duration.ofSeconds(40));
+          assertThat(waits.calls).allMatch(CompletableFuture::isCompletedExceptionally);
+        });
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"REQUEST_TOO_MANY_REQUESTS", "AUTH_OLD_REVISION", "INVALID_AUTH_TOKEN"})
+  void anObserverOutlivesARefusalThatPasses(EtcdError error) {
+    Simulation.run(
+        1,
+        world -> {
+          SimulatedCluster cluster = world.cluster(1);
+          SimulatedMember member = cluster.awaitLeader();
+          ClientConfig anna =
+              ClientConfig.DEFAULT.withCredentials(new Credentials("anna", "secret"));
+          Waits waits = new Waits(world, member, cluster.newClient(), anna);
+          waits.calls.forEach(call -> call.cancel(false));
+          world.advance(Duration.ofSeconds(1));
+          waits.routed.rewriteEnd =
+              lost -> {
+                waits.routed.rewriteEnd = later -> later;
+                return Status.UNKNOWN.withDescription(error.message());
+              };
+          world.breakConnections(member);
+          world.advance(Duration.ofSeconds(2));
+          world.await(waits.owner.electionService().proclaim(waits.leader, "second"));
+          world.advance(Duration.ofSeconds(1));
+          assertThat(waits.observed).containsExactly("first", "second");
+        });
+  }
+
+  @Test
+  void anObserverOutlivesAnOutageButNotItsClient() {
+    Simulation.run(
+        1,
+        world -> {
+          SimulatedCluster cluster = world.cluster(1);
+          SimulatedMember member = cluster.awaitLeader();
+          Waits waits = new Waits(world, member, cluster.newClient());
+          member.kill();
+          world.advance(Duration.ofMinutes(1));
+          member.restart();
+          world.advance(Duration.ofSeconds(5));
+          world.await(waits.owner.electionService().proclaim(waits.leader, "second"));
+          world.await("the new value", () -> waits.observed.equals(List.of("first", "second")));
+          member.kill();
+          world.advance(Duration.ofSeconds(10));
+          waits.routed.client.close();
+          world.await("the end", waits.observation::isCompletedExceptionally);
+        });
+  }
+
+  @Test
   void aWaitThatTimesOutNamesTheRemedy() {
     Simulation.run(
         1,
@@ -226,11 +307,15 @@ class AnyAddressSimulationTest {
     final List<String> observed = new ArrayList<>();
 
     Waits(World world, SimulatedMember member, Client owner) {
+      this(world, member, owner, ClientConfig.DEFAULT);
+    }
+
+    Waits(World world, SimulatedMember member, Client owner, ClientConfig settings) {
       this.owner = owner;
       LeaseId first = world.await(owner.leases().grant(LONG)).id();
       world.await(owner.lockService().lock("lock", first));
       leader = world.await(owner.electionService().campaign("chief", first, "first")).leader();
-      routed = new RoutedClient(world, Route.ROUND_ROBIN, member);
+      routed = new RoutedClient(world, Route.ROUND_ROBIN, member, settings);
       LeaseId second = world.await(owner.leases().grant(LONG)).id();
       ElectionService elections = routed.client.electionService().withTimeout(LONG);
       calls =

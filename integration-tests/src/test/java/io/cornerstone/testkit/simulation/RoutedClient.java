@@ -18,6 +18,8 @@ import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -48,6 +50,12 @@ final class RoutedClient implements Network, Names {
   /** Changes each request and each response. */
   UnaryOperator<Object> rewrite = UnaryOperator.identity();
 
+  /** Changes the status at the end of each call. */
+  UnaryOperator<Status> rewriteEnd = UnaryOperator.identity();
+
+  /** How long each call waits before the member handles it. */
+  Duration delay = Duration.ZERO;
+
   private final World world;
   private final Route route;
   private final List<SimulatedMember> members;
@@ -56,13 +64,17 @@ final class RoutedClient implements Network, Names {
 
   /** The first connection goes to the given member, except with DNS, whose answers are sorted. */
   RoutedClient(World world, Route route, SimulatedMember first) {
+    this(world, route, first, ClientConfig.DEFAULT);
+  }
+
+  RoutedClient(World world, Route route, SimulatedMember first, ClientConfig settings) {
     this.world = world;
     this.route = route;
     this.members = new ArrayList<>(world.members());
     Collections.rotate(members, -members.indexOf(first));
     this.threads = world.newThreads(route.name());
     this.config =
-        ClientConfig.DEFAULT.withEndpoints(
+        settings.withEndpoints(
             switch (route) {
               case LIST -> members.stream().map(SimulatedMember::endpoint).toList();
               case DNS -> List.of("dns:///members.test");
@@ -136,6 +148,23 @@ final class RoutedClient implements Network, Names {
     @Override
     public <Q, P> ClientCall<Q, P> newCall(MethodDescriptor<Q, P> method, CallOptions options) {
       return new SimpleForwardingClientCall<>(inner.newCall(method, options)) {
+        private boolean isClosed;
+
+        @Override
+        public void halfClose() {
+          if (delay.isZero()) {
+            super.halfClose();
+          } else {
+            world.events().after(delay.toNanos(), this::halfCloseIfOpen);
+          }
+        }
+
+        private void halfCloseIfOpen() {
+          if (!isClosed) {
+            super.halfClose();
+          }
+        }
+
         @Override
         public void start(Listener<P> listener, Metadata headers) {
           if (keepsStreams) {
@@ -146,6 +175,12 @@ final class RoutedClient implements Network, Names {
                 @Override
                 public void onMessage(P message) {
                   super.onMessage(rewritten(message));
+                }
+
+                @Override
+                public void onClose(Status status, Metadata trailers) {
+                  isClosed = true;
+                  super.onClose(rewriteEnd.apply(status), trailers);
                 }
               },
               headers);

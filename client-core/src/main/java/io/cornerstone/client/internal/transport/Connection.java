@@ -11,6 +11,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import java.net.SocketAddress;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,12 @@ import org.jspecify.annotations.Nullable;
 final class Connection {
   /** A message of this size carries data. Confirmations and progress responses are far smaller. */
   private static final long DATA_BYTES = 1024;
+
+  /**
+   * An answer after this time shows a slow link. A quicker one may come from a hung member's
+   * memory.
+   */
+  private static final long SLOW_ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Endpoint endpoint;
   private final ManagedChannel channel;
@@ -83,7 +90,7 @@ final class Connection {
     }
   }
 
-  /** A stream has received events, or a part of a large message. */
+  /** Events have arrived, or a part of a message that holds up probes. */
   void dataArrived() {
     lastDataAt = clock.nanos();
   }
@@ -134,6 +141,7 @@ final class Connection {
   /** Sees a message while it arrives. On a slow link, the answer to a probe waits behind it. */
   private final class Tracer extends ClientStreamTracer {
     private final boolean isStream;
+    private final long startedAt = clock.nanos();
     private long messageBytes;
 
     Tracer(boolean isStream) {
@@ -153,7 +161,7 @@ final class Connection {
     @Override
     public void inboundWireSize(long bytes) {
       messageBytes += bytes;
-      if (isStream && messageBytes > DATA_BYTES) {
+      if (isStream ? messageBytes > DATA_BYTES : clock.nanos() - startedAt > SLOW_ANSWER_NANOS) {
         dataArrived();
       }
     }

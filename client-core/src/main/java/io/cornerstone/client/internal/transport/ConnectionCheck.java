@@ -17,14 +17,19 @@ import org.jspecify.annotations.Nullable;
  * so only a linearizable {@link Probe} on the same connection counts.
  *
  * <p>A round begins after 5 s of silence. It ends with the first answer to a probe, or when data
- * arrives. If neither happens within 5 s, which outlasts an ordinary election, one last probe
- * decides. So a pause of the client's own process does not count against the member.
+ * arrives. If neither happens within the call timeout, one last probe decides. So a pause of the
+ * client's own process does not count against the member.
  *
  * <p>Runs on the client loop.
  */
 public final class ConnectionCheck {
   private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  /** Outlasts an ordinary election. */
+  private static final long PATIENCE_NANOS_MIN = TimeUnit.SECONDS.toNanos(5);
+
+  /** A longer call timeout is meant for the wait for a lock, and not for a slow member. */
+  private static final long PATIENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
 
   /** The shortest deadline of a probe, and the shortest time between two probes. */
   private static final long PROBE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -45,12 +50,15 @@ public final class ConnectionCheck {
 
   private final Transport transport;
   private final Connection connection;
+  private final long patienceNanos;
   private final Set<Waiter> waiters = new LinkedHashSet<>();
   private Loop.Timer timer = Loop.Timer.NONE;
 
   ConnectionCheck(Transport transport, Connection connection) {
     this.transport = transport;
     this.connection = connection;
+    long callNanos = transport.config().callTimeout().toNanos();
+    this.patienceNanos = Math.max(PATIENCE_NANOS_MIN, Math.min(callNanos, PATIENCE_NANOS_MAX));
   }
 
   void add(Waiter waiter) {
@@ -90,7 +98,7 @@ public final class ConnectionCheck {
 
   private void probe(long roundStart) {
     long sentAt = now();
-    long patienceLeft = roundStart + PATIENCE_NANOS - sentAt;
+    long patienceLeft = roundStart + patienceNanos - sentAt;
     Probe.read(
         transport,
         connection,

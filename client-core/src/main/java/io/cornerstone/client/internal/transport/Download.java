@@ -145,6 +145,7 @@ final class Download<Q, P, R> {
     }
     hasMessages = true;
     losses = 0;
+    logins = 0;
     try {
       receiver.onMessage(message, stream::requestNext);
     } catch (Throwable e) {
@@ -166,12 +167,13 @@ final class Download<Q, P, R> {
       transport.tokens().unanswered(stream.token, stream.endpoint);
     }
     Failure failure = stream.failure(status);
-    if (!hasMessages
+    if ((!hasMessages || isEndless())
         && logins < LOGINS_MAX
         && transport.tokens().isRejected(stream.token, failure.error())) {
       transport.tokens().discard(stream.token);
       long pause = logins == 0 ? 0 : transport.backoff().steadyPauseNanos(logins);
       logins++;
+      hasMessages = false;
       transport
           .env()
           .loop()
@@ -204,7 +206,8 @@ final class Download<Q, P, R> {
   }
 
   private void lost(Q request, Failure failure, String where) {
-    if (isEndless() && failure.mayRetry(false) && !abandoned && !transport.isClosed()) {
+    boolean mayPass = failure.mayRetry(false) || failure.isOverload();
+    if (isEndless() && mayPass && !abandoned && !transport.isClosed()) {
       hasMessages = false;
       logins = 0;
       transport.afterPause(++losses, transport.config().backoffMax(), () -> begin(request));
