@@ -3,7 +3,9 @@ package io.cornerstone.client.stm;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.txn.Compare;
 import io.cornerstone.protocol.StatusCode;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -18,6 +20,12 @@ record BlockingRun<T, E extends Exception>(TransactionRun<T> run, Stm.Body<T, E>
         run.mailbox().await(turn);
         outcomeOf(turn);
         result = attempt();
+      }
+      if (result.get() instanceof StmResult.Contended<T> contended) {
+        CompletableFuture<List<Compare>> failed = run.failedOf(contended.compares());
+        run.mailbox().await(failed);
+        throw new ContendedException(
+            new StmResult.Contended<>(contended.attempts(), outcomeOf(failed)));
       }
       return result.get().orElseThrow();
     } finally {

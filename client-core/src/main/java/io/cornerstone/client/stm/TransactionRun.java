@@ -11,6 +11,7 @@ import io.cornerstone.client.internal.stm.Turns;
 import io.cornerstone.client.kv.Kv;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Guard;
+import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.TxnResult;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -21,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,6 +120,26 @@ final class TransactionRun<T> {
               closeAgainIfClosed();
               return next.begun();
             });
+  }
+
+  /** Asks which conditions of a failed commit do not hold. Without an answer, returns them all. */
+  CompletableFuture<List<Compare>> failedOf(List<Compare> compares) {
+    if (compares.size() <= 1) {
+      return completedFuture(compares);
+    }
+    List<Op> checks =
+        compares.stream()
+            .<Op>map(compare -> new Op.Nested(List.of(compare), List.of(), List.of()))
+            .toList();
+    return mailbox
+        .send(() -> keyspace.txn().then(checks).commit())
+        .thenApply(
+            answer ->
+                IntStream.range(0, checks.size())
+                    .filter(i -> !answer.nested(i).succeeded())
+                    .mapToObj(compares::get)
+                    .toList())
+        .handle((failed, failure) -> failure != null || failed.isEmpty() ? compares : failed);
   }
 
   /** Gives up the turn, and cancels a commit that is under way. */

@@ -78,7 +78,7 @@ class CallSimulationTest {
                             return bank.set(ANNA, 5);
                           }))
               .isInstanceOf(ContendedException.class)
-              .hasMessageContainingAll("64 attempts", "anna");
+              .hasMessageContainingAll("64 attempts", "[anna]");
           assertThat(attempts).hasSize(64);
           assertThatThrownBy(() -> attempts.get(0).get(ANNA)).hasMessageContaining("has ended");
         });
