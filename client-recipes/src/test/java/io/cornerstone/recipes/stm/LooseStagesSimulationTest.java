@@ -34,7 +34,7 @@ class LooseStagesSimulationTest {
     loose.put("reads", tx -> tx.range(KeyRange.all()).thenCompose(all -> tx.get(BERT)));
     loose.put("throws", tx -> tx.get(BERT).thenApply(to -> sneak(BROKEN)));
     loose.put("hides", tx -> tx.get(BERT).thenApply(to -> sneak(BROKEN)).exceptionally(e -> 0));
-    loose.put("has thrown", tx -> tx.get(ANNA).thenApply(known -> sneak(BROKEN)));
+    loose.put("has thrown", tx -> tx.get(ANNA).thenAccept(known -> sneak(BROKEN)));
     loose.put("hangs", tx -> tx.get(BERT).thenCompose(to -> new CompletableFuture<>()));
     loose.put("is refused", tx -> tx.get(REFUSED).thenAccept(to -> {}));
     loose.put("writes later", tx -> tx.get(ANNA).thenRunAsync(() -> tx.put(BERT, 1L)));
@@ -97,6 +97,59 @@ class LooseStagesSimulationTest {
                         work.apply(tx).handle((value, failure) -> tx).thenCompose(Bank::transfer)));
           }
           assertThat(bank.balance(BERT)).isEqualTo(loose.size());
+        });
+  }
+
+  @Test
+  void commitsDespiteASlowBranchOfAnAnsweredRead() {
+    commitsAfter(
+        tx -> {
+          CompletableFuture<?> read = tx.get(ANNA);
+          var unused = read.thenAcceptAsync(logged -> {}, neverRun -> {});
+          return read;
+        });
+  }
+
+  @Test
+  void commitsWithoutAValueThatTheBodyDidNotNeed() {
+    commitsAfter(
+        tx -> {
+          var unused = tx.get("missing").thenApply(found -> found.orElseThrow());
+          return tx.get(ANNA);
+        });
+  }
+
+  @Test
+  void commitsAfterAFailureThatAnAdapterHasPassedOn() {
+    commitsAfter(
+        tx -> {
+          CompletableFuture<Throwable> adapter = new CompletableFuture<>();
+          var unused = tx.get(REFUSED).whenComplete((value, failure) -> adapter.complete(failure));
+          return adapter;
+        });
+  }
+
+  @Test
+  void commitsAfterTheBodyHasCancelledAStage() {
+    simulate(
+        bank -> {
+          bank.commitAll(
+              1,
+              i ->
+                  bank.stm.run(
+                      tx ->
+                          Bank.transfer(tx)
+                              .thenRun(() -> tx.get("hint").thenApply(hint -> 1).cancel(false))));
+          assertThat(bank.balance(BERT)).isEqualTo(1);
+        });
+  }
+
+  private static void commitsAfter(Function<Transaction, CompletableFuture<?>> start) {
+    simulate(
+        bank -> {
+          bank.commitAll(
+              1, i -> bank.stm.run(tx -> start.apply(tx).thenCompose(done -> Bank.transfer(tx))));
+          assertThat(bank.balance(BERT)).isEqualTo(1);
         });
   }
 

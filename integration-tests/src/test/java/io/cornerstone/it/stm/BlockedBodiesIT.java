@@ -107,6 +107,25 @@ class BlockedBodiesIT {
   }
 
   @Test
+  void joinsAStageThatIsItselfJoining() {
+    assertThat(all(1, i -> Stm.of(client).run(BlockedBodiesIT::joinInTwoStages)))
+        .containsExactly(3L);
+  }
+
+  /** The second stage begins while the first one waits, so it must not run on top of that one. */
+  private static CompletableFuture<Long> joinInTwoStages(Transaction tx) {
+    CompletableFuture<Long> secondHasBegun = new CompletableFuture<>();
+    CompletableFuture<Long> first =
+        tx.get("a").thenApplyAsync(a -> tx.get("c").thenCompose(c -> secondHasBegun).join() + 1);
+    return tx.get("b")
+        .thenApplyAsync(
+            b -> {
+              secondHasBegun.complete(1L);
+              return first.join() + 1;
+            });
+  }
+
+  @Test
   void aCallRetriesOnTheOnlyThreadForCallbacks() throws Exception {
     Callable<Boolean> call =
         () ->

@@ -12,6 +12,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Follows the futures of one run of an asynchronous body, and finds work that the body's own future
@@ -23,8 +25,14 @@ import org.jspecify.annotations.Nullable;
  * READING  → SETTLING  the reads that had stages are answered
  * SETTLING → OVER      their stages are done, or the grace period has passed
  * </pre>
+ *
+ * <p>A read that is open when the body ends is surely left out, so all its stages must succeed. A
+ * read that was answered before may have side branches in a correct body. These prevent the commit
+ * only if they use the transaction, or if an action fails unnoticed.
  */
 public final class BodyStages {
+  private static final Logger LOG = LoggerFactory.getLogger(BodyStages.class);
+
   /** Lets a harmless stage on another executor finish, such as one that logs. */
   private static final Duration GRACE = Duration.ofSeconds(1);
 
@@ -43,7 +51,9 @@ public final class BodyStages {
   private Phase phase = Phase.RUNNING;
   private int deliveries; // In progress.
   private List<Stage<?>> openAtEnd = List.of();
+  private List<Stage<?>> leftOut = List.of(); // Those reads, and their stages that were pending.
   private @Nullable IllegalStateException lateUse;
+  private boolean mayCommit;
 
   public BodyStages(Mailbox mailbox) {
     this.mailbox = mailbox;
@@ -68,6 +78,10 @@ public final class BodyStages {
   public synchronized void whileOpen(Runnable change) {
     if (phase != Phase.RUNNING && phase != Phase.RETURNED) {
       lateUse = fault("this attempt of the transaction has ended, but a stage still uses it", null);
+      if (mayCommit) {
+        // The exception ends in a stage that nobody looks at.
+        LOG.warn("a stage has used its transaction too late to be part of the commit", lateUse);
+      }
       throw lateUse;
     }
     change.run();
@@ -119,6 +133,8 @@ public final class BodyStages {
       if (phase == Phase.RETURNED) {
         phase = Phase.READING;
         openAtEnd = reads.stream().filter(Stage::isAwaited).toList();
+        leftOut =
+            openAtEnd.stream().flatMap(Stage::withStages).filter(stage -> !stage.isDone()).toList();
       }
       if (phase != Phase.READING || !openAtEnd.stream().allMatch(Stage::isDone)) {
         return;
@@ -145,7 +161,15 @@ public final class BodyStages {
   }
 
   private void settle() {
-    end().ifPresentOrElse(settled::completeExceptionally, () -> settled.complete(null));
+    Optional<IllegalStateException> fault;
+    synchronized (this) {
+      if (phase == Phase.OVER) {
+        return;
+      }
+      fault = end();
+      mayCommit = fault.isEmpty();
+    }
+    fault.ifPresentOrElse(settled::completeExceptionally, () -> settled.complete(null));
   }
 
   /** Returns the reason why the attempt must not commit. */
@@ -154,12 +178,12 @@ public final class BodyStages {
     if (lateUse != null) {
       return Optional.of(lateUse);
     }
-    if (!lastStages().allMatch(Stage::isDone)) {
+    if (openAtEnd.stream().flatMap(Stage::lastStages).anyMatch(stage -> !stage.isDone())) {
       return Optional.of(fault("the body has ended, but a stage of a read is still pending", null));
     }
-    Stream<Stage<?>> late = openAtEnd.stream().flatMap(Stage::withStages);
     return Stream.concat(
-            late.filter(Stage::hasFailed), lastStages().filter(Stage::hasUnnoticedFailure))
+            leftOut.stream().filter(Stage::hasFailed),
+            lastStages().filter(Stage::hasUnnoticedFailure))
         .findFirst()
         .map(
             stage ->

@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.internal.callback.Redirect;
+import io.cornerstone.internal.environment.CleanThreads;
 import io.cornerstone.internal.environment.Environment;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -22,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * a wait ends even if all threads of the executor wait too.
  *
  * <p>A <em>step</em> is code of the client, which any waiting thread may run. A <em>delivery</em>
- * runs code of the user, which may block, so each wait chooses the deliveries that it runs.
+ * runs code of the user, which may block, so each wait chooses the deliveries that it takes. One
+ * that may itself wait for the waiting thread gets a thread of its own.
  */
 public final class Mailbox implements Executor {
   private static final Runnable NOTHING = () -> {};
@@ -92,11 +94,19 @@ public final class Mailbox implements Executor {
 
   /** Runs steps until the future is done. */
   public void await(CompletableFuture<?> future) throws InterruptedException {
-    await(future, recipient -> false, Long.MAX_VALUE);
+    await(future, recipient -> false, recipient -> false, Long.MAX_VALUE);
   }
 
-  /** Runs steps and the chosen deliveries until the future is done or the time has passed. */
-  void await(CompletableFuture<?> future, Predicate<Future<?>> deliveries, long timeoutNanos)
+  /**
+   * Runs steps and the chosen deliveries until the future is done or the time has passed.
+   *
+   * @param needed the deliveries that run on the calling thread
+   */
+  void await(
+      CompletableFuture<?> future,
+      Predicate<Future<?>> deliveries,
+      Predicate<Future<?>> needed,
+      long timeoutNanos)
       throws InterruptedException {
     long start = environment.nanos();
     long left = timeoutNanos;
@@ -106,9 +116,19 @@ public final class Mailbox implements Executor {
       try {
         environment.await(CompletableFuture.anyOf(waiter.next, future), left);
       } finally {
-        leave(waiter).run(); // A task may arrive together with an interrupt.
+        run(leave(waiter), needed); // A task may arrive together with an interrupt.
       }
       left = timeoutNanos - (environment.nanos() - start);
+    }
+  }
+
+  private void run(Runnable taken, Predicate<Future<?>> needed) {
+    if (taken instanceof Task task && task.recipient != null && !needed.test(task.recipient)) {
+      Executor spare =
+          environment.threads(code -> CleanThreads.create("cornerstone-stm-stage", true, code));
+      Environment.around(spare).execute(task); // There, too, it counts as a callback.
+    } else {
+      taken.run();
     }
   }
 

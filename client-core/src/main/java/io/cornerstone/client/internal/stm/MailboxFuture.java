@@ -26,6 +26,11 @@ public class MailboxFuture<T> extends CompletableFuture<T> {
     return true;
   }
 
+  /** Whether it surely needs that delivery. The result of a transaction needs them all. */
+  boolean dependsOn(Future<?> recipient) {
+    return true;
+  }
+
   @Override
   public final T join() {
     boolean runsTasks = beginWait();
@@ -58,7 +63,7 @@ public class MailboxFuture<T> extends CompletableFuture<T> {
 
   private void await(boolean runsTasks, long nanos) throws InterruptedException {
     if (runsTasks) {
-      mailbox.await(this, this::mayDependOn, nanos);
+      mailbox.await(this, this::mayDependOn, this::dependsOn, nanos);
     } else {
       CompletableFuture<Void> left = new CompletableFuture<>();
       try {

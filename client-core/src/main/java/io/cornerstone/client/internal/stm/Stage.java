@@ -3,9 +3,13 @@ package io.cornerstone.client.internal.stm;
 import io.cornerstone.client.internal.callback.ClientFuture;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +25,9 @@ final class Stage<T> extends MailboxFuture<T> {
   private final AtomicInteger uses = new AtomicInteger();
 
   private volatile boolean hasChild;
+
+  /** Whether this stage exists for its effect, and neither for a value nor to see a failure. */
+  private volatile boolean isAction;
 
   private Stage(Mailbox mailbox, @Nullable Stage<?> parent) {
     super(mailbox);
@@ -52,9 +59,12 @@ final class Stage<T> extends MailboxFuture<T> {
     return !isDone() && getNumberOfDependents() > 0;
   }
 
-  /** Whether this stage has failed, and no code of the user has received that failure. */
+  /**
+   * Whether this is an action that has failed, and no code of the user has received that failure.
+   * Another stage may compute a value that the body did not need, or pass its failure on.
+   */
   boolean hasUnnoticedFailure() {
-    if (!hasFailed() || isCancelled() || uses.get() > 0) {
+    if (!isAction || !hasFailed() || isCancelled() || uses.get() > 0) {
       return false;
     }
     // A branch that only logs inherits a failure that another branch may have handled.
@@ -86,6 +96,16 @@ final class Stage<T> extends MailboxFuture<T> {
     return parent != null || equals(recipient);
   }
 
+  /** Only the answer of the read. A delivery to a read that is done is an asynchronous stage. */
+  @Override
+  boolean dependsOn(Future<?> recipient) {
+    Stage<?> read = this;
+    while (read.parent != null) {
+      read = read.parent;
+    }
+    return read.equals(recipient) && !read.isDone();
+  }
+
   @Override
   public T getNow(T valueIfAbsent) {
     uses.incrementAndGet();
@@ -103,6 +123,61 @@ final class Stage<T> extends MailboxFuture<T> {
   public CompletableFuture<T> toCompletableFuture() {
     uses.incrementAndGet();
     return this;
+  }
+
+  @Override
+  public CompletableFuture<Void> thenAccept(Consumer<? super T> action) {
+    return asAction(super.thenAccept(action));
+  }
+
+  @Override
+  public CompletableFuture<Void> thenAcceptAsync(Consumer<? super T> action) {
+    return asAction(super.thenAcceptAsync(action));
+  }
+
+  @Override
+  public CompletableFuture<Void> thenAcceptAsync(Consumer<? super T> action, Executor executor) {
+    return asAction(super.thenAcceptAsync(action, executor));
+  }
+
+  @Override
+  public CompletableFuture<Void> thenRun(Runnable action) {
+    return asAction(super.thenRun(action));
+  }
+
+  @Override
+  public CompletableFuture<Void> thenRunAsync(Runnable action) {
+    return asAction(super.thenRunAsync(action));
+  }
+
+  @Override
+  public CompletableFuture<Void> thenRunAsync(Runnable action, Executor executor) {
+    return asAction(super.thenRunAsync(action, executor));
+  }
+
+  @Override
+  public <U> CompletableFuture<Void> thenAcceptBoth(
+      CompletionStage<? extends U> other, BiConsumer<? super T, ? super U> action) {
+    return asAction(super.thenAcceptBoth(other, action));
+  }
+
+  @Override
+  public <U> CompletableFuture<Void> thenAcceptBothAsync(
+      CompletionStage<? extends U> other, BiConsumer<? super T, ? super U> action) {
+    return asAction(super.thenAcceptBothAsync(other, action));
+  }
+
+  @Override
+  public <U> CompletableFuture<Void> thenAcceptBothAsync(
+      CompletionStage<? extends U> other,
+      BiConsumer<? super T, ? super U> action,
+      Executor executor) {
+    return asAction(super.thenAcceptBothAsync(other, action, executor));
+  }
+
+  private static CompletableFuture<Void> asAction(CompletableFuture<Void> child) {
+    ((Stage<Void>) child).isAction = true;
+    return child;
   }
 
   @Override
