@@ -178,11 +178,23 @@ final class Rebinder {
     PlaceholdersResolver before = placeholders(current);
     PlaceholdersResolver after = placeholders(next);
     for (String name : names) {
-      if (!Objects.equals(value(current, before, name), value(next, after, name))) {
+      if (!Objects.equals(value(current, before, name), value(next, after, name))
+          || !sourceOfElement(current, name).equals(sourceOfElement(next, name))) {
         changed.add(name);
       }
     }
     return changed;
+  }
+
+  /** Boot takes a whole list from one source. So an equal element can stand for another list. */
+  private static Optional<String> sourceOfElement(PropertySources sources, String name) {
+    if (!name.contains("[0]")) {
+      return Optional.empty();
+    }
+    return sources.stream()
+        .filter(source -> source.containsProperty(name))
+        .findFirst()
+        .map(PropertySource::getName);
   }
 
   /**

@@ -50,6 +50,15 @@ class ChangesIT {
   public static class Limits {
     final AtomicInteger bindings = new AtomicInteger();
     private volatile int max;
+    private volatile List<String> hosts = List.of();
+
+    public List<String> getHosts() {
+      return hosts;
+    }
+
+    public void setHosts(List<String> hosts) {
+      this.hosts = hosts;
+    }
 
     public int getMax() {
       return max;
@@ -161,6 +170,18 @@ class ChangesIT {
     assertThat(context.getBean("web", Limits.class).getMax()).isEqualTo(70);
     cluster.client().kv().delete("config/upperBound").join();
     eventually(() -> context.getBean("web", Limits.class).getMax() == 10);
+  }
+
+  @Test
+  void rebindsAListThatAnImportOnlyShortens() throws IOException {
+    ConfigurableApplicationContext context = start(IMPORT + "web.hosts[0]=a\nweb.hosts[1]=b", "");
+    Limits web = context.getBean("web", Limits.class);
+
+    change(context, "config/web/hosts[0]", "a");
+
+    assertThat(web.getHosts()).containsExactly("a");
+    cluster.client().kv().delete("config/web/hosts[0]").join();
+    eventually(() -> List.of("a", "b").equals(web.getHosts()));
   }
 
   /** Spring Cloud's health indicator reports these errors. */
