@@ -206,6 +206,31 @@ class ContextLeakIT {
   }
 
   @Test
+  void threadsThatAHandlerStartsInheritNoContextInWhichTheyShareAUser() throws Exception {
+    BlockingQueue<Visit> visits = new LinkedBlockingQueue<>();
+    CoordinatedQueue<String> queue = APP.bean(Coordinator.class).queue("forks", Codec.UTF8);
+    Worker.Handler<String> handler =
+        item -> {
+          for (int i = 0; i < 2; i++) {
+            Thread child = new Thread(() -> visits.add(visit()));
+            child.start();
+            child.join();
+          }
+          return List.of();
+        };
+
+    var before = SecurityContextHolder.getContextHolderStrategy();
+    SecurityContextHolder.setStrategyName(SecurityContextHolder.MODE_INHERITABLETHREADLOCAL);
+    try (Registration unused = queue.startWorker(1, handler)) {
+      queue.put("item");
+
+      assertThat(List.of(visits.take().found(), visits.take().found())).containsOnly(NOBODY);
+    } finally {
+      SecurityContextHolder.setContextHolderStrategy(before);
+    }
+  }
+
+  @Test
   void onceKeepsTheTenantOfItsCaller() throws Exception {
     List<String> seen = new ArrayList<>();
     try {

@@ -116,6 +116,7 @@ public final class CallerContext implements Coroutines.Carrier {
         SecurityContext copy = SecurityContextHolder.createEmptyContext();
         copy.setAuthentication(user);
         SecurityContextHolder.setContext(copy);
+        clearIfEmpty();
         return () -> {
           SecurityContextHolder.setContext(before);
           clearIfEmpty();
