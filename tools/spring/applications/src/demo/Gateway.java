@@ -4,13 +4,30 @@ import io.cornerstone.client.Client;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cloud.gateway.event.RefreshRoutesEvent;
+import org.springframework.cloud.gateway.route.Route;
+import org.springframework.cloud.gateway.route.RouteLocator;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.util.ClassUtils;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 /** A Spring Cloud Gateway that derives its routes from discovery. It is also its own backend. */
 @EnableAutoConfiguration
 public class Gateway {
+  private static final AtomicBoolean IS_NEXT_REBUILD_SLOW = new AtomicBoolean();
+  private static final CompletableFuture<Route> SLOW_REBUILD = new CompletableFuture<>();
+
+  @Bean
+  RouteLocator slowRoutes() {
+    return () ->
+        IS_NEXT_REBUILD_SLOW.getAndSet(false) ? Mono.fromFuture(SLOW_REBUILD).flux() : Flux.empty();
+  }
+
   public static void main(String[] arguments) throws Exception {
     Checks.run(
         Gateway.class,
@@ -34,6 +51,15 @@ public class Gateway {
       Checks.await(
           "it loses the route when it stops", () -> status(address + "/orders/actuator") == 404);
     }
+
+    IS_NEXT_REBUILD_SLOW.set(true);
+    context.publishEvent(new RefreshRoutesEvent(context));
+    keys.put("services/stock/a", "{\"Addr\":\"" + address + "\"}").join();
+    Checks.await("a rebuild overtakes another", () -> status(address + "/stock/actuator") == 200);
+    SLOW_REBUILD.complete(null);
+    Checks.await(
+        "the routes of the older one do not stay",
+        () -> status(address + "/stock/actuator") == 200);
 
     keys.put("config/spring.cloud.gateway.server.webflux.default-filters[0]", "SetStatus=202")
         .join();

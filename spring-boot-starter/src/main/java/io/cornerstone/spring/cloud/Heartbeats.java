@@ -3,10 +3,11 @@ package io.cornerstone.spring.cloud;
 import io.cornerstone.client.Registration;
 import io.cornerstone.spring.internal.Phases;
 import io.cornerstone.spring.internal.Threads;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
@@ -24,13 +25,22 @@ final class Heartbeats implements SmartLifecycle {
   private static final String GATEWAY_LISTENER =
       "org.springframework.cloud.gateway.route.RouteRefreshListener";
 
+  /**
+   * A gateway's rebuilds can overlap, and it keeps the routes of the one that ends last, which may
+   * be the older one. So the last event is repeated: soon, and again after a slow lookup has ended.
+   */
+  private static final List<Integer> GATEWAY_DELAYS_SECONDS = List.of(0, 1, 30);
+
   private final ServiceViews views;
   private final DiscoveryProperties properties;
   private final ApplicationContext context;
   private final AtomicLong count = new AtomicLong();
 
   /** Listeners may block. One waiting event stands for all changes, and the idle thread ends. */
-  private final Executor publisher;
+  private final ScheduledThreadPoolExecutor publisher;
+
+  /** Guarded by this. */
+  private final List<Future<?>> planned = new ArrayList<>();
 
   private volatile boolean isRunning;
   private volatile Registration watch = () -> {};
@@ -40,14 +50,11 @@ final class Heartbeats implements SmartLifecycle {
     this.properties = properties;
     this.context = context;
     this.publisher =
-        new ThreadPoolExecutor(
-            0,
-            1,
-            1,
-            TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(1),
-            task -> Threads.daemon("cornerstone-discovery", context.getClassLoader(), task),
-            new ThreadPoolExecutor.DiscardPolicy());
+        new ScheduledThreadPoolExecutor(
+            1, task -> Threads.daemon("cornerstone-discovery", context.getClassLoader(), task));
+    publisher.setRemoveOnCancelPolicy(true);
+    publisher.setKeepAliveTime(1, TimeUnit.SECONDS);
+    publisher.allowCoreThreadTimeOut(true);
   }
 
   @Override
@@ -55,7 +62,19 @@ final class Heartbeats implements SmartLifecycle {
     isRunning = true;
     if (hasOurClient()
         && Objects.requireNonNullElseGet(properties.watchServices(), this::isGateway)) {
-      watch = views.watchAll(() -> publisher.execute(this::publish));
+      List<Integer> delays = isGateway() ? GATEWAY_DELAYS_SECONDS : List.of(0);
+      watch = views.watchAll(() -> plan(delays));
+    }
+  }
+
+  /** Replaces the events that still wait. */
+  private synchronized void plan(List<Integer> delaysSeconds) {
+    planned.forEach(event -> event.cancel(false));
+    planned.clear();
+    if (isRunning) {
+      for (int delay : delaysSeconds) {
+        planned.add(publisher.schedule(this::publish, delay, TimeUnit.SECONDS));
+      }
     }
   }
 
@@ -86,6 +105,7 @@ final class Heartbeats implements SmartLifecycle {
   public void stop() {
     isRunning = false;
     watch.close();
+    plan(List.of());
   }
 
   @Override
