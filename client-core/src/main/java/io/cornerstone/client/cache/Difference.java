@@ -21,8 +21,10 @@ final class Difference<V> {
   private @Nullable CacheState state;
 
   void add(Notice<V> notice) {
-    notice.undecodable().forEach(this::addUndecodable);
     notice.changes().forEach(this::addChange);
+    notice.undecodable().forEach(this::addUndecodable);
+    // A list has only current versions, but a later event of the same batch can replace one.
+    notice.changes().stream().filter(change -> !change.resynced()).forEach(this::dropReplaced);
     if (notice.state() != null) {
       state = notice.state();
     }
@@ -43,9 +45,13 @@ final class Difference<V> {
     if (before.isPresent() || change.after().isPresent()) {
       changes.put(key, new CacheChange<>(key, before, change.after(), change.revision(), true));
     }
-    CacheContent.Undecodable invalid = undecodable.get(key);
+    undecodable.remove(key);
+  }
+
+  private void dropReplaced(CacheChange<V> change) {
+    CacheContent.Undecodable invalid = undecodable.get(change.key());
     if (invalid != null && invalid.modRevision() < change.revision()) {
-      undecodable.remove(key);
+      undecodable.remove(change.key());
     }
   }
 

@@ -115,6 +115,21 @@ class SlowCacheListenerTest {
     assertThat(others).containsExactly("undecodable broken", "Closed");
   }
 
+  @Test
+  void getsAnInvalidValueThatAResyncHasFoundInARecreatedKey() {
+    CacheContent<Long> content = new CacheContent<>();
+    Difference<Long> difference = new Difference<>();
+    for (String value : List.of("1", "bad")) {
+      revision += 10;
+      List<KeyValue> listed =
+          List.of(
+              new KeyValue(Bytes.of("a"), Bytes.of(value), revision, revision, 1, LeaseId.NONE));
+      var changes = content.replace(listed, revision + 1, DecodedValues.of(Codec.DECIMAL, listed));
+      difference.add(new Notice<>(changes, content.takeUndecodable(), null, 0));
+    }
+    assertThat(difference.toNotice().undecodable()).hasSize(1);
+  }
+
   private void put(String key, String value) {
     revision++;
     send(List.of(event(key, value)));
