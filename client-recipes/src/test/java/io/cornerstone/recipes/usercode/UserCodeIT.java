@@ -21,7 +21,7 @@ class UserCodeIT {
         .flatMap(place -> Stream.of(Conduct.values()).map(conduct -> cell(client, place, conduct)));
   }
 
-  private static DynamicTest cell(Client client, Place place, Conduct conduct) {
+  static DynamicTest cell(Client client, Place place, Conduct conduct) {
     String name = place.name() + " " + conduct;
     return DynamicTest.dynamicTest(
         name,

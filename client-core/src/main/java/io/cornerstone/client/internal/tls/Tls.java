@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore.PrivateKeyEntry;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
@@ -87,7 +89,7 @@ public final class Tls {
 
   private static TrustManager trustOf(TlsFiles files) throws IOException, GeneralSecurityException {
     return files.trustManager().isPresent()
-        ? new ReloadingTrust(files.trustManager().get())
+        ? new ReloadingTrust(logged("trust", files.trustManager().get()))
         : trust(files.trustedCa().orElse(null));
   }
 
@@ -96,10 +98,27 @@ public final class Tls {
     Path certificate = files.certificate().orElse(null);
     Path key = files.key().orElse(null);
     if (certificate == null || key == null) {
-      return files.keyManager().map(ReloadingKey::new).orElse(null);
+      return files.keyManager().map(own -> new ReloadingKey(logged("key", own))).orElse(null);
     }
     return new ReloadingKey(
         reloaded(List.of(certificate, key), () -> TlsManagers.key(certificate, key))::get);
+  }
+
+  /** Handshakes are repeated without a word, so this logs the first failure of each series. */
+  private static <T> Supplier<T> logged(String kind, Supplier<T> managers) {
+    AtomicBoolean isFailing = new AtomicBoolean();
+    return () -> {
+      try {
+        T manager = managers.get();
+        isFailing.set(false);
+        return manager;
+      } catch (Throwable e) {
+        if (!isFailing.getAndSet(true)) {
+          LOG.warn("the supplier of the {} manager threw; the next handshake asks again", kind, e);
+        }
+        throw e;
+      }
+    };
   }
 
   private static <T> Reloaded<T> reloaded(List<Path> files, Source.Reader<T> reader)
