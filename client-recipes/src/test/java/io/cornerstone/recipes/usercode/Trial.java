@@ -60,7 +60,8 @@ final class Trial implements AutoCloseable {
       case THROWS_UNCHECKED -> throw new IllegalArgumentException(message);
       case THROWS_CHECKED -> Trial.<RuntimeException>throwUndeclared(new IOException(message));
       case THROWS_ERROR -> throw new LinkageError(message);
-      case BLOCKS -> released.join();
+      // On the thread of the test, nobody could release it.
+      case BLOCKS -> released.orTimeout(4 * PATIENCE.toSeconds(), SECONDS).join();
       case WAITS_FOR_THE_CLIENT -> {
         useClient("inside/" + key);
         assertThatCode(() -> Stm.of(client).call(tx -> tx.get(key))).doesNotThrowAnyException();
@@ -148,6 +149,7 @@ final class Trial implements AutoCloseable {
 
   void checkNothingWasSilent() {
     assertThat(entered).isDone();
+    assertThat(released).isNotCompletedExceptionally();
     if (conduct.isThrowing()) {
       Eventually.holds(
           "a report or a log line", PATIENCE, () -> isReported || !log.lines(message).isEmpty());
