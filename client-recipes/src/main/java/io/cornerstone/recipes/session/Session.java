@@ -87,7 +87,14 @@ public final class Session implements AutoCloseable {
     this.lostLease = new LostLease(client, keepAlive);
     this.log = new SessionLog(keepAlive.id());
     Registration unusedLog = states.add((Immediate<LeaseState>) log::changed);
-    var unused = keepAlive.ended().thenAccept(this::ended);
+    var unused =
+        keepAlive
+            .ended()
+            .thenAccept(
+                last -> {
+                  states.finish();
+                  ended(last);
+                });
   }
 
   private static ChangeListeners<LeaseState> stateListeners(Client client) {
@@ -326,12 +333,16 @@ public final class Session implements AutoCloseable {
   /**
    * Calls a listener for each change of state. {@link LeaseState.AtRisk} is an early warning: a
    * renewal is late, and the session may be lost soon. The calls run on the client's callback
-   * executor, one at a time.
+   * executor, one at a time. Neither other listeners nor {@link #ended} wait for them.
    *
    * @return removes the listener
    */
   public Registration onState(Consumer<? super LeaseState> listener) {
-    return states.add(listener);
+    if (requireNonNull(listener, "listener") instanceof Immediate) {
+      return states.add(listener);
+    }
+    // If a recipe notices the loss first, the keep-alive only knows that it was closed.
+    return states.add(next -> listener.accept(next.isFinal() ? state() : next));
   }
 
   /** Completes after the end of the session, when it no longer tries to revoke a lost lease. */

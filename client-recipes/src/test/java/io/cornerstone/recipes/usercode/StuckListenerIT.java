@@ -5,19 +5,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.Registration;
 import io.cornerstone.client.cache.Cache;
 import io.cornerstone.client.cache.Freshness;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.fake.Eventually;
+import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.recovery.CapturedLog;
+import io.cornerstone.recipes.session.Session;
 import io.cornerstone.testkit.junit.WithCluster;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -104,6 +112,31 @@ class StuckListenerIT {
       client.callbackExecutor().execute(this::stick);
     }
     Eventually.holds(() -> log.lines("threads for callbacks are blocked").size() == 1);
+  }
+
+  @Test
+  void aListenerThatIsRemovedAtTheEndOfItsSessionGetsTheLastState(Client shared) {
+    Deque<Runnable> tasks = new ConcurrentLinkedDeque<>();
+    AtomicBoolean isHeld = new AtomicBoolean();
+    Executor callbacks =
+        task -> (isHeld.get() ? (Executor) tasks::add : shared.callbackExecutor()).execute(task);
+    try (Client client = Client.connect(shared.config().withCallbackExecutor(callbacks))) {
+      Session session = await(Session.open(client));
+      List<LeaseState> seen = new CopyOnWriteArrayList<>();
+      Registration listening = session.onState(seen::add);
+      session.onEnded(last -> listening.close());
+
+      isHeld.set(true);
+      session.detach();
+      // The threads of a pool can overtake each other like this.
+      Eventually.holds(
+          () -> {
+            Optional.ofNullable(tasks.pollLast()).ifPresent(Runnable::run);
+            return seen.contains(new LeaseState.Closed());
+          });
+      isHeld.set(false);
+      tasks.forEach(Runnable::run);
+    }
   }
 
   private void stick() {

@@ -49,6 +49,11 @@ public final class ChangeListeners<T> implements Registration {
     listeners.forEach(listener -> listener.report(value));
   }
 
+  /** Follows the last value. Each listener gets what waits for it, even if it is removed later. */
+  public void finish() {
+    listeners.clear();
+  }
+
   /** Removes all listeners. */
   @Override
   public void close() {
@@ -79,8 +84,9 @@ public final class ChangeListeners<T> implements Registration {
 
     @Override
     public void close() {
-      isClosed = true;
-      listeners.remove(this);
+      if (listeners.remove(this)) {
+        isClosed = true;
+      }
     }
   }
 }
