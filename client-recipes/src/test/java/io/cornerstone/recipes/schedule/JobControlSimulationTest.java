@@ -235,6 +235,37 @@ class JobControlSimulationTest {
   }
 
   @Test
+  void theFirstRunOfANewScheduleIsOverdueOnlyFromItsOwnTime() {
+    Stage.run(
+        stage -> {
+          var old = stage.start("a", "01 01:00");
+          old.coordinator().schedule(JOB, Stage.cron("0 2 1,15 * *"), stage::note);
+          stage.jumpTo("01 02:00");
+          stage.terminate(old);
+          AtomicLong minutes = new AtomicLong(-1);
+          var next = stage.start("b", "09 12:00");
+          Coordinator coordinator = next.coordinator();
+          RecipeObserver observer =
+              new RecipeObserver() {
+                @Override
+                public void jobDelayMeasured(String job, Duration overdue) {
+                  minutes.set(overdue.toMinutes());
+                }
+              };
+          var unused = coordinator.client().observe(observer);
+          coordinator.schedule(JOB, NIGHTLY, run -> next.sleep(Duration.ofMinutes(2)));
+          stage.pass(20);
+          assertThat(minutes).hasValue(0);
+
+          stage.jumpTo("10 02:00");
+          stage.jumpTo("10 02:10");
+          stage.pass(20);
+
+          assertThat(minutes).hasValue(10);
+        });
+  }
+
+  @Test
   void aJobIsOverdueFromTheFirstDueTimeWithoutASuccess() {
     Stage.run(
         stage -> {

@@ -4,6 +4,7 @@ import static com.google.common.collect.Comparators.max;
 import static io.cornerstone.recipes.coordinator.internal.schedule.DueTimes.isFarAhead;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.cornerstone.recipes.JobRecord.Outcome;
 import io.cornerstone.recipes.coordinator.internal.schedule.JobState.Position;
 import io.cornerstone.recipes.coordinator.internal.schedule.Planner.Availability;
 import java.time.Duration;
@@ -131,9 +132,16 @@ final class TrustedTimes {
                 .schedule()
                 .next(succeeded)
                 .filter(reached.last()::isAfter)
+                .filter(earlier -> live.state().filter(TrustedTimes::runsAfterSuccess).isEmpty())
                 .orElse(reached.last())
             : reached.next().orElse(now);
     return max(Duration.ZERO, Duration.between(due, now));
+  }
+
+  /** Such a run counts from its own time: a new schedule has earlier ones that were never due. */
+  private static boolean runsAfterSuccess(JobState state) {
+    return state.attempt().isPresent()
+        && state.lastOutcome().orElse(Outcome.SUCCEEDED) == Outcome.SUCCEEDED;
   }
 
   private void warn(Position stored, Instant now) {
