@@ -1,7 +1,7 @@
 package io.cornerstone.server;
 
+import java.util.Collections;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Services for HTTP clients: the JSON gateway, metrics, and which callers may use them.
@@ -10,17 +10,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HttpConfig {
   /** The JSON gateway and metrics without call durations. */
-  public static final HttpConfig DEFAULT = new HttpConfig(true, false, null, Set.of("*"));
+  public static final HttpConfig DEFAULT =
+
+      // The server knows these origins by their identity; withCorsOrigins copies such a set.
+      new HttpConfig(true, false, Collections.singleton("*"), Set.of("*"));
 
   private final boolean hasJsonGateway;
   private final boolean hasCallDurations;
-  private final @Nullable Set<String> corsOrigins;
+  private final Set<String> corsOrigins;
   private final Set<String> allowedHosts;
 
   private HttpConfig(
       boolean hasJsonGateway,
       boolean hasCallDurations,
-      @Nullable Set<String> corsOrigins,
+      Set<String> corsOrigins,
       Set<String> allowedHosts) {
     this.hasJsonGateway = hasJsonGateway;
     this.hasCallDurations = hasCallDurations;
@@ -40,18 +43,11 @@ public final class HttpConfig {
 
   /**
    * Returns the origins that may make cross-origin requests; empty or {@code *} allows all. Default
-   * {@code *}, but see {@link #hasCorsOrigins}.
+   * {@code *}. A member that chooses its client port itself refuses all web pages there, except
+   * those that {@link #withCorsOrigins} has allowed.
    */
   public Set<String> corsOrigins() {
-    return corsOrigins == null ? Set.of("*") : corsOrigins;
-  }
-
-  /**
-   * Returns whether the origins were set. If they were not, and the member chooses its client port
-   * itself, it refuses the requests of web pages there.
-   */
-  public boolean hasCorsOrigins() {
-    return corsOrigins != null;
+    return corsOrigins;
   }
 
   /**

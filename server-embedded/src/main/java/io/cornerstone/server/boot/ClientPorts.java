@@ -2,6 +2,7 @@ package io.cornerstone.server.boot;
 
 import io.cornerstone.client.internal.local.LocalPort;
 import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.server.HttpConfig;
 import io.cornerstone.server.LimitConfig;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
@@ -202,7 +204,7 @@ final class ClientPorts {
               check -> routes.addReadiness(member, instruments, check, needsLeader));
           return routes;
         };
-    final HttpRules clientRules = mayBeMeantForPages() ? rules : rules.refusingPages();
+    final HttpRules clientRules = mayBeMeantForPages() ? rules : refusingPages(rules);
     http.set(new Lazy<>(() -> withReadiness.apply(forClients(member, clientRules))));
     metricsHttp.set(
         new Lazy<>(
@@ -210,12 +212,20 @@ final class ClientPorts {
     metrics.open();
   }
 
-  /** A user who has set neither a port nor the origins may not know that there is a client port. */
+  /** A user who has set no client port may not know that there is one. */
   private boolean mayBeMeantForPages() {
     final List<URI> own = config.listeners().httpUrls();
-    return config.http().hasCorsOrigins()
-        || (own.isEmpty() ? config.listeners().clientUrls() : own)
-            .stream().anyMatch(url -> Endpoints.port(url) > 0);
+    return (own.isEmpty() ? config.listeners().clientUrls() : own)
+        .stream().anyMatch(url -> Endpoints.port(url) > 0);
+  }
+
+  @SuppressWarnings("ReferenceEquality") // A user's own "*" is equal to the default.
+  private HttpRules refusingPages(HttpRules rules) {
+    final Set<String> origins = config.http().corsOrigins();
+    if (origins == HttpConfig.DEFAULT.corsOrigins()) {
+      return rules.refusingPagesExcept(Set.of());
+    }
+    return origins.isEmpty() ? rules : rules.refusingPagesExcept(origins);
   }
 
   private HttpServices forClients(RunningMember member, HttpRules rules) {

@@ -164,8 +164,7 @@ public final class HttpConnection extends ChannelDuplexHandler {
       return;
     }
     if (!rules.isOriginAllowed(request.headers())) {
-      refuse(
-          begun, 403, "this origin is refused: set a client port, or HttpConfig.withCorsOrigins");
+      refuse(begun, 403, "this origin is refused: allow it with HttpConfig.withCorsOrigins");
       return;
     }
     rules.addCorsHeaders(request.headers(), extra);

@@ -12,8 +12,9 @@ import java.util.Set;
  *     all
  * @param corsOrigins origins allowed to make cross-origin requests; empty or {@code *} allows all
  * @param bodyBytesMax maximum size of a request body
- * @param refusesPages whether a request with a foreign origin is refused. A browser sends simple
- *     requests without asking, so leaving out the CORS headers would not prevent a write
+ * @param refusesPages whether a request with a foreign origin is refused, unless the user has
+ *     allowed that origin. A browser sends simple requests without asking, so leaving out the CORS
+ *     headers would not prevent a write
  */
 public record HttpRules(
     Set<String> hostWhitelist, Set<String> corsOrigins, int bodyBytesMax, boolean refusesPages) {
@@ -23,19 +24,24 @@ public record HttpRules(
     this(hostWhitelist, corsOrigins, bodyBytesMax, false);
   }
 
-  public HttpRules refusingPages() {
-    return new HttpRules(hostWhitelist, corsOrigins, bodyBytesMax, true);
+  /** Admits only the pages of these origins. Here, an empty set admits none. */
+  public HttpRules refusingPagesExcept(Set<String> origins) {
+    return new HttpRules(hostWhitelist, origins, bodyBytesMax, true);
   }
 
   boolean isOriginAllowed(HttpHeaders headers) {
     String origin = headers.get(HttpHeaderNames.ORIGIN);
-    if (!refusesPages || origin == null) {
+    if (!refusesPages || origin == null || isChosen(origin)) {
       return true;
     }
     // The owner of a page can let its DNS name point here, so a name proves nothing.
     String host = host(headers);
     return origin.endsWith("://" + headers.get(HttpHeaderNames.HOST))
         && (host.equals("localhost") || InetAddresses.isUriInetAddress(host));
+  }
+
+  private boolean isChosen(String origin) {
+    return corsOrigins.contains(ANY) || corsOrigins.contains(origin);
   }
 
   boolean isHostAllowed(HttpHeaders headers) {
@@ -52,10 +58,10 @@ public record HttpRules(
 
   /** Adds the CORS headers if the request's origin is allowed. */
   void addCorsHeaders(HttpHeaders request, HttpHeaders response) {
-    if (refusesPages) {
+    String origin = request.get(HttpHeaderNames.ORIGIN, "");
+    if (refusesPages && !isChosen(origin)) {
       return;
     }
-    String origin = request.get(HttpHeaderNames.ORIGIN, "");
     if (allowsAll(corsOrigins)) {
       addCorsHeaders(response, ANY);
     } else if (corsOrigins.contains(origin)) {

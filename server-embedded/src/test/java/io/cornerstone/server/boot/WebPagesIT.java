@@ -57,6 +57,19 @@ class WebPagesIT extends RunningInstances {
         .isEqualTo(200);
   }
 
+  @Test
+  void oneAllowedOriginAdmitsNoOther() {
+    final HttpConfig own = HttpConfig.DEFAULT.withCorsOrigins(Set.of("https://own.example"));
+    try (EmbeddedServer server = EmbeddedServer.start(PLAIN.withHttp(own))) {
+      get(server.ready());
+      final URI url = server.clientUrls().get(0);
+
+      assertThat(delete(url, PAGE).statusCode()).isEqualTo(403);
+      assertThat(delete(url, "https://own.example").headers().map())
+          .containsEntry("access-control-allow-origin", List.of("https://own.example"));
+    }
+  }
+
   private int statusWith(ServerConfig config) {
     try (EmbeddedServer server = EmbeddedServer.start(config)) {
       get(server.ready());
