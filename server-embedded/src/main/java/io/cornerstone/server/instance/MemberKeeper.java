@@ -1,6 +1,7 @@
 package io.cornerstone.server.instance;
 
 import io.cornerstone.server.autopilot.BootstrapConfig;
+import io.cornerstone.server.autopilot.LogEnd;
 import io.cornerstone.server.autopilot.MemberInfo;
 import io.cornerstone.server.autopilot.Profile;
 import io.cornerstone.server.autopilot.Report;
@@ -10,6 +11,7 @@ import io.cornerstone.server.member.MemberEvents;
 import io.cornerstone.server.member.RunningMember;
 import io.cornerstone.server.peer.PeerIdentity;
 import io.cornerstone.server.peer.PeerNetwork;
+import io.cornerstone.server.raft.RaftStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -57,6 +59,7 @@ final class MemberKeeper {
   private volatile @Nullable Readdressed network;
   private volatile @Nullable Consumer<Host.Hosted> lateEnd; // Set when the instance has ended.
   private volatile @Nullable Throwable lossOfData;
+  private volatile LogEnd committed = LogEnd.UNKNOWN;
   private boolean isWanted;
   private boolean isUnused; // The files were created here, and no member has run on them yet.
   private int attemptsSinceStart;
@@ -103,6 +106,14 @@ final class MemberKeeper {
   /** Returns the failure after which the member must not start again, if any. Any thread. */
   Optional<Throwable> lossOfData() {
     return Optional.ofNullable(lossOfData);
+  }
+
+  /**
+   * Returns how far the log was committed when the member failed; unknown if its data is lost. Any
+   * thread.
+   */
+  LogEnd committedAtFailure() {
+    return lossOfData == null ? committed : LogEnd.UNKNOWN;
   }
 
   /** Passes on where the other members were heard. Any thread. */
@@ -198,6 +209,7 @@ final class MemberKeeper {
     thread.execute(
         () -> {
           isWanted = false;
+          committed = LogEnd.UNKNOWN;
           lossOfData = null;
           brokenBy.set(null);
           try {
@@ -249,6 +261,7 @@ final class MemberKeeper {
             vacate();
             files.checkWrites();
             files.recoverMember(survivor, revision);
+            committed = LogEnd.UNKNOWN;
             isDone = true;
           } catch (IOException | RuntimeException e) {
             report("cannot recover the data of the member", e);
@@ -348,11 +361,19 @@ final class MemberKeeper {
                 (done, failure) -> {
                   if (started.equals(hosted)) {
                     hosted = null;
+                    noteCommitted(started.member().raftStatus());
                     retry(failure);
                   }
                 },
                 thread);
     return started.member();
+  }
+
+  /** An index of 1 would pass for a blank log, although entries may follow it. */
+  private void noteCommitted(RaftStatus last) {
+    if (last.commitIndex() > Math.max(1, committed.index())) {
+      committed = new LogEnd(last.term(), last.commitIndex());
+    }
   }
 
   private PeerNetwork readdressed(PeerIdentity identity, PeerNetwork plain) {

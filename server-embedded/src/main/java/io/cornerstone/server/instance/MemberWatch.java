@@ -2,6 +2,7 @@ package io.cornerstone.server.instance;
 
 import io.cornerstone.server.autopilot.LogEnd;
 import io.cornerstone.server.autopilot.MemberStatus;
+import io.cornerstone.server.autopilot.Report;
 import io.cornerstone.server.env.Stall;
 import io.cornerstone.server.member.LogSummary;
 import io.cornerstone.server.member.RunningMember;
@@ -44,11 +45,15 @@ final class MemberWatch {
     } else if (member.isPresent() && ++ticks % TICKS_PER_READ == 0) {
       read = LogSummary.of(member.get()); // One that a stop has left open is dropped.
     }
+    final Report.Condition condition = keeper.condition();
+    // A recovery must not drop the writes of a member that failed before its log could be read.
+    final boolean isUnread =
+        !hasLeader && condition == Report.Condition.BROKEN && log.equals(LogEnd.UNKNOWN);
     return new MemberStatus(
-        keeper.condition(),
+        condition,
         member.filter(own -> own.raftStatus().role() == Role.LEADER).isPresent(),
         member.map(own -> MembershipAdapter.of(own.members())).orElse(List.of()),
-        log,
+        isUnread ? keeper.committedAtFailure() : log,
         ttl,
         member.flatMap(RunningMember::stall).filter(Stall::isWithdrawn).isPresent());
   }

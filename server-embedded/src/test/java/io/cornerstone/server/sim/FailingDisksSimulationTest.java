@@ -116,6 +116,50 @@ class FailingDisksSimulationTest {
   }
 
   @Test
+  void aSurvivorThatLagsDoesNotReplaceVotersThatWaitForRoom() {
+    final Fleet fleet = start(3, 3, true);
+    final SimInstance leader = fleet.leader().orElseThrow();
+    final SimInstance lagging =
+        fleet.machines().stream().filter(one -> !one.equals(leader)).findFirst().orElseThrow();
+    fill(lagging);
+    site.run(3 * SECOND);
+    fleet.machines().forEach(FailingDisksSimulationTest::fill);
+    site.run(10 * SECOND);
+    lagging.disk().faults().clear();
+    site.run(5 * SECOND);
+
+    assertThat(recover(lagging).text()).contains("has a newer log, but its member cannot run");
+
+    fleet.machines().forEach(machine -> machine.disk().faults().clear());
+    assertServes(fleet);
+  }
+
+  @Test
+  void theLastGoodCopyOutlastsRecoveriesOnAllOtherInstances() {
+    final Fleet fleet = start(3, 5, true);
+    final Map<Long, String> saved = fleet.acknowledged();
+    site.run(SECOND);
+    final SimInstance good = fleet.leader().orElseThrow();
+    final List<SimInstance> others =
+        fleet.machines().stream().filter(one -> !one.equals(good)).toList();
+    others.stream().filter(SimInstance::isVoter).forEach(FailingDisksSimulationTest::loseWrites);
+    site.run(SECOND / 2);
+    fill(good);
+    site.await("the failure", () -> good.member().isEmpty());
+    site.run(15 * SECOND);
+    fleet.forgetWrites();
+
+    others.forEach(SimInstance::recover);
+    site.run(40 * SECOND);
+    good.disk().faults().clear();
+    site.run(5 * SECOND);
+
+    assertThat(recover(good).text()).startsWith("recovered");
+    assertServes(fleet);
+    fleet.checkWrites(saved);
+  }
+
+  @Test
   void damagedVotersKeepTheirFilesAndDoNotVoteUntilTheyAreReplaced() {
     final Fleet fleet = start(3, 3, true);
     final Map<Long, String> saved = fleet.acknowledged();
