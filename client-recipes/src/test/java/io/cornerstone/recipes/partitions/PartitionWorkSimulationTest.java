@@ -69,7 +69,7 @@ class PartitionWorkSimulationTest {
   }
 
   @Test
-  void aCallbackThatThrowsIsCalledAgainAndIsNotRevoked() {
+  void aCallbackThatThrowsIsRevokedAndCalledAgain() {
     run(
         (world, app) -> {
           List<String> calls = new ArrayList<>();
@@ -84,7 +84,35 @@ class PartitionWorkSimulationTest {
               "p", 1, listener(failsOnce, (p, hold) -> calls.add("revoked")));
           world.advance(Duration.ofSeconds(10));
           world.await(app.terminate());
-          assertThat(calls).containsExactly("assigned", "assigned", "revoked");
+          assertThat(calls).containsExactly("assigned", "revoked", "assigned", "revoked");
+        });
+  }
+
+  @Test
+  void theStopOfAFailedStartCannotReplaceTheCheckpoint() {
+    run(
+        (world, app) -> {
+          List<String> loaded = new ArrayList<>();
+          List<String> saved = new ArrayList<>();
+          Partitions.Task start =
+              (partition, hold) -> {
+                loaded.add(hold.checkpoint().map(Bytes::utf8).orElse("none"));
+                if (loaded.size() == 1) {
+                  hold.saveCheckpoint(Bytes.of("42"));
+                  throw new IllegalStateException("planned");
+                }
+              };
+          Partitions.Task stop =
+              (partition, hold) -> {
+                saved.add("tried");
+                hold.saveCheckpoint(Bytes.of("0"));
+                saved.add("done");
+              };
+          app.coordinator.partitions("p", 1, listener(start, stop));
+          world.advance(Duration.ofSeconds(10));
+          world.await(app.terminate());
+          assertThat(loaded).containsExactly("none", "42");
+          assertThat(saved).containsExactly("tried", "tried", "done");
         });
   }
 
@@ -120,7 +148,7 @@ class PartitionWorkSimulationTest {
           Duration start = world.elapsed();
           world.await(app.run(partitions::close));
           assertThat(world.elapsed().minus(start)).isLessThan(SECOND);
-          assertThat(revoked).isEmpty();
+          assertThat(revoked).hasSize(40);
           assertThat(app.coordinator.ownerOfPartition("p", 0)).isEmpty();
         });
   }

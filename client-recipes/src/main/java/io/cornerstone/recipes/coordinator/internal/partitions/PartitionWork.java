@@ -158,7 +158,17 @@ public final class PartitionWork {
 
     CompletableFuture<WorkEnd> startTerm(Code onAssigned, Code onRevoked) {
       return CallbackTerm.of(tasks, id())
-          .start(partition, () -> onAssigned.run(partition), () -> onRevoked.run(partition));
+          .start(partition, () -> assign(onAssigned), () -> onRevoked.run(partition));
+    }
+
+    private void assign(Code onAssigned) throws Exception {
+      partition.setStartFailed(false);
+      try {
+        onAssigned.run(partition);
+      } catch (Throwable e) {
+        partition.setStartFailed(true);
+        throw e;
+      }
     }
 
     private WorkId id() {
