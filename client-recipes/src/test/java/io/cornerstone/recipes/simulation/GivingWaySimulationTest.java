@@ -6,9 +6,11 @@ import static io.cornerstone.recipes.simulation.Pair.onThread;
 import static io.cornerstone.recipes.simulation.Pair.sleep;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.KeyRange;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.internal.layout.ContenderNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -184,6 +186,45 @@ class GivingWaySimulationTest {
   }
 
   @Test
+  void shortHoldsThatDoNotNestCostNoRequestItsPlace() {
+    Pair.run(
+        pair -> {
+          Bank bank = new Bank(pair);
+          long revision = pair.revision();
+          List<CompletableFuture<Void>> callers = new ArrayList<>();
+          for (Coordinator one : List.of(pair.anna, pair.bert)) {
+            for (String name : List.of("a", "b")) {
+              Duration time = WORK.multipliedBy(name.equals("a") ? 20 : 3);
+              callers.add(
+                  repeat(one, 8, () -> bank.under(one, List.of(name), () -> sleep(one, time))));
+            }
+          }
+          Coordinator carl = bank.instance();
+          callers.add(repeat(carl, 8, () -> bank.together(carl, "a", "b")));
+
+          callers.forEach(pair.world::await);
+
+          assertThat(pair.revision() - revision).isEqualTo(2L * 8 * callers.size());
+        });
+  }
+
+  /** Processes of other releases read the end of this value, so it must not change. */
+  @Test
+  void theValueOfEachKeyIsAFormat() {
+    Pair.run(
+        pair -> {
+          try (CoordinatedHold held = pair.anna.locks("n1", "n2").acquire(WAIT)) {
+            assertThat(pair.world.await(pair.admin.kv().get(KeyRange.prefix("n1/"))).kvs())
+                .hasSize(1)
+                .allMatch(kv -> kv.createRevision() == held.fencingToken())
+                .allMatch(ContenderNames::isOneOfSeveral)
+                .extracting(kv -> kv.value().utf8())
+                .containsOnly("anna, together with other names");
+          }
+        });
+  }
+
+  @Test
   void requestsThatWaitForTheSameHolderKeepTheirPlaces() {
     Pair.run(
         pair -> {
@@ -198,6 +239,23 @@ class GivingWaySimulationTest {
           assertThat(pair.revision()).isEqualTo(revision + 2);
           held.close();
           List.of(first, second).forEach(pair.world::await);
+        });
+  }
+
+  @Test
+  void requestsForSeveralNamesKeepTheirOrderBehindAHoldOfSeconds() {
+    Pair.run(
+        pair -> {
+          CoordinatedHold held = pair.anna.locks("a", "c").acquire(WAIT);
+          var first = onThread(pair.bert, () -> pair.bert.locks("a", "b").run(hold -> {}));
+          pair.world.advance(SECOND);
+          var second =
+              onThread(pair.anna, () -> pair.anna.locks("b", "d").run(hold -> held.close()));
+
+          pair.world.advance(SECOND.multipliedBy(4));
+
+          assertThat(pair.revision()).isEqualTo(held.fencingToken() + 2);
+          List.of(first, second).forEach(pair.world::await); // This is a cycle, which still ends.
         });
   }
 

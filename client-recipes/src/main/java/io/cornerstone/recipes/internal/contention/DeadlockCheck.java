@@ -143,16 +143,25 @@ final class DeadlockCheck implements Registration {
       patience.onNewHolders(holders);
       stalledAtNanos = Environment.of(client).nanos();
     }
+    boolean seemsNested = waiters.stream().anyMatch(this::seemsNested);
+    boolean isExpected = seemsNested && patience.expectsNesting();
     long nanosLeft =
-        waiters.stream().anyMatch(this::seemsNested)
+        isExpected
             ? patience.nanosLeftForHolder(queuedAtNanos)
-            : patience.nanosLeftForOthers(stalledAtNanos);
+            : patience.nanosLeftForOthers(stalledAtNanos, areJoint(waiters) && areJoint(holders));
     if (nanosLeft > 0) {
       pause(nanosLeft);
     } else {
+      if (!isExpected) {
+        patience.onStall(seemsNested);
+      }
       patience.onGivenWay(waiters, holders);
       giveWay.run();
     }
+  }
+
+  private static boolean areJoint(List<KeyValue> keys) {
+    return !keys.isEmpty() && keys.stream().allMatch(ContenderNames::isOneOfSeveral);
   }
 
   /** Code that takes its names together rarely nests, so only single locks count. */

@@ -95,7 +95,7 @@ public final class JointAcquirer implements Contention<Hold> {
     private final CompletableFuture<T> result = new CompletableFuture<>();
 
     private final CompletableFuture<Void> blocked = new CompletableFuture<>();
-    private final Patience patience = new Patience(Environment.of(client)::nanos);
+    private @Nullable Patience patience; // From the first contender on.
     private State state = State.OPENING;
     private @Nullable Contender<Long> contender; // The last one.
     private @Nullable CompletableFuture<Long> admission; // Of the last contender.
@@ -145,6 +145,7 @@ public final class JointAcquirer implements Contention<Hold> {
       contender = new Contender<>(parts, revision -> revision, whenBlocked == null ? null : 0L);
       contender.whenBlocked(() -> blocked.complete(null));
       if (isFirst) {
+        patience = new Patience(parts.get(0).key().session());
         Meters.request(client, contender::subjects, result, whenBlocked);
       }
       admission = contender.startAttempt(patience);

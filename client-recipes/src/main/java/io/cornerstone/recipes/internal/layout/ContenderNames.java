@@ -24,6 +24,8 @@ public final class ContenderNames {
   private static final Pattern NAME = Pattern.compile("/(-?[0-9a-f]{1,16})(?:-[0-9]+)?\\z");
   private static final Bytes FIRST = Bytes.of("-");
   private static final Bytes AFTER_LAST = Bytes.of("g");
+
+  /** This text is a format, because processes of other releases look for it. */
   private static final String OF_SEVERAL = ", together with other names";
 
   private ContenderNames() {}
