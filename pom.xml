@@ -47,6 +47,9 @@
     <it.forks>3</it.forks>
     <!-- The JUnit tags that are left out. -->
     <test.excluded>long</test.excluded>
+    <!-- The slowest classes *Test. tools/test leaves them to mvn verify. -->
+    <test.slow>**/AgeCostTest.java,**/ExplorationTest.java,**/WorkEndSimulationTest.java,**/OrchestratorSimulationTest.java,**/CatchUpTest.java,**/AnyAddressSimulationTest.java,**/ArchitectureTest.java,**/ModuleDescriptorsTest.java</test.slow>
+    <test.classes>**/*Test.java</test.classes>
     <!-- The JUnit tags that integration tests need; by default none. -->
     <it.included/>
     <!-- 1: only the JVM's first compiler, which is faster for short runs. 4: also the optimizing one. -->
@@ -376,7 +379,7 @@
           <version>${maven-surefire-plugin.version}</version>
           <configuration>
             <includes>
-              <include>**/*Test.java</include>
+              <include>${test.classes}</include>
             </includes>
             <forkCount>${test.forks}</forkCount>
             <excludedGroups>${test.excluded}</excludedGroups>
@@ -745,7 +748,7 @@
         <skipITs>true</skipITs>
       </properties>
     </profile>
-    <!-- mvn -Dtests=short verify, for tools/test: all classes *Test, and the integration tests with the tag "smoke". -->
+    <!-- mvn -Dtests=short verify, for tools/test: the classes *Test but the slowest, and the integration tests with the tag "smoke". -->
     <profile>
       <id>short</id>
       <activation>
@@ -755,10 +758,11 @@
         </property>
       </activation>
       <properties>
+        <surefire.excludes>**/*$*,${test.slow}</surefire.excludes>
         <it.included>smoke</it.included>
       </properties>
     </profile>
-    <!-- mvn -Dtests=rest verify, for CI: exactly the tests that -Dtests=short leaves out. Failsafe ignores skipTests. -->
+    <!-- mvn -Dtests=rest verify, for CI: exactly the tests that -Dtests=short leaves out. -->
     <profile>
       <id>rest</id>
       <activation>
@@ -768,7 +772,7 @@
         </property>
       </activation>
       <properties>
-        <skipTests>true</skipTests>
+        <test.classes>${test.slow}</test.classes>
         <test.excluded>long,smoke</test.excluded>
       </properties>
     </profile>
