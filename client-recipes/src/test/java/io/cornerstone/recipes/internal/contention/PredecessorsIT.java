@@ -40,13 +40,14 @@ class PredecessorsIT {
 
   @Test
   void aContenderIsReadInFullAndBlocks() {
-    IntStream.range(0, 3).forEach(this::contend);
-    Bytes newest = contend(3);
+    IntStream.range(0, 2).forEach(this::contend);
+    Bytes second = contend(2);
+    contend(3);
 
     Predecessors rivals = decide(firstPage(1));
 
     assertThat(rivals.areFewEnough()).isFalse();
-    assertThat(rivals.keysToWatch(kv -> false)).extracting(KeyValue::key).containsExactly(newest);
+    assertThat(rivals.keysToWatch(kv -> false)).extracting(KeyValue::key).containsExactly(second);
     assertThat(requests).isEqualTo(1);
   }
 
@@ -78,10 +79,10 @@ class PredecessorsIT {
   void aCheckThatFindsMoreRivalsThanNeededForgetsNone(int permits) {
     List<Bytes> keys = IntStream.range(0, 7).mapToObj(this::contend).toList();
     Predecessors rivals = firstPage(permits);
-    client.kv().delete(keys.get(6)).join();
+    keys.subList(5, 7).forEach(key -> client.kv().delete(key).join());
     decide(rivals);
 
-    keys.subList(permits, 6).forEach(rivals::remove);
+    keys.subList(permits, 5).forEach(rivals::remove);
 
     assertThat(rivals.areFewEnough()).isFalse();
     assertThat(rivals.holder().map(KeyValue::key)).contains(keys.get(0));
