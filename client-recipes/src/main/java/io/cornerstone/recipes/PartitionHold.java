@@ -48,7 +48,7 @@ public final class PartitionHold extends CoordinatedHold {
         ops -> Blocking.getUninterruptibly(client, commit(client, partition, ops)),
         partition,
         conversion -> partition.checkpoint().value(partition, conversion),
-        partition::saveCheckpoint);
+        value -> partition.checkpoint().save(partition, value));
   }
 
   PartitionHold(
@@ -88,8 +88,6 @@ public final class PartitionHold extends CoordinatedHold {
    *
    * @param value at most 16 KiB
    * @throws HoldLostException if the hold has ended; nothing was written
-   * @throws IllegalStateException if the last {@link Partitions.Listener#onAssigned} has thrown;
-   *     nothing was written
    * @throws io.cornerstone.client.IndeterminateException if it is unknown whether the value was
    *     stored; it never replaces a later one
    */

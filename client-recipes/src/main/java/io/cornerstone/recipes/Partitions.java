@@ -46,8 +46,8 @@ public final class Partitions implements AutoCloseable {
   public interface Listener {
     /**
      * Starts the work for a partition. It is interrupted if the partition is revoked meanwhile. If
-     * it throws, {@link #onRevoked} follows to stop what has started, but cannot save a checkpoint.
-     * This method is then called again after a pause.
+     * it throws, {@link #onRevoked} does not follow, and it is called again after a pause. So it
+     * must stop what it has started before it throws.
      */
     void onAssigned(int partition, PartitionHold hold) throws Exception;
 

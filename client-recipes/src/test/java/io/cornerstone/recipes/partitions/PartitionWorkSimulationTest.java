@@ -69,7 +69,7 @@ class PartitionWorkSimulationTest {
   }
 
   @Test
-  void aCallbackThatThrowsIsRevokedAndCalledAgain() {
+  void aCallbackThatThrowsIsCalledAgainAndIsNotRevoked() {
     run(
         (world, app) -> {
           List<String> calls = new ArrayList<>();
@@ -84,35 +84,7 @@ class PartitionWorkSimulationTest {
               "p", 1, listener(failsOnce, (p, hold) -> calls.add("revoked")));
           world.advance(Duration.ofSeconds(10));
           world.await(app.terminate());
-          assertThat(calls).containsExactly("assigned", "revoked", "assigned", "revoked");
-        });
-  }
-
-  @Test
-  void theStopOfAFailedStartCannotReplaceTheCheckpoint() {
-    run(
-        (world, app) -> {
-          List<String> loaded = new ArrayList<>();
-          List<String> saved = new ArrayList<>();
-          Partitions.Task start =
-              (partition, hold) -> {
-                loaded.add(hold.checkpoint().map(Bytes::utf8).orElse("none"));
-                if (loaded.size() == 1) {
-                  hold.saveCheckpoint(Bytes.of("42"));
-                  throw new IllegalStateException("planned");
-                }
-              };
-          Partitions.Task stop =
-              (partition, hold) -> {
-                saved.add("tried");
-                hold.saveCheckpoint(Bytes.of("0"));
-                saved.add("done");
-              };
-          app.coordinator.partitions("p", 1, listener(start, stop));
-          world.advance(Duration.ofSeconds(10));
-          world.await(app.terminate());
-          assertThat(loaded).containsExactly("none", "42");
-          assertThat(saved).containsExactly("tried", "tried", "done");
+          assertThat(calls).containsExactly("assigned", "assigned", "revoked");
         });
   }
 
@@ -135,6 +107,29 @@ class PartitionWorkSimulationTest {
   }
 
   @Test
+  void aFailedStartDoesNotMakeTheListenerStoreAPositionThatItNeverLoaded() {
+    run(
+        (world, app) -> {
+          long[] database = {42};
+          long[] positions = {0};
+          List<Long> read = new ArrayList<>();
+          Partitions.Task load =
+              (partition, hold) -> {
+                read.add(database[partition]);
+                if (read.size() == 1) {
+                  throw new IllegalStateException("planned");
+                }
+                positions[partition] = database[partition];
+              };
+          app.coordinator.partitions(
+              "p", 1, listener(load, (p, hold) -> database[p] = positions[p]));
+          world.advance(Duration.ofSeconds(10));
+          world.await(app.terminate());
+          assertThat(read).containsExactly(42L, 42L);
+        });
+  }
+
+  @Test
   void closingInterruptsCallbacksThatBlock() {
     run(
         (world, app) -> {
@@ -148,7 +143,7 @@ class PartitionWorkSimulationTest {
           Duration start = world.elapsed();
           world.await(app.run(partitions::close));
           assertThat(world.elapsed().minus(start)).isLessThan(SECOND);
-          assertThat(revoked).hasSize(40);
+          assertThat(revoked).isEmpty();
           assertThat(app.coordinator.ownerOfPartition("p", 0)).isEmpty();
         });
   }

@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Work that lasts from one callback of the user to another, and has no thread in between. The
- * second callback runs if the first one has begun, whatever the interceptor does.
+ * second callback runs if the first one has returned, whatever the interceptor does.
  */
 public final class CallbackTerm {
   private final Tasks tasks;
@@ -47,7 +47,7 @@ public final class CallbackTerm {
 
   /**
    * Creates a term for work that must have stopped before a successor starts. Closing does not
-   * interrupt the second callback.
+   * interrupt the second callback. The second callback also runs if the first one has thrown.
    */
   public static CallbackTerm strict(Tasks tasks, WorkId id) {
     return new CallbackTerm(tasks, id, true);
@@ -71,8 +71,9 @@ public final class CallbackTerm {
             end -> meter.count(end instanceof WorkEnd.Returned ? WorkEnd.CutOff.STOPPED : end));
     Task.Code open =
         () -> {
-          isOpen = true;
+          isOpen |= isStrict;
           onBegin.run();
+          isOpen = true;
         };
     var unused =
         tasks

@@ -55,7 +55,6 @@ public final class OwnedPartition extends AbstractHold {
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
   private final CompletableFuture<ReleaseOutcome> gone = new CompletableFuture<>();
   private volatile boolean isReleasedByUser;
-  private volatile boolean hasStartFailed;
 
   private enum State {
     HELD,
@@ -87,20 +86,6 @@ public final class OwnedPartition extends AbstractHold {
 
   public Checkpoint checkpoint() {
     return checkpoint;
-  }
-
-  /** Refuses the position of work that may never have loaded the last checkpoint. */
-  public void saveCheckpoint(Bytes value) {
-    if (hasStartFailed) {
-      throw new IllegalStateException(
-          "partition %d of %s keeps its last checkpoint, because onAssigned has thrown"
-              .formatted(partition(), store.name()));
-    }
-    checkpoint.save(this, value);
-  }
-
-  void setStartFailed(boolean hasFailed) {
-    hasStartFailed = hasFailed;
   }
 
   /** See {@link FailureReport#add}. */

@@ -158,17 +158,7 @@ public final class PartitionWork {
 
     CompletableFuture<WorkEnd> startTerm(Code onAssigned, Code onRevoked) {
       return CallbackTerm.of(tasks, id())
-          .start(partition, () -> assign(onAssigned), () -> onRevoked.run(partition));
-    }
-
-    private void assign(Code onAssigned) throws Exception {
-      partition.setStartFailed(false);
-      try {
-        onAssigned.run(partition);
-      } catch (Throwable e) {
-        partition.setStartFailed(true);
-        throw e;
-      }
+          .start(partition, () -> onAssigned.run(partition), () -> onRevoked.run(partition));
     }
 
     private WorkId id() {
