@@ -143,8 +143,9 @@ public final class Stm {
    * <p>The body's future must include every stage of its reads. If it does not, the commit waits
    * for the reads that have stages, and then up to a second for those stages. Nothing is written,
    * and the returned future fails with {@link IllegalStateException}, if a stage uses the
-   * transaction meanwhile, if a stage of a read that was still open fails or stays pending, or if a
-   * {@code thenAccept} or {@code thenRun} has failed unnoticed.
+   * transaction meanwhile, if a stage of a read that was still open fails or stays pending, if the
+   * only chain of stages of a read is left out and stays pending, or if a {@code thenAccept} or
+   * {@code thenRun} has failed unnoticed.
    *
    * <p>On any executor, the body may join a read or a stage that is derived from it. Other futures,
    * such as that of {@code CompletableFuture.allOf}, need a free thread of the executor. Prefer

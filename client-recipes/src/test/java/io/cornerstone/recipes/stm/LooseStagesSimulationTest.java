@@ -36,6 +36,9 @@ class LooseStagesSimulationTest {
     loose.put("hides", tx -> tx.get(BERT).thenApply(to -> sneak(BROKEN)).exceptionally(e -> 0));
     loose.put("has thrown", tx -> tx.get(ANNA).thenAccept(known -> sneak(BROKEN)));
     loose.put("hangs", tx -> tx.get(BERT).thenCompose(to -> new CompletableFuture<>()));
+    loose.put(
+        "writes after the grace period",
+        tx -> tx.get(ANNA).thenAcceptAsync(known -> tx.put(BERT, 1L), neverRun -> {}));
     loose.put("is refused", tx -> tx.get(REFUSED).thenAccept(to -> {}));
     loose.put("writes later", tx -> tx.get(ANNA).thenRunAsync(() -> tx.put(BERT, 1L)));
     loose.put(
@@ -106,7 +109,9 @@ class LooseStagesSimulationTest {
         tx -> {
           CompletableFuture<?> read = tx.get(ANNA);
           var unused = read.thenAcceptAsync(logged -> {}, neverRun -> {});
-          return read;
+          CompletableFuture<?> other = tx.get(BERT);
+          unused = other.thenAcceptAsync(logged -> {}, neverRun -> {});
+          return read.thenCombine(CompletableFuture.allOf(other), (anna, nothing) -> anna);
         });
   }
 

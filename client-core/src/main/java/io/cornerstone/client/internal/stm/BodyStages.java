@@ -28,7 +28,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A read that is open when the body ends is surely left out, so all its stages must succeed. A
  * read that was answered before may have side branches in a correct body. These prevent the commit
- * only if they use the transaction, or if an action fails unnoticed.
+ * only if they use the transaction, or if an action fails unnoticed. The only chain of a read is no
+ * side branch, so it must also end in time.
  */
 public final class BodyStages {
   private static final Logger LOG = LoggerFactory.getLogger(BodyStages.class);
@@ -178,7 +179,9 @@ public final class BodyStages {
     if (lateUse != null) {
       return Optional.of(lateUse);
     }
-    if (openAtEnd.stream().flatMap(Stage::lastStages).anyMatch(stage -> !stage.isDone())) {
+    if (Stream.concat(openAtEnd.stream(), reads.stream().filter(Stage::leadsNowhere))
+        .flatMap(Stage::lastStages)
+        .anyMatch(stage -> !stage.isDone())) {
       return Optional.of(fault("the body has ended, but a stage of a read is still pending", null));
     }
     return Stream.concat(

@@ -25,6 +25,7 @@ final class Stage<T> extends MailboxFuture<T> {
   private final AtomicInteger uses = new AtomicInteger();
 
   private volatile boolean hasChild;
+  private volatile boolean hadSeveralDependents;
 
   /** Whether this stage exists for its effect, and neither for a value nor to see a failure. */
   private volatile boolean isAction;
@@ -53,6 +54,14 @@ final class Stage<T> extends MailboxFuture<T> {
   /** Records uses such as {@code allOf}, which can be seen only before the completion. */
   void noteDependents() {
     lastStages().filter(Stage::isAwaited).forEach(stage -> stage.uses.incrementAndGet());
+    withStages().forEach(stage -> stage.hadSeveralDependents = stage.getNumberOfDependents() > 1);
+  }
+
+  /** Whether this read feeds a single chain, whose outcome nobody receives. */
+  boolean leadsNowhere() {
+    return withStages()
+        .allMatch(
+            stage -> !stage.hadSeveralDependents && stage.uses.get() == (stage.hasChild ? 1 : 0));
   }
 
   boolean isAwaited() {
