@@ -18,6 +18,12 @@ public final class Main {
       try (Coordinator coordinator = Coordinator.of(client).closeOnShutdown()) {
         System.out.println("the shop is open in process " + ProcessHandle.current().pid());
         Shop.open(coordinator, order -> System.out.println("printed " + order));
+        coordinator.lead(
+            "leaders/manager",
+            hold -> {
+              System.out.println("this instance is the manager");
+              Thread.sleep(Long.MAX_VALUE); // It leads until the task ends.
+            });
         coordinator.awaitClose();
       }
     }
