@@ -4,7 +4,6 @@ import io.cornerstone.recipes.CoordinatedBarrier;
 import io.cornerstone.recipes.CoordinatedDoubleBarrier;
 import io.cornerstone.recipes.sync.Barrier;
 import io.cornerstone.recipes.sync.CountDown;
-import io.cornerstone.recipes.sync.DoubleBarrier;
 import java.time.Duration;
 
 /** The code of {@code docs/recipes/barriers.md}. */
@@ -24,13 +23,6 @@ abstract class BarriersPage extends Surroundings {
     step.enter(Duration.ofMinutes(1)); // Returns when all three have entered.
     compute();
     step.leave(Duration.ofMinutes(1)); // Returns when all three have left.
-  }
-
-  void example() throws Exception {
-    DoubleBarrier step = new DoubleBarrier(session, "barriers/step", 3);
-    step.enter().join();
-    compute();
-    step.leave().join();
   }
 
   void barrierAndCountDown() throws Exception {

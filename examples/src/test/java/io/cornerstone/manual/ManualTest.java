@@ -36,7 +36,7 @@ class ManualTest {
       for (MatchResult block : JAVA.matcher(Files.readString(page)).results().toList()) {
         String code = block.group(1);
         blocks++;
-        if (!code.startsWith("// Curator") && !sources.contains(withoutLayout(code))) {
+        if (!sources.contains(withoutLayout(code))) {
           missing.add(ROOT.relativize(page) + ":\n" + code);
         }
       }
