@@ -101,11 +101,14 @@ final class Attempt<Q, P> extends ClientCall.Listener<P> implements ConnectionCh
 
   /**
    * The outcome is then unknown, so the call is not sent again. The old member could later delete
-   * the key of the repeated call, which has the same name.
+   * the key of the repeated call, which has the same name. Since the end is final, the call stays
+   * while an upload may hold up the probes.
    */
   @Override
   public void onMemberFailed(Failure failure) {
-    cancelCall(failure.text());
+    if (!connection.mayBeUploading()) {
+      cancelCall(failure.text());
+    }
   }
 
   boolean isLate() {

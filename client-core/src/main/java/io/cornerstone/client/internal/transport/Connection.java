@@ -12,6 +12,7 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import java.net.SocketAddress;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,11 +32,17 @@ final class Connection {
    */
   private static final long SLOW_ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  /** Buffers hide the progress of an upload, so the client assumes a link with 10 kB/s. */
+  private static final long UPLOAD_NANOS_PER_BYTE = 100_000;
+
+  private static final long UPLOAD_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
+
   private final Endpoint endpoint;
   private final ManagedChannel channel;
   private final ClientClock clock;
   private final CallOptions callOptions = traced(false);
   private final CallOptions streamOptions = traced(true);
+  private final AtomicLong uploadsEndAt;
   private volatile @Nullable SocketAddress remote;
   private volatile long lastDataAt;
 
@@ -48,6 +55,7 @@ final class Connection {
     this.channel = channel;
     this.clock = clock;
     this.lastDataAt = clock.nanos();
+    this.uploadsEndAt = new AtomicLong(lastDataAt);
   }
 
   Endpoint endpoint() {
@@ -99,6 +107,17 @@ final class Connection {
     return lastDataAt;
   }
 
+  /** Whether large unanswered requests may still fill the link, even if their calls have ended. */
+  boolean mayBeUploading() {
+    return uploadsEndAt.get() - clock.nanos() > 0;
+  }
+
+  private void addUploadTime(long nanos) {
+    long now = clock.nanos();
+    uploadsEndAt.updateAndGet(
+        end -> now + Math.min(Math.max(0, end - now) + nanos, UPLOAD_NANOS_MAX));
+  }
+
   /** Checks the member until the waiter is removed. Runs on the client loop. */
   void add(Transport transport, ConnectionCheck.Waiter waiter) {
     if (check == null) {
@@ -142,6 +161,7 @@ final class Connection {
   private final class Tracer extends ClientStreamTracer {
     private final boolean isStream;
     private final long startedAt = clock.nanos();
+    private volatile long uploadNanos;
     private long messageBytes;
 
     Tracer(boolean isStream) {
@@ -154,7 +174,18 @@ final class Connection {
     }
 
     @Override
+    public void outboundMessageSent(int number, long wireBytes, long plainBytes) {
+      if (!isStream && wireBytes > DATA_BYTES) {
+        uploadNanos = wireBytes * UPLOAD_NANOS_PER_BYTE;
+        addUploadTime(uploadNanos);
+      }
+    }
+
+    @Override
     public void inboundMessage(int number) {
+      if (uploadNanos > 0) {
+        addUploadTime(-uploadNanos);
+      }
       messageBytes = 0;
     }
 

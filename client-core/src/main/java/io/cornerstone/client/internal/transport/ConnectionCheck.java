@@ -44,7 +44,7 @@ public final class ConnectionCheck {
     /** See {@link StreamKeeper.Handler#onMemberWorks}. */
     default void onMemberWorks(ConnectionCheck check, long revision) {}
 
-    /** The member does not work, so the waiter must end its call. */
+    /** The probes have failed. A waiter that keeps its call is told again after the next round. */
     void onMemberFailed(Failure failure);
   }
 
@@ -99,10 +99,12 @@ public final class ConnectionCheck {
   private void probe(long roundStart) {
     long sentAt = now();
     long patienceLeft = roundStart + patienceNanos - sentAt;
+    SentMark mark = new SentMark();
     Probe.read(
         transport,
         connection,
         Math.max(patienceLeft, PROBE_NANOS),
+        mark,
         (answer, failure) -> {
           if (waiters.isEmpty() || transport.isClosed()) {
             return;
@@ -113,6 +115,8 @@ public final class ConnectionCheck {
                 answer == null ? Long.MAX_VALUE : answer.getHeader().getRevision(), SILENCE_NANOS);
           } else if (connection.lastDataAt() - roundStart > 0) {
             beginRound();
+          } else if (mark.isQueued()) { // The member was never asked.
+            after(PROBE_NANOS, this::beginRound);
           } else if (patienceLeft > 0) {
             after(sentAt + PROBE_NANOS - now(), () -> probe(roundStart));
           } else {

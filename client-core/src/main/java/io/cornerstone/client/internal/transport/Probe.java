@@ -34,16 +34,21 @@ final class Probe<Q, P> extends ClientCall.Listener<P> {
   private final Connection connection;
   private final MethodDescriptor<Q, P> method;
   private final Outcome<P> then;
-  private final SentMark mark = new SentMark();
+  private final SentMark mark;
   private volatile Deadlines.@Nullable Deadline deadline;
   private volatile boolean isClosed;
   private @Nullable P answer;
 
   private Probe(
-      Transport transport, Connection connection, MethodDescriptor<Q, P> method, Outcome<P> then) {
+      Transport transport,
+      Connection connection,
+      MethodDescriptor<Q, P> method,
+      SentMark mark,
+      Outcome<P> then) {
     this.transport = transport;
     this.connection = connection;
     this.method = method;
+    this.mark = mark;
     this.then = then;
   }
 
@@ -59,6 +64,7 @@ final class Probe<Q, P> extends ClientCall.Listener<P> {
         transport,
         connection,
         transport.config().connectTimeout().toNanos(),
+        new SentMark(),
         (answer, failure) -> {
           if (failure == null) {
             connection.succeeded();
@@ -70,12 +76,17 @@ final class Probe<Q, P> extends ClientCall.Listener<P> {
 
   /** Sends a linearizable read. Its answer or its failure goes to the client loop. */
   static void read(
-      Transport transport, Connection connection, long timeoutNanos, Outcome<RangeResponse> then) {
+      Transport transport,
+      Connection connection,
+      long timeoutNanos,
+      SentMark mark,
+      Outcome<RangeResponse> then) {
     String token = transport.tokens().current();
     new Probe<>(
             transport,
             connection,
             KVGrpc.getRangeMethod(),
+            mark,
             (answer, failure) -> {
               if (failure != null && transport.tokens().isRejected(token, failure.error())) {
                 transport
@@ -90,7 +101,7 @@ final class Probe<Q, P> extends ClientCall.Listener<P> {
   /** Asks for the member's status. The answer or the failure goes to the client loop. */
   static void status(Transport transport, Connection connection, Outcome<StatusResponse> then) {
     long timeoutNanos = transport.config().callTimeout().toNanos();
-    new Probe<>(transport, connection, MaintenanceGrpc.getStatusMethod(), then)
+    new Probe<>(transport, connection, MaintenanceGrpc.getStatusMethod(), new SentMark(), then)
         .start(StatusRequest.getDefaultInstance(), transport.tokens().current(), timeoutNanos);
   }
 
@@ -109,6 +120,7 @@ final class Probe<Q, P> extends ClientCall.Listener<P> {
             transport,
             endpoint.connection(),
             KVGrpc.getRangeMethod(),
+            new SentMark(),
             (answer, failure) -> then.accept(failure))
         .start(LOCAL, token, timeout.toNanos());
   }

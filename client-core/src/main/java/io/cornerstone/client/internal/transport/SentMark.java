@@ -2,6 +2,7 @@ package io.cornerstone.client.internal.transport;
 
 import io.grpc.Attributes;
 import io.grpc.ClientStreamTracer;
+import io.grpc.Grpc;
 import io.grpc.Metadata;
 
 /**
@@ -10,9 +11,15 @@ import io.grpc.Metadata;
  */
 public final class SentMark extends ClientStreamTracer.Factory {
   private volatile boolean sent;
+  private volatile boolean queued;
 
   public boolean isSent() {
     return sent;
+  }
+
+  /** Whether the call has a socket but was not written to it, as at the limit of streams. */
+  boolean isQueued() {
+    return queued;
   }
 
   @Override
@@ -22,6 +29,12 @@ public final class SentMark extends ClientStreamTracer.Factory {
       @Override
       public void streamCreated(Attributes transportAttributes, Metadata headers) {
         sent = true;
+        queued = transportAttributes.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) != null;
+      }
+
+      @Override
+      public void outboundHeaders() {
+        queued = false;
       }
     };
   }
