@@ -73,6 +73,7 @@ class RecoveryPageIT {
   }
 
   @Test
+  @Tag("long")
   void aFixedListIsRestored() throws Exception {
     startFixed();
     backUp();
