@@ -1,6 +1,7 @@
 package io.cornerstone.server.instance;
 
 import io.cornerstone.server.autopilot.InstanceState;
+import io.cornerstone.server.datadir.RestoredDirectory;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.member.RunningMember;
 import java.io.IOException;
@@ -18,6 +19,9 @@ record StateAtStart(String name, InstanceFiles files, MemberKeeper keeper) {
       return stored.get(); // The keeper checks the member's files before it starts on them.
     }
     final boolean hasMember = files.hasMember();
+    if (!hasMember) {
+      RestoredDirectory.checkNotBegun(files.disk(), files.dataDir());
+    }
     if (!hasMember && files.hasStore()) {
       return withoutLog(stored);
     }

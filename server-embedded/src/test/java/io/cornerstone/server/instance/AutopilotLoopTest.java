@@ -87,6 +87,15 @@ class AutopilotLoopTest {
   }
 
   @Test
+  void anInterruptedRestoreIsNotTakenForAnEmptyDirectory() throws IOException {
+    files(null).deleteMember();
+    new FileDisk().createDirectories(directory.resolve("member.restoring/member"));
+
+    assertThatThrownBy(() -> start(files(null))).hasMessageContaining("has not finished");
+    assertThat(files(null).read()).isEmpty();
+  }
+
+  @Test
   void anInterruptedDeletionIsCompleted() throws IOException {
     files(null).save(withoutMember(CLUSTER));
 
