@@ -57,11 +57,14 @@ record JoinPlan(
 
   InitialCluster find() throws IOException {
     List<String> reasons = List.of("there is no other initial member");
+    // What a peer has said of an id still holds if that peer is silent in a later round.
+    final List<ClusterIntroduction> answers = new ArrayList<>();
     for (int round = 0; round < ROUNDS_MAX; round++) {
       final Duration time = round == 0 ? FirstStart.ANSWER_TIME : ANSWER_TIMEOUT;
       final Introductions asked = Introductions.ask(loops, others(), program, time);
       final List<String> problems = new ArrayList<>(asked.failures());
-      final Optional<InitialCluster> found = choose(asked.answers(), problems::add);
+      asked.answers().stream().filter(one -> !answers.contains(one)).forEachOrdered(answers::add);
+      final Optional<InitialCluster> found = choose(answers, problems::add);
       if (found.isPresent()) {
         return found.get();
       }
@@ -80,13 +83,15 @@ record JoinPlan(
    *
    * @throws IOException if the answers only have ids that have served
    */
-  private Optional<InitialCluster> choose(
-      List<ClusterIntroduction> answers, Consumer<String> problems) throws IOException {
+  Optional<InitialCluster> choose(List<ClusterIntroduction> answers, Consumer<String> problems)
+      throws IOException {
     Member served = null;
     for (ClusterIntroduction cluster : answers) {
       try {
         final Member self = find(cluster, name, members.getOrDefault(name, List.of()));
-        if (ServedCheck.hasServed(cluster.clusterId(), self.getID(), answers)) {
+        if (ServedCheck.isRemovedFounder(cluster, self.getID(), answers)) {
+          problems.accept("member %x was removed from its cluster".formatted(self.getID()));
+        } else if (ServedCheck.hasServed(cluster.clusterId(), self.getID(), answers)) {
           served = self;
         } else {
           checkMembers(cluster);

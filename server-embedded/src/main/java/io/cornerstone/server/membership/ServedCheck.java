@@ -24,15 +24,27 @@ public final class ServedCheck {
       throws IOException {
     final Member self = initial.self();
     for (ClusterIntroduction answer : answers) {
-      // Each member of a cluster lists a founder until that one is removed.
-      if (answer.clusterId() == initial.id()
-          && answer.members().stream().noneMatch(member -> member.getID() == self.getID())) {
+      if (hasRemovedFounder(answer, initial.id(), self.getID())) {
         throw removed(self, answer);
       }
     }
     if (hasServed(initial.id(), self.getID(), answers)) {
       throw served(self.getName(), self);
     }
+  }
+
+  /** Whether this member is a founder of the cluster, and any of the answers knows its removal. */
+  public static boolean isRemovedFounder(
+      ClusterIntroduction cluster, long memberId, List<ClusterIntroduction> answers) {
+    return cluster.founders().stream().anyMatch(founder -> founder.getID() == memberId)
+        && answers.stream().anyMatch(one -> hasRemovedFounder(one, cluster.clusterId(), memberId));
+  }
+
+  /** A peer lists a founder until its removal. One that needs a first snapshot lists nobody. */
+  private static boolean hasRemovedFounder(ClusterIntroduction answer, long clusterId, long id) {
+    return answer.clusterId() == clusterId
+        && !answer.members().isEmpty()
+        && answer.members().stream().noneMatch(member -> member.getID() == id);
   }
 
   /** Whether any of the answers knows that this member has served. */
