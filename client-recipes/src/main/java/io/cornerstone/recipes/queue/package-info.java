@@ -1,3 +1,34 @@
+/*
+ * The path of an item through the implementation
+ *
+ * internal.layout.QueueKeys has the keys (docs/internals/work.md) and ItemIds the ids, also for
+ * cli.
+ *
+ * 1. Producer collects the puts of one queue object. A PutBatch stores them in one transaction,
+ *    which also changes the producer's own key, so a repeated request adds nothing.
+ * 2. Takers takes for all callers of a process. Claims reads the front of the queue from its
+ *    Cursor on, and Backlog chooses items. DelayedFront and Sweeps keep deleted keys out of these
+ *    reads, and watch the ranges that they leave out. ItemCounts does the same for counts.
+ *    Suspects leaves an item in the queue while it must not run beside another item whose process
+ *    has died. The item's DeliveryCount shows such deaths. LocalRuns leaves one there while a
+ *    handler from a lost session still runs it, and then reports that the process has survived.
+ * 3. One ClaimChain takes the first of them that are still free. It attaches a key for each
+ *    delivery to the session, so the items of a dead worker return.
+ * 4. Without a free item, the consumer waits in the TakerLine, and Arrivals counts from the
+ *    watch's events whose turn it is.
+ * 5. Worker runs the handler in its Lanes. TakenItem then ends the delivery in one transaction,
+ *    its Settlement: with the handler's writes, or as a GiveBack, which returns the item to the
+ *    queue or makes it a dead letter, and stores its error. Replay returns dead letters in
+ *    batches.
+ *
+ * HungHandlers logs handlers that hang, and writes a StuckMark for one that outlasts its timeout.
+ * DueItems finds the delayed items whose time has come, and FrontItems the ages of the ready ones.
+ * From these, cli.inspect.Progress judges whether work is late.
+ *
+ * CommitSender sends the writes that follow the commit of a database transaction. KnownOutage lets
+ * them fail at once in an outage, and PutBuffer bounds the puts that go on without their callers.
+ */
+
 /**
  * A work queue for several processes. No item is lost when a worker dies.
  *

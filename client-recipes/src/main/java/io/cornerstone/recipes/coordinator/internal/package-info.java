@@ -1,4 +1,16 @@
-/** Blocking calls, running work and ordered closing for the coordinator. Not part of the API. */
+/**
+ * Blocking calls, running work and ordered closing for the coordinator. Not part of the API.
+ *
+ * <h2>The parts</h2>
+ *
+ * <p>Among the parts of the coordinator, {@code Lifecycle} has the order of closing, and {@code
+ * NameClaims} the kinds for which each name is in use. {@code LeaderLoop} runs a task or a listener
+ * ({@code LeaderWork}) for each term of a {@code Candidate}. {@code JointThreadLock} makes a thread
+ * the owner of several names, and {@code DetachedHold} is a hold without a thread. {@code
+ * coordinator.internal.quota} has the warnings of a full store, and the {@code Compactor} behind
+ * the history retention. {@code DeploymentSimulationTest} runs real coordinators through
+ * deployments.
+ */
 @NullMarked
 package io.cornerstone.recipes.coordinator.internal;
 

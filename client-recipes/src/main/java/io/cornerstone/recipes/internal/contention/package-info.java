@@ -2,6 +2,44 @@
  * Contention for locks, permits and leaderships. Not API. {@link
  * io.cornerstone.recipes.internal.contention.Contender} acquires them; {@link
  * io.cornerstone.recipes.internal.contention.OwnedKey} holds them.
+ *
+ * <h2>A lock</h2>
+ *
+ * <p>{@code Coordinator.lock} returns a {@code CoordinatedLock}, and sends no request. Its {@code
+ * run} enters a {@code thread.ThreadLock}, which makes the lock reentrant and lets only one thread
+ * of the process contend. That thread asks {@code ClusterLock}, which waits for a session and
+ * acquires a {@code lock.Mutex} with it. The work then runs on the caller's thread, under an {@code
+ * Acquisition}.
+ *
+ * <p>Semaphores, read-write locks and elections take the following steps too.
+ *
+ * <ol>
+ *   <li>{@code lock.Mutex} starts a {@code Contender}. Its first transaction creates the key of the
+ *       contender and reads the older ones.
+ *   <li>{@code Predecessors} decides from these whether the lock is acquired. Behind the many
+ *       holders of a semaphore, {@code PredecessorCount} counts them instead. Among much data,
+ *       {@code ContenderSearch} finds them by their leases.
+ *   <li>If not, its {@code QueuePosition} waits. Behind up to three contenders, it follows all
+ *       deletions under the name, and needs no further read. Behind more, it watches the second key
+ *       before its own. When that key is deleted, it reads again, and follows all deletions from
+ *       there.
+ *   <li>The watcher comes from {@code KeptWatches}, and stays there for a moment after the wait.
+ *       Keys are reused, so a process that contends again finds it running.
+ *   <li>The caller gets an {@code OwnedKey}, which is the {@code Hold}. Its {@code LossWatch}
+ *       follows the key and the session, and reports when the lock is lost. A short hold ends
+ *       before that watcher starts.
+ * </ol>
+ *
+ * <p>A request for several names waits in all their queues. {@code DeadlockCheck} finds out when it
+ * must give way, and {@code JointDeletion} deletes its keys with one write.
+ *
+ * <p>A caller that blocks on the result of an acquisition or a release runs these steps itself
+ * ({@code WaiterFuture}), so an answer or an event wakes one thread. If the result has a stage of
+ * the user, the callback executor runs them.
+ *
+ * <p>Every request of a recipe can be repeated without a second effect, and {@code Retry} repeats
+ * it until the cluster answers. {@code ContenderKey} removes the key of a contender that gives up,
+ * even if the request that creates the key arrives later.
  */
 @NullMarked
 package io.cornerstone.recipes.internal.contention;
