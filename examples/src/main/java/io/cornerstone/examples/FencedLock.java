@@ -2,19 +2,19 @@ package io.cornerstone.examples;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.txn.Op;
-import io.cornerstone.recipes.Hold;
-import io.cornerstone.recipes.lock.Mutex;
-import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.CoordinatedHold;
+import io.cornerstone.recipes.CoordinatedLock;
+import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.HoldLostException;
 import java.io.PrintStream;
 import java.time.Duration;
 
 /**
- * Shows a lock with fencing. The first holder loses the lock without noticing, as after a long
- * pause of its process. Its late writes, which are guarded by its hold, are rejected, and its token
- * is lower than that of the new holder.
+ * Shows two instances that share a lock. A write through the hold succeeds only while the lock is
+ * held, and each holder has a greater fencing token than the one before.
  */
 public final class FencedLock {
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration WAIT = Duration.ofSeconds(30);
 
   private FencedLock() {}
 
@@ -23,26 +23,39 @@ public final class FencedLock {
     Demo.run(FencedLock::run, endpoints);
   }
 
-  static void run(Client client, PrintStream out) {
-    try (Session first = Session.open(client, PATIENCE).join();
-        Session second = Session.open(client, PATIENCE).join()) {
-      Hold late = new Mutex(first, "locks/ledger").acquire(PATIENCE).join();
-      out.println("first holder writes: " + write(client, late, "by the first"));
+  static void run(Client client, PrintStream out) throws Exception {
+    try (Coordinator anna = Coordinator.of(client);
+        Coordinator bert = Coordinator.of(client)) {
+      CoordinatedLock ofAnna = anna.lock("locks/ledger");
+      CoordinatedLock ofBert = bert.lock("locks/ledger");
+      ofAnna.run(
+          WAIT,
+          hold -> {
+            write("anna", hold, out);
+            boolean hasRun = ofBert.runIfFree(other -> write("bert", other, out));
+            out.println("bert gets the lock meanwhile: " + hasRun);
+          });
 
-      // Simulates a pause of the first holder until its lease has expired.
-      client.leases().revoke(first.leaseId()).join();
-      try (Hold present = new Mutex(second, "locks/ledger").acquire(PATIENCE).join()) {
-        out.println("second holder writes: " + write(client, present, "by the second"));
-        out.println("first holder writes: " + write(client, late, "late, by the first"));
-        out.println(
-            "the second holder has the greater token: "
-                + (present.fencingToken() > late.fencingToken()));
+      try (CoordinatedHold late = ofAnna.acquire(WAIT)) {
+        // Simulates a pause of Anna's process until its session has expired.
+        client.leases().revoke(anna.sessions().current().orElseThrow().leaseId()).join();
+        ofBert.run(
+            WAIT,
+            hold -> {
+              write("bert", hold, out);
+              out.println(
+                  "bert has the greater token: " + (hold.fencingToken() > late.fencingToken()));
+            });
+        write("anna", late, out);
+      } catch (HoldLostException e) {
+        out.println("anna has lost the lock, and writes nothing");
       }
     }
   }
 
-  /** Writes only while the lock is held; returns whether it has written. */
-  private static boolean write(Client client, Hold hold, String text) {
-    return client.txn().guardedBy(hold).then(Op.put("ledger", text)).commit().join().succeeded();
+  private static void write(String name, CoordinatedHold hold, PrintStream out)
+      throws InterruptedException {
+    hold.write(Op.put("ledger", name));
+    out.println(name + " writes");
   }
 }

@@ -1,24 +1,18 @@
 package io.cornerstone.examples;
 
-import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
-import io.cornerstone.recipes.LossCause;
-import io.cornerstone.recipes.election.Candidate;
-import io.cornerstone.recipes.election.Election;
-import io.cornerstone.recipes.election.Leadership;
-import io.cornerstone.recipes.session.Session;
-import io.cornerstone.recipes.session.SessionKeeper;
+import io.cornerstone.recipes.CoordinatedHold;
+import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.LeaderTask;
 import java.io.PrintStream;
 import java.time.Duration;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 
 /**
- * Shows two candidates that lead whenever they can. When the leader loses its session, the other
- * one takes over, and the first one campaigns again with a new session.
+ * Shows a consumer that runs on one of two instances. When the leader shuts down, its consumer
+ * stops, and the other instance takes over.
  */
 public final class LeaderElection {
-  private static final Duration TTL = Duration.ofSeconds(10);
+  private static final Duration WAIT = Duration.ofSeconds(30);
 
   private LeaderElection() {}
 
@@ -27,42 +21,28 @@ public final class LeaderElection {
     Demo.run(LeaderElection::run, endpoints);
   }
 
-  /** Reports what happens to one candidate. */
-  private record Host(String name, BlockingQueue<String> news) implements Candidate.Listener {
-    @Override
-    public void onElected(Leadership leadership) {
-      news.add(name + " leads");
-    }
-
-    @Override
-    public void onLost(Leadership leadership, LossCause cause) {
-      news.add(name + " has lost the leadership");
+  static void run(Client client, PrintStream out) throws Exception {
+    try (Coordinator bert = Coordinator.of(client)) {
+      LeaderTask ofBert;
+      try (Coordinator anna = Coordinator.of(client)) {
+        anna.lead("leaders/consumer", new Consumer("anna", out)).awaitLeadership(WAIT);
+        ofBert = bert.lead("leaders/consumer", new Consumer("bert", out));
+        out.println("bert leads meanwhile: " + ofBert.isLeader());
+      } // Anna shuts down, as in a deployment.
+      ofBert.awaitLeadership(WAIT);
     }
   }
 
-  static void run(Client client, PrintStream out) throws Exception {
-    Election election = new Election(client, "schedulers");
-    BlockingQueue<String> ofAnna = new LinkedBlockingQueue<>();
-    BlockingQueue<String> ofBert = new LinkedBlockingQueue<>();
-    try (SessionKeeper first = SessionKeeper.start(client, TTL);
-        SessionKeeper second = SessionKeeper.start(client, TTL);
-        Candidate anna =
-            Candidate.start(election, first, Bytes.of("anna"), new Host("anna", ofAnna))) {
-      out.println(ofAnna.take());
-      try (Candidate bert =
-          Candidate.start(election, second, Bytes.of("bert"), new Host("bert", ofBert))) {
-        while (election.candidates().join().size() < 2) {
-          Thread.onSpinWait(); // Bert is on the way into the queue.
-        }
+  private record Consumer(String name, PrintStream out) implements LeaderTask.Listener {
+    @Override
+    public void onElected(CoordinatedHold hold) {
+      out.println(name + " starts consuming");
+    }
 
-        // Simulates a pause of Anna's process until its lease has expired.
-        client.leases().revoke(first.current().map(Session::leaseId).orElseThrow()).join();
-        out.println(ofAnna.take());
-        out.println(ofBert.take());
-        out.println("the cluster knows: " + election.leader().join().orElseThrow().value().utf8());
-      }
-      out.println(ofAnna.take());
-      out.println("anna still leads: " + anna.leadership().isPresent());
+    /** Must return only when the work has stopped, because the next leader then starts. */
+    @Override
+    public void onRevoked(CoordinatedHold hold) {
+      out.println(name + " stops consuming");
     }
   }
 }

@@ -1,20 +1,18 @@
 package io.cornerstone.examples;
 
 import io.cornerstone.client.Client;
-import io.cornerstone.recipes.Hold;
-import io.cornerstone.recipes.lock.Mutex;
-import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.CoordinatedJob;
+import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.JobRun;
+import io.cornerstone.recipes.Schedule;
 import java.io.PrintStream;
-import java.time.Duration;
-import java.util.Optional;
+import java.time.ZoneId;
+import java.util.concurrent.CountDownLatch;
 
-/**
- * Shows a job that is scheduled on several hosts for the same time, and must run on one of them.
- * The lock stays blocked for a minimum time, so that a host whose clock is late does not run the
- * job again.
- */
+/** Shows a job that every instance schedules, and that runs on one of them at 02:00. */
 public final class ScheduledJob {
-  private static final Duration CLOCK_DIFFERENCE = Duration.ofSeconds(5);
+  private static final Schedule NIGHTLY =
+      Schedule.cron("0 2 * * MON-FRI", ZoneId.of("Europe/Berlin"));
 
   private ScheduledJob() {}
 
@@ -24,24 +22,20 @@ public final class ScheduledJob {
   }
 
   static void run(Client client, PrintStream out) throws Exception {
-    try (Session first = Session.open(client, Duration.ofSeconds(10)).join();
-        Session second = Session.open(client, Duration.ofSeconds(10)).join()) {
-      runOnce("host 1", first, out);
-      runOnce("host 2", second, out);
-    }
-  }
+    CountDownLatch billed = new CountDownLatch(1);
+    // A run that a crash cuts off is repeated, so the work must be safe to repeat.
+    JobRun.Work bill =
+        run -> {
+          out.println("billed until " + run.scheduledAt());
+          billed.countDown();
+        };
+    try (Coordinator anna = Coordinator.of(client);
+        Coordinator bert = Coordinator.of(client)) {
+      CoordinatedJob invoices = anna.schedule("invoices", NIGHTLY, bill);
+      bert.schedule("invoices", NIGHTLY, bill);
 
-  /** What the scheduler of each host calls. */
-  private static void runOnce(String host, Session session, PrintStream out) throws Exception {
-    Mutex job = new Mutex(session, "jobs/cleanup", host).withMinimumHold(CLOCK_DIFFERENCE);
-    Optional<Hold> turn = job.tryAcquire().join();
-    if (turn.isEmpty()) {
-      out.println(host + " leaves the job to " + job.contenders().join().get(0).description());
-      return;
-    }
-    try (Hold hold = turn.get()) {
-      // The work is interrupted if this host loses the lock.
-      out.println(host + hold.call(() -> " has cleaned up"));
+      invoices.runNow(); // So that you need not wait for the night.
+      billed.await();
     }
   }
 }

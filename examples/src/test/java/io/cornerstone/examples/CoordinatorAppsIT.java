@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The five programs of the coordinator, in one child process, through four kinds of trouble. */
+/**
+ * Three examples, a periodic job and a leader, in one child process, through four kinds of trouble.
+ */
 @WithCluster(isolation = Isolation.CLUSTER)
 @Timeout(300)
 @Tag("long")
@@ -45,11 +48,29 @@ class CoordinatorAppsIT {
 
     private AllApps() {}
 
+    private static void jobAndLeader(String[] endpoints) throws InterruptedException {
+      try (Coordinator coordinator = Coordinator.connect(endpoints).closeOnShutdown()) {
+        coordinator.runEvery(
+            "jobs/cleanup", Duration.ofSeconds(1), hold -> System.out.println("cleaned up"));
+        coordinator.lead(
+            "leaders/scheduler",
+            hold -> {
+              System.out.println("leading");
+              try {
+                new CountDownLatch(1).await();
+              } finally {
+                System.out.println("stepped down");
+              }
+            });
+        coordinator.awaitClose();
+      }
+    }
+
     public static void main(String[] endpoints) {
       ExecutorService threads = Executors.newCachedThreadPool();
       for (App app :
           List.<App>of(
-              JobApp::main, LeaderApp::main, ConfigApp::main, DiscoveryApp::main, QueueApp::main)) {
+              AllApps::jobAndLeader, ConfigApp::main, DiscoveryApp::main, QueueApp::main)) {
         threads.execute(
             () -> {
               try {

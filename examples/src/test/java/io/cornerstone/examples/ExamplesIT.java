@@ -139,27 +139,16 @@ class ExamplesIT {
   }
 
   @Test
-  void fencedLock(Client client) {
+  void fencedLock(Client client) throws Exception {
     FencedLock.run(client, out);
 
     assertThat(lines())
         .containsExactly(
-            "first holder writes: true",
-            "second holder writes: true",
-            "first holder writes: false",
-            "the second holder has the greater token: true");
-  }
-
-  @Test
-  void crashSafeQueue(Client client) {
-    CrashSafeQueue.run(client, out);
-
-    assertThat(lines())
-        .containsExactly(
-            "first worker takes: invoice 7",
-            "second worker takes: invoice 7, delivery 2",
-            "the late result of the first worker is rejected: true",
-            "result: paid, says the second");
+            "anna writes",
+            "bert gets the lock meanwhile: false",
+            "bert writes",
+            "bert has the greater token: true",
+            "anna has lost the lock, and writes nothing");
   }
 
   @Test
@@ -168,20 +157,11 @@ class ExamplesIT {
 
     assertThat(lines())
         .containsExactly(
-            "anna leads",
-            "anna has lost the leadership",
-            "bert leads",
-            "the cluster knows: bert",
-            "anna leads",
-            "anna still leads: true");
-  }
-
-  @Test
-  void configReload(Client client) throws Exception {
-    ConfigReload.run(client, out);
-
-    assertThat(lines())
-        .containsExactly("starts with Limits[threads=4]", "changed to Limits[threads=8]");
+            "anna starts consuming",
+            "bert leads meanwhile: false",
+            "anna stops consuming",
+            "bert starts consuming",
+            "bert stops consuming");
   }
 
   @Test
@@ -189,16 +169,11 @@ class ExamplesIT {
   void scheduledJob(Client client) throws Exception {
     ScheduledJob.run(client, out);
 
-    assertThat(lines()).containsExactly("host 1 has cleaned up", "host 2 leaves the job to host 1");
-  }
-
-  @Test
-  void serviceDiscovery(Client client) throws Exception {
-    ServiceDiscovery.run(client, out);
-
+    // At 02:00, the scheduled run can join the requested one.
     assertThat(lines())
-        .containsExactly(
-            "in turns: [10.0.0.1:8080, 10.0.0.2:8080]", "after a death: 10.0.0.1:8080");
+        .isNotEmpty()
+        .doesNotHaveDuplicates()
+        .allMatch(line -> line.startsWith("billed until "));
   }
 
   @Test

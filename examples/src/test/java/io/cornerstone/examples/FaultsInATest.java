@@ -7,8 +7,8 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.Kv;
 import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.lease.LeaseId;
-import io.cornerstone.recipes.lock.Mutex;
-import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.CoordinatedHold;
+import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.fault.Fault;
 import io.cornerstone.testkit.junit.WithCluster;
@@ -40,15 +40,16 @@ class FaultsInATest {
 
   @Test
   void anotherWorkerTakesOver(TestCluster cluster, Client client) throws Exception {
-    Session first = Session.open(client).get(60, TimeUnit.SECONDS);
-    Session second = Session.open(client).get(60, TimeUnit.SECONDS);
-    long token = new Mutex(first, "report").acquire(PATIENCE).join().fencingToken();
+    try (Coordinator anna = Coordinator.of(client);
+        Coordinator bert = Coordinator.of(client)) {
+      CoordinatedHold first = anna.lock("report").acquire(PATIENCE);
 
-    cluster.faults().expire(token);
+      cluster.faults().expire("report");
 
-    assertThat(new Mutex(second, "report").acquire(PATIENCE).join().fencingToken())
-        .isGreaterThan(token);
-    assertThat(first.lost()).succeedsWithin(PATIENCE);
+      long next = bert.lock("report").call(PATIENCE, CoordinatedHold::fencingToken);
+      assertThat(next).isGreaterThan(first.fencingToken());
+      assertThat(first.lost()).succeedsWithin(PATIENCE);
+    }
   }
 
   @Test

@@ -1,21 +1,19 @@
 package com.example.accounts;
 
-import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
-import io.cornerstone.recipes.Hold;
-import io.cornerstone.recipes.election.Candidate;
-import io.cornerstone.recipes.election.Election;
-import io.cornerstone.recipes.election.Leadership;
-import io.cornerstone.recipes.lock.Mutex;
-import io.cornerstone.recipes.session.Session;
-import io.cornerstone.recipes.session.SessionKeeper;
+import io.cornerstone.recipes.CoordinatedHold;
+import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.CoordinatorOptions;
+import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.LeaderTask;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeoutException;
 
 /**
  * One instance of a service that keeps accounts. All instances share the accounts, and one of them
@@ -23,12 +21,12 @@ import java.util.concurrent.CompletionException;
  * is booked exactly once, and each day is closed exactly once, by the leader.
  */
 public final class AccountService implements AutoCloseable {
-  private static final Duration TTL = Duration.ofSeconds(10);
+  private static final Duration WAIT = Duration.ofSeconds(10);
   private static final Duration RETRY_PAUSE = Duration.ofMillis(20);
 
   private final Client client;
-  private final SessionKeeper sessions;
-  private final Candidate candidate;
+  private final Coordinator coordinator;
+  private volatile Optional<CoordinatedHold> leadership = Optional.empty();
 
   /**
    * Starts an instance, which takes part in the election of the leader.
@@ -37,10 +35,20 @@ public final class AccountService implements AutoCloseable {
    */
   public AccountService(Client client, String name) {
     this.client = client;
-    this.sessions = SessionKeeper.start(client, TTL);
-    this.candidate =
-        Candidate.start(
-            new Election(client, "accounts/leader"), sessions, Bytes.of(name), leadership -> {});
+    this.coordinator = Coordinator.of(client, CoordinatorOptions.DEFAULT.withInstanceName(name));
+    coordinator.lead(
+        "accounts/leader",
+        new LeaderTask.Listener() {
+          @Override
+          public void onElected(CoordinatedHold hold) {
+            leadership = Optional.of(hold);
+          }
+
+          @Override
+          public void onRevoked(CoordinatedHold hold) {
+            leadership = Optional.empty();
+          }
+        });
   }
 
   /** Returns the sum of the payments to an account. */
@@ -60,13 +68,10 @@ public final class AccountService implements AutoCloseable {
   }
 
   /** Returns false if the attempt has to be repeated. */
-  private boolean isBooked(String paymentId, String account, long amount) {
-    Optional<Session> session = sessions.current();
-    if (session.isEmpty()) {
-      return false; // The last one was lost; the keeper opens another one.
-    }
+  private boolean isBooked(String paymentId, String account, long amount)
+      throws InterruptedException {
     String payment = "payment/" + paymentId;
-    try (Hold lock = new Mutex(session.get(), "lock/" + account).acquire(TTL).join()) {
+    try (CoordinatedHold lock = coordinator.lock("lock/" + account).acquire(WAIT)) {
       if (client.kv().get(payment).join().count() > 0) {
         return true; // By an earlier attempt whose answer was lost.
       }
@@ -80,6 +85,8 @@ public final class AccountService implements AutoCloseable {
           .commit()
           .join()
           .succeeded();
+    } catch (TimeoutException | HoldLostException e) {
+      return false;
     } catch (CompletionException e) {
       if (isRefused(e.getCause())) {
         throw e;
@@ -114,13 +121,12 @@ public final class AccountService implements AutoCloseable {
   }
 
   /** Returns the leadership of this instance, if it leads. */
-  Optional<Leadership> leadership() {
-    return candidate.leadership();
+  Optional<CoordinatedHold> leadership() {
+    return leadership;
   }
 
   @Override
   public void close() {
-    candidate.close();
-    sessions.close();
+    coordinator.close();
   }
 }
