@@ -1,6 +1,13 @@
 package io.cornerstone.client;
 
-/** A registered listener or observer. Closing it removes the listener. */
+/**
+ * A registered listener or observer. Closing it removes the listener.
+ *
+ * <pre>{@code
+ * Registration following = coordinator.onLeaderChange("scheduler", leader -> route(leader));
+ * following.close();
+ * }</pre>
+ */
 @FunctionalInterface
 public interface Registration extends AutoCloseable {
   /**

@@ -23,6 +23,11 @@ import org.jspecify.annotations.Nullable;
  * Runs work under a lock, one side of a read-write lock, or permits of a {@link Coordinator}. A
  * wait continues across outages and lost sessions, and leaves nothing behind when it ends.
  *
+ * <pre>{@code
+ * CoordinatedAccess both = coordinator.locks("accounts/7", "accounts/9");
+ * both.run(Duration.ofSeconds(5), hold -> transfer());
+ * }</pre>
+ *
  * <p>Work runs on the calling thread. It is interrupted before the hold becomes unsafe, and the
  * call then throws {@link HoldLostException}. If closing interrupts it, the call throws {@link
  * InterruptedException} even if the work returns. The hold is released however the work ends.

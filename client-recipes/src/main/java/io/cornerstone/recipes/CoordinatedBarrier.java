@@ -14,7 +14,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
-/** A {@link Barrier} of a {@link Coordinator}. It stays raised when this process ends. */
+/**
+ * A {@link Barrier} of a {@link Coordinator}. It stays raised when this process ends.
+ *
+ * <pre>{@code
+ * CoordinatedBarrier migration = coordinator.barrier("barriers/migration");
+ * migration.raise(); // In the instance that migrates.
+ * compute();
+ * migration.lower();
+ *
+ * migration.await(Duration.ofMinutes(10)); // In the other instances.
+ * }</pre>
+ */
 public final class CoordinatedBarrier {
   private final Context context;
   private final String name;

@@ -16,6 +16,12 @@ import java.util.function.Supplier;
 /**
  * A {@link LiveConfig} of a {@link Coordinator}, with a default value.
  *
+ * <pre>{@code
+ * CoordinatedConfig<Long> threads = coordinator.config("config/threads", Codec.DECIMAL, 4L);
+ * long current = threads.get();
+ * threads.onChange(changed -> resize(changed));
+ * }</pre>
+ *
  * <p>A coordinator always follows about 200 services and configurations. It stops following a
  * further one while that is idle and has no listener; the next call then reads it again, and waits
  * for at most a second.

@@ -13,6 +13,10 @@ import java.util.function.Supplier;
 /**
  * A {@link Counter} of a {@link Coordinator}. A change that throws {@link IndeterminateException}
  * or is interrupted may have taken effect.
+ *
+ * <pre>{@code
+ * long visits = coordinator.counter("counters/visits").increment();
+ * }</pre>
  */
 public final class CoordinatedCounter extends CoordinatedSum {
   private final Context context;

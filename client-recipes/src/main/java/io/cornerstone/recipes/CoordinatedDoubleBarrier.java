@@ -15,6 +15,13 @@ import java.util.concurrent.atomic.AtomicReference;
  * One member of a {@link DoubleBarrier} of a {@link Coordinator}. It enters and leaves once per
  * round. A member that loses its session after the entry counts as having left. Entering and
  * leaving take several requests, so a timeout below a second counts as one second.
+ *
+ * <pre>{@code
+ * CoordinatedDoubleBarrier step = coordinator.doubleBarrier("barriers/step", 3);
+ * step.enter(Duration.ofMinutes(1)); // Returns when all three have entered.
+ * compute();
+ * step.leave(Duration.ofMinutes(1)); // Returns when all three have left.
+ * }</pre>
  */
 public final class CoordinatedDoubleBarrier {
   private final Context context;

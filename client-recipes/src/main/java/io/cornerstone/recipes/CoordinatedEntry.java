@@ -13,6 +13,12 @@ import java.util.function.Supplier;
  * cluster. It comes back with its last value after each lost session, until it or the coordinator
  * is closed.
  *
+ * <pre>{@code
+ * CoordinatedEntry<String> status =
+ *     coordinator.ephemeralKey("hosts/host-1", Codec.UTF8, "starting");
+ * status.update("ready");
+ * }</pre>
+ *
  * @param <T> the type of the value
  */
 public final class CoordinatedEntry<T> implements Registration {

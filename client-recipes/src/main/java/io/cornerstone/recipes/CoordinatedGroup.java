@@ -11,7 +11,15 @@ import io.cornerstone.recipes.group.GroupMember;
 import io.cornerstone.recipes.group.Membership;
 import java.util.List;
 
-/** A {@link Group} of a {@link Coordinator}. */
+/**
+ * A {@link Group} of a {@link Coordinator}.
+ *
+ * <pre>{@code
+ * CoordinatedGroup workers = coordinator.group("groups/workers");
+ * workers.join(Bytes.of("host-1")); // The value that the other instances see.
+ * workers.onChange(members -> rebalance(members));
+ * }</pre>
+ */
 public final class CoordinatedGroup {
   private final Context context;
   private final String name;

@@ -14,6 +14,12 @@ import java.util.concurrent.CompletableFuture;
 /**
  * A {@linkplain Coordinator#schedule scheduled job}. Its calls concern all instances, except {@link
  * #close}. Thread-safe.
+ *
+ * <pre>{@code
+ * Schedule nightly = Schedule.cron("0 2 * * *", ZoneId.of("Europe/Berlin"));
+ * CoordinatedJob job = coordinator.schedule("clean-up", nightly, run -> cleanUp());
+ * job.runNow(); // One more run, on any instance.
+ * }</pre>
  */
 public final class CoordinatedJob implements AutoCloseable {
   private final Context context;

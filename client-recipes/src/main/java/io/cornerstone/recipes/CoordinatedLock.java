@@ -13,6 +13,11 @@ import java.util.concurrent.locks.Lock;
  * A lock of a {@link Coordinator}, reentrant per thread. It excludes a {@link Mutex} of the same
  * name.
  *
+ * <pre>{@code
+ * CoordinatedLock lock = coordinator.lock("locks/report");
+ * lock.run(Duration.ofSeconds(5), hold -> writeReport(hold.fencingToken()));
+ * }</pre>
+ *
  * <p>Processes get it in the order of their requests. The threads of one coordinator join that
  * order one at a time, each when the previous one has released the lock or given up.
  */

@@ -25,6 +25,12 @@ import java.util.concurrent.TimeoutException;
 /**
  * A {@link WorkQueue} of a {@link Coordinator}. Each item is delivered until a handler succeeds.
  *
+ * <pre>{@code
+ * CoordinatedQueue<String> photos = coordinator.queue("queues/photos", Codec.UTF8);
+ * photos.onItem(4, photo -> shrink(photo)); // In each worker.
+ * photos.put("photo 7"); // In any instance.
+ * }</pre>
+ *
  * @param <T> the type of the payloads
  */
 public final class CoordinatedQueue<T> {

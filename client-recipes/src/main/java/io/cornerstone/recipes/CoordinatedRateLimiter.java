@@ -18,6 +18,12 @@ import java.util.concurrent.TimeoutException;
 /**
  * A rate that all instances share, such as the quota of a partner's API. Thread-safe.
  *
+ * <pre>{@code
+ * CoordinatedRateLimiter quota = coordinator.rateLimiter("partner", 5, Duration.ofSeconds(1));
+ * quota.acquire();
+ * upload(files);
+ * }</pre>
+ *
  * <p>In any period, all instances together get at most a burst, and the permits of the rate for
  * that period plus 100 ms plus the difference of their clocks. The callers of one process are
  * served in order. No permit is granted without the cluster, and none is given back.

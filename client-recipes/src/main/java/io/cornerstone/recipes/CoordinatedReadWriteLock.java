@@ -10,6 +10,12 @@ import java.util.concurrent.TimeoutException;
 /**
  * A {@link ReadWriteLock} of a {@link Coordinator}. Both sides are reentrant per thread.
  *
+ * <pre>{@code
+ * CoordinatedReadWriteLock index = coordinator.readWriteLock("locks/index");
+ * index.read().run(Duration.ofSeconds(5), hold -> search());
+ * index.write().run(Duration.ofSeconds(5), hold -> rebuild());
+ * }</pre>
+ *
  * <p>A writer can also read. If it then unlocks the write side first, it becomes a reader, and
  * other readers are admitted. A reader cannot write: a wait for that throws {@link
  * IllegalStateException}, and a try fails.

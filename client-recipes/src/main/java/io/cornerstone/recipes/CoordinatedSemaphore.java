@@ -9,6 +9,11 @@ import java.util.concurrent.TimeoutException;
 /**
  * A {@link Semaphore} of a {@link Coordinator}. Each call takes one permit, also a nested call of
  * the same thread.
+ *
+ * <pre>{@code
+ * CoordinatedSemaphore uploads = coordinator.semaphore("uploads", 5);
+ * uploads.run(Duration.ofSeconds(30), permit -> upload(files));
+ * }</pre>
  */
 public final class CoordinatedSemaphore extends CoordinatedAccess {
   private final Context context;

@@ -19,6 +19,12 @@ import java.util.function.Consumer;
 /**
  * A {@link Service} of a {@link Coordinator}. It keeps the instances in memory, also in an outage.
  *
+ * <pre>{@code
+ * CoordinatedService<String> orders = coordinator.service("services/orders", Codec.UTF8);
+ * orders.register("10.0.0.7:8080"); // In each instance.
+ * String address = orders.choose().orElseThrow(); // In each caller, for each call.
+ * }</pre>
+ *
  * <p>A coordinator always follows about 200 services and configurations. It stops following a
  * further one while that is idle and has no listener; the next call then reads it again, and waits
  * for at most a second.

@@ -11,6 +11,12 @@ import java.util.function.Supplier;
  * A number that all instances add to, in one key or in {@linkplain Coordinator#shardedCounter
  * several}. A change that throws {@link IndeterminateException} or is interrupted may have taken
  * effect.
+ *
+ * <pre>{@code
+ * CoordinatedSum orders = coordinator.shardedCounter("counters/orders", 16);
+ * orders.add(3);
+ * long total = orders.get();
+ * }</pre>
  */
 public sealed class CoordinatedSum permits CoordinatedCounter {
   private final Context context;

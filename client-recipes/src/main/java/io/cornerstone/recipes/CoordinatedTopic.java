@@ -18,6 +18,12 @@ import java.util.function.Consumer;
 /**
  * A {@link Topic} of a {@link Coordinator}.
  *
+ * <pre>{@code
+ * CoordinatedTopic<String> prices = coordinator.topic("topics/prices", Codec.UTF8);
+ * prices.onMessage(price -> reload(price)); // In each instance.
+ * prices.publish("42"); // In any instance.
+ * }</pre>
+ *
  * @param <T> the type of the messages
  */
 public final class CoordinatedTopic<T> {

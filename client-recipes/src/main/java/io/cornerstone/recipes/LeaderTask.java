@@ -10,6 +10,13 @@ import java.util.concurrent.TimeoutException;
 /**
  * A listener, a task or a periodic job of a {@link Coordinator}, which works on one instance at a
  * time. Thread-safe.
+ *
+ * <pre>{@code
+ * LeaderTask task = coordinator.lead("leaders/consumer", new LeaderTask.Listener() {
+ *   public void onElected(CoordinatedHold hold) { consumer.start(); }
+ *   public void onRevoked(CoordinatedHold hold) { consumer.stop(); }
+ * });
+ * }</pre>
  */
 public final class LeaderTask implements AutoCloseable {
   private final LeaderLoop loop;

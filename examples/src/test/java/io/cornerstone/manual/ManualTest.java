@@ -2,6 +2,7 @@ package io.cornerstone.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.recipes.Coordinator;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The pages show only code that compiles, and their links lead somewhere. */
@@ -62,16 +64,42 @@ class ManualTest {
   void allExamplesOfPackagesArePartOfASource() throws IOException {
     List<String> examples = new ArrayList<>();
     for (Path file : files("package-info.java")) {
-      JAVADOC
-          .matcher(Files.readString(file))
-          .results()
-          .forEach(block -> examples.add(block.group(1).replaceAll("(?m)^ \\*", "")));
+      examples.addAll(javadocExamples(file));
     }
     String sources = sources();
     assertThat(examples)
         .isNotEmpty()
         .filteredOn(code -> !sources.contains(withoutLayout(code)))
         .isEmpty();
+  }
+
+  @Test
+  void eachTypeThatTheCoordinatorReturnsHasAnExampleThatIsPartOfASource() throws IOException {
+    String sources = sources();
+    assertThat(
+            Stream.of(Coordinator.class.getMethods())
+                .map(method -> method.getReturnType().getName())
+                .filter(type -> type.startsWith("io.cornerstone."))
+                .distinct())
+        .isNotEmpty()
+        .allSatisfy(
+            type ->
+                assertThat(javadocExamples(sourceOf(type)))
+                    .isNotEmpty()
+                    .allMatch(code -> sources.contains(withoutLayout(code))));
+  }
+
+  private static Path sourceOf(String type) {
+    String module = type.startsWith("io.cornerstone.client.") ? "client-core" : "client-recipes";
+    return ROOT.resolve(module + "/src/main/java/" + type.replace('.', '/') + ".java");
+  }
+
+  private static List<String> javadocExamples(Path file) throws IOException {
+    return JAVADOC
+        .matcher(Files.readString(file))
+        .results()
+        .map(block -> block.group(1).replaceAll("(?m)^ +\\*", ""))
+        .toList();
   }
 
   private static String sources() throws IOException {

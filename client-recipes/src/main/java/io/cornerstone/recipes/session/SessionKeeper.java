@@ -28,6 +28,11 @@ import org.slf4j.LoggerFactory;
  * Always keeps a session open: when one is lost, it opens another. For recipes that recover
  * automatically, such as a {@link io.cornerstone.recipes.election.Candidate}.
  *
+ * <pre>{@code
+ * SessionKeeper sessions = coordinator.sessions();
+ * sessions.onSession(session -> report(session.leaseId()));
+ * }</pre>
+ *
  * <p>Locks and other holds of a lost session stay lost. The listeners receive each new session and
  * acquire what they need again. Thread-safe.
  */
