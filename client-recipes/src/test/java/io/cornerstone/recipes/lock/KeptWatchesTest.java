@@ -186,7 +186,7 @@ class KeptWatchesTest {
 
   /** As after {@code etcdctl put}: the key is no contender any more, and nothing deletes it. */
   @ParameterizedTest
-  @CsvSource({"1, 0", "1, 60", "5, 0", "5, 60"})
+  @CsvSource({"1, 0", "1, 60", "5, 0", "5, 60", "10, 0", "10, 60"})
   void aPredecessorThatLosesItsLeaseBlocksNobody(int predecessors, int afterSeconds) {
     simulate(
         () -> {
@@ -346,7 +346,7 @@ class KeptWatchesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 3, 5})
+  @ValueSource(ints = {1, 3, 5, 10})
   void aReleaseBeforeANewWatcherIsFoundByARead(int predecessors) {
     simulate(
         () -> {
@@ -366,17 +366,17 @@ class KeptWatchesTest {
   void aPostponedReadFindsThatTheWatchedPredecessorHasGivenUp() {
     simulate(
         () -> {
-          var older = IntStream.range(0, 5).mapToObj(i -> queue(other, "lock")).toList();
+          var older = IntStream.range(0, 10).mapToObj(i -> queue(other, "lock")).toList();
           CompletableFuture<Void> answer = tapped.holdNextAnswer("commit");
           CompletableFuture<Hold> waiter = queue(own, "lock");
-          older.get(3).cancel(true);
+          older.get(8).cancel(true);
           world.advance(MOMENT);
           tapped.calls.clear();
           answer.complete(null);
           world.advance(MOMENT);
           assertThat(tapped.calls).isEmpty();
 
-          Stream.of(0, 1, 2, 4)
+          Stream.of(0, 1, 2, 3, 4, 5, 6, 7, 9)
               .map(older::get)
               .forEach(next -> world.await(world.await(next).release()));
 
@@ -421,18 +421,18 @@ class KeptWatchesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {0, 4, 5})
+  @ValueSource(ints = {0, 8, 9})
   void aWaiterFromFarBackIsNotAdmittedWithADeletedKey(int turnsBefore) {
     simulate(
         () -> {
-          var older = IntStream.range(0, 6).mapToObj(i -> queue(other, "lock")).toList();
+          var older = IntStream.range(0, 10).mapToObj(i -> queue(other, "lock")).toList();
           CompletableFuture<Hold> waiter = queue(own, "lock");
           older.subList(0, turnsBefore).forEach(next -> world.await(world.await(next).release()));
           world.advance(Duration.ofSeconds(1));
 
           KeyRange ownKeys = KeyRange.prefix("lock/" + own.leaseId().hex());
           long deletedAt = world.await(client.kv().delete(ownKeys)).revision();
-          older.subList(turnsBefore, 6).forEach(next -> world.await(world.await(next).release()));
+          older.subList(turnsBefore, 10).forEach(next -> world.await(world.await(next).release()));
 
           assertThat(world.await(waiter).fencingToken()).isGreaterThan(deletedAt);
         });

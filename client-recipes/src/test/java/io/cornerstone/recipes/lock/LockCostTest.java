@@ -28,7 +28,7 @@ class LockCostTest {
   private static final Offset<Double> RARE = Offset.offset(0.25);
 
   @ParameterizedTest
-  @CsvSource({"1, 2, 0, 0", "3, 2, 0, 3", "6, 3, 2, 4", "60, 3, 2, 4"})
+  @CsvSource({"1, 2, 0, 0", "3, 2, 0, 3", "8, 2, 0, 8", "12, 3, 2, 4", "60, 3, 2, 4"})
   void theCostOfAHandOverDoesNotGrow(int contenders, int requests, int watchers, int events) {
     Simulation.run(
         1,

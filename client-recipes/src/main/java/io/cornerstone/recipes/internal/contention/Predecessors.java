@@ -55,8 +55,10 @@ final class Predecessors {
   /** A watch of one key costs about as many messages as this number of events. */
   private static final int EVENTS_PER_WATCH = 4;
 
-  /** Behind at most so many rivals of a lock, their events cost less than one event and a read. */
-  private static final int NEAR = 3;
+  /**
+   * Behind at most so many rivals of a lock, their events cost less than a read and a new watcher.
+   */
+  private static final int NEAR = 8;
 
   private final QueueRule rule;
   private final @Nullable Bytes ownKey;

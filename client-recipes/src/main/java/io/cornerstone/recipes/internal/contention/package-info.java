@@ -19,7 +19,7 @@
  *   <li>{@code Predecessors} decides from these whether the lock is acquired. Behind the many
  *       holders of a semaphore, {@code PredecessorCount} counts them instead. Among much data,
  *       {@code ContenderSearch} finds them by their leases.
- *   <li>If not, its {@code QueuePosition} waits. Behind up to three contenders, it follows all
+ *   <li>If not, its {@code QueuePosition} waits. Behind up to eight contenders, it follows all
  *       deletions under the name, and needs no further read. Behind more, it watches the second key
  *       before its own. When that key is deleted, it reads again, and follows all deletions from
  *       there.

@@ -40,9 +40,9 @@ class PredecessorsIT {
 
   @Test
   void aContenderIsReadInFullAndBlocks() {
-    IntStream.range(0, 2).forEach(this::contend);
-    Bytes second = contend(2);
-    contend(3);
+    IntStream.range(0, 8).forEach(this::contend);
+    Bytes second = contend(8);
+    contend(9);
 
     Predecessors rivals = decide(firstPage(1));
 
