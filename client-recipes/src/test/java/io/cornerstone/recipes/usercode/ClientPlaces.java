@@ -180,7 +180,8 @@ final class ClientPlaces {
             .withCallTimeout(PATIENCE)
             .withTokenSupplier(() -> trial.pass("token"));
     Client client = trial.own(Client.connect(config));
-    var read = client.kv().get(trial.key);
+    // Without access control, etcd 3.4 refuses a call on keys that has a token.
+    var read = client.cluster().memberList(false);
     trial.checkOthers();
     await(client.diagnose());
     trial.release();
