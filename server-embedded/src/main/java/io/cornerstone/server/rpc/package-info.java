@@ -54,7 +54,7 @@
  * linearizable get at a leader that is the only voter and has applied all committed entries.
  *
  * <p>{@code budget.LargeResponses} keeps large responses within a budget ({@code
- * docs/operations/process.md}) until their clients accept them.
+ * docs/internals/memory.md}) until their clients accept them.
  */
 @NullMarked
 package io.cornerstone.server.rpc;
