@@ -97,9 +97,10 @@ class SslBundleIT {
 
   @Test
   void demandsTheServerNameOfTheProperty(TestCluster cluster) {
-    MockEnvironment environment =
-        new MockEnvironment().withProperty("cornerstone.ssl.server-name", "other.test");
-    TestPropertyValues.of(settings(cluster, TestCertificates.trustedCa())).applyTo(environment);
+    MockEnvironment environment = new MockEnvironment();
+    TestPropertyValues.of(settings(cluster, TestCertificates.trustedCa()))
+        .and("cornerstone.ssl.server-name=other.test")
+        .applyTo(environment);
     try (Client client = Clients.connect(Binder.get(environment))) {
       var unused = client.kv().withTimeout(Duration.ofSeconds(30)).get("a");
       Contexts.until(
