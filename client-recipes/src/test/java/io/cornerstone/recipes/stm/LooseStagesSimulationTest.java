@@ -60,9 +60,63 @@ class LooseStagesSimulationTest {
   }
 
   @Test
+  void writesNothingIfAnActionFailsWithinALooseChain() {
+    refuses(tx -> tx.get(ANNA).thenAccept(known -> sneak(BROKEN)).thenApply(done -> true));
+  }
+
+  @Test
+  void writesNothingIfTwoLooseActionsInheritAFailure() {
+    refuses(
+        tx -> {
+          CompletableFuture<?> failed = tx.get(ANNA).thenApply(known -> sneak(BROKEN));
+          var unused = failed.thenAccept(logged -> {});
+          return failed.thenAccept(to -> tx.put(BERT, 1L));
+        });
+  }
+
+  @Test
+  void writesNothingIfAnActionAfterTwoReadsFails() {
+    refuses(tx -> tx.get(ANNA).runAfterBoth(tx.get(ANNA), () -> sneak(BROKEN)));
+  }
+
+  @Test
+  void takesNoTimeLimitForAReceiverOfAFailure() {
+    loose.put(
+        "before",
+        tx -> tx.get(REFUSED).orTimeout(1, TimeUnit.MINUTES).thenAccept(to -> tx.put(BERT, 1L)));
+    loose.put(
+        "after",
+        tx -> tx.get(BERT).thenAccept(to -> sneak(BROKEN)).orTimeout(1, TimeUnit.MINUTES));
+    simulate(
+        bank -> {
+          for (var work : loose.values()) {
+            var run =
+                bank.stm.run(
+                    tx -> {
+                      var unused = work.apply(tx); // It is answered first.
+                      return tx.get("first").handle((value, e) -> tx).thenCompose(Bank::transfer);
+                    });
+            assertThat(bank.failureOf(run)).hasMessageContaining("thenCompose");
+          }
+        });
+  }
+
+  private static void refuses(Function<Transaction, CompletableFuture<?>> work) {
+    simulate(bank -> checkRefusal(bank, work));
+  }
+
+  private static void checkRefusal(Bank bank, Function<Transaction, CompletableFuture<?>> work) {
+    assertThat(bank.failureOf(bank.stm.run(tx -> debit(tx, work))))
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessageContaining("thenCompose");
+    assertThat(bank.balance(ANNA)).isEqualTo(1000);
+  }
+
+  @Test
   void commitsDespiteHarmlessReads() {
     loose.put("unused", tx -> tx.get(BERT));
     loose.put("unused and refused", tx -> tx.get(new StmKey<>(REFUSED, Codec.UTF8)));
+    loose.put("limited and refused", tx -> tx.get(REFUSED).orTimeout(1, TimeUnit.MINUTES));
     loose.put("logs", tx -> tx.get(BERT).thenAccept(to -> {}));
     loose.put("logs later", tx -> tx.get(BERT).thenAcceptAsync(to -> {}));
     simulate(
@@ -131,6 +185,50 @@ class LooseStagesSimulationTest {
           CompletableFuture<Throwable> adapter = new CompletableFuture<>();
           var unused = tx.get(REFUSED).whenComplete((value, failure) -> adapter.complete(failure));
           return adapter;
+        });
+  }
+
+  @Test
+  void commitsIfALongBranchInheritsAHandledFailure() {
+    commitsAfter(
+        tx -> {
+          CompletableFuture<?> read = tx.get(REFUSED);
+          var unused = read.thenApply(String::valueOf).thenAccept(logged -> {});
+          return read.exceptionally(failure -> null);
+        });
+  }
+
+  @Test
+  void commitsIfABranchInheritsAFailureThatIsHandledBehindAllOf() {
+    commitsAfter(
+        tx -> {
+          CompletableFuture<?> read = tx.get(REFUSED);
+          var unused = read.thenAccept(logged -> {});
+          return CompletableFuture.allOf(read).exceptionally(failure -> null);
+        });
+  }
+
+  @Test
+  void commitsAfterAFailedActionThatAnAdapterHasPassedOn() {
+    commitsAfter(
+        tx -> {
+          CompletableFuture<Throwable> adapter = new CompletableFuture<>();
+          var unused =
+              tx.get(BERT)
+                  .thenAccept(to -> sneak(BROKEN))
+                  .whenComplete((value, failure) -> adapter.complete(failure));
+          return adapter;
+        });
+  }
+
+  @Test
+  void commitsAfterTheBodyHasCancelledAReadWithAnAction() {
+    commitsAfter(
+        tx -> {
+          CompletableFuture<?> hint = tx.get("hint");
+          var unused = hint.thenAccept(logged -> {});
+          hint.cancel(false);
+          return tx.get(ANNA);
         });
   }
 

@@ -186,7 +186,7 @@ public final class BodyStages {
     }
     return Stream.concat(
             leftOut.stream().filter(Stage::hasFailed),
-            lastStages().filter(Stage::hasUnnoticedFailure))
+            reads.stream().flatMap(Stage::unnoticedFailures))
         .findFirst()
         .map(
             stage ->

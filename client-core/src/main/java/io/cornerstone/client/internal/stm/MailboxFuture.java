@@ -7,10 +7,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A future of a transaction that a callback can wait for, because the wait runs its tasks. */
 public class MailboxFuture<T> extends CompletableFuture<T> {
   private final Mailbox mailbox;
+  private final AtomicInteger ownDependents = new AtomicInteger();
 
   public MailboxFuture(Mailbox mailbox) {
     this.mailbox = mailbox;
@@ -92,7 +94,15 @@ public class MailboxFuture<T> extends CompletableFuture<T> {
 
   /** Runs an action after the completion, without a call of {@link #newIncompleteFuture}. */
   public final void whenDone(Runnable action) {
-    var unused = allOf(this).whenComplete((nothing, failure) -> action.run());
+    ownDependents.incrementAndGet();
+    // With a single argument, allOf would add two dependents.
+    var unused =
+        allOf(this, completedFuture(true)).whenComplete((nothing, failure) -> action.run());
+  }
+
+  /** Counts what waits for this future, apart from the actions of {@link #whenDone}. */
+  final int userDependents() {
+    return isDone() ? 0 : getNumberOfDependents() - ownDependents.get();
   }
 
   @Override

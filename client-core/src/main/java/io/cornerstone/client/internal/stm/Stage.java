@@ -1,7 +1,11 @@
 package io.cornerstone.client.internal.stm;
 
 import io.cornerstone.client.internal.callback.ClientFuture;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -24,11 +28,13 @@ final class Stage<T> extends MailboxFuture<T> {
   /** Counts the stages and the calls that receive the outcome. */
   private final AtomicInteger uses = new AtomicInteger();
 
-  private volatile boolean hasChild;
-  private volatile boolean hadSeveralDependents;
+  private final AtomicInteger children = new AtomicInteger();
 
   /** Whether this stage exists for its effect, and neither for a value nor to see a failure. */
   private volatile boolean isAction;
+
+  /** Whether this stage shows a failure to the user, although it then fails too. */
+  private volatile boolean isObserver;
 
   private Stage(Mailbox mailbox, @Nullable Stage<?> parent) {
     super(mailbox);
@@ -48,36 +54,52 @@ final class Stage<T> extends MailboxFuture<T> {
 
   /** The ends of the chains that the user has built on the read. */
   Stream<Stage<?>> lastStages() {
-    return family.stream().filter(stage -> !stage.hasChild);
+    return family.stream().filter(stage -> stage.children.get() == 0);
   }
 
   /** Records uses such as {@code allOf}, which can be seen only before the completion. */
   void noteDependents() {
-    lastStages().filter(Stage::isAwaited).forEach(stage -> stage.uses.incrementAndGet());
-    withStages().forEach(stage -> stage.hadSeveralDependents = stage.getNumberOfDependents() > 1);
+    withStages()
+        .filter(stage -> stage.userDependents() > stage.children.get())
+        .forEach(stage -> stage.uses.incrementAndGet());
   }
 
   /** Whether this read feeds a single chain, whose outcome nobody receives. */
   boolean leadsNowhere() {
-    return withStages()
-        .allMatch(
-            stage -> !stage.hadSeveralDependents && stage.uses.get() == (stage.hasChild ? 1 : 0));
+    return withStages().allMatch(stage -> stage.children.get() <= 1 && !stage.isReceived());
+  }
+
+  /** Whether the outcome goes to more than the stages that derive from this one. */
+  private boolean isReceived() {
+    return uses.get() > children.get();
   }
 
   boolean isAwaited() {
-    return !isDone() && getNumberOfDependents() > 0;
+    return userDependents() > 0;
   }
 
   /**
-   * Whether this is an action that has failed, and no code of the user has received that failure.
-   * Another stage may compute a value that the body did not need, or pass its failure on.
+   * The actions of this read that have failed, if no code of the user has received that failure on
+   * any branch. Another stage may compute a value that the body did not need.
    */
-  boolean hasUnnoticedFailure() {
-    if (!isAction || !hasFailed() || isCancelled() || uses.get() > 0) {
-      return false;
+  Stream<Stage<?>> unnoticedFailures() {
+    Map<Stage<?>, Stage<?>> origins = new LinkedHashMap<>(); // Where each failure has begun.
+    Set<Stage<?>> noticed = new HashSet<>();
+    for (Stage<?> stage : withStages().toList()) { // A parent comes before its children.
+      Stage<?> inherited = stage.parent == null ? null : origins.get(stage.parent);
+      boolean hasFailed = stage.hasFailed();
+      if (inherited != null && (!hasFailed || (stage.isObserver && stage.children.get() == 0))) {
+        noticed.add(inherited);
+      } else if (hasFailed) {
+        Stage<?> origin = inherited == null ? stage : inherited;
+        origins.put(stage, origin);
+        if (stage.isReceived() || stage.isCancelled()) {
+          noticed.add(origin);
+        }
+      }
     }
-    // A branch that only logs inherits a failure that another branch may have handled.
-    return parent == null || !parent.hasFailed() || parent.uses.get() == 1;
+    return origins.keySet().stream()
+        .filter(stage -> stage.isAction && !noticed.contains(origins.get(stage)));
   }
 
   boolean hasFailed() {
@@ -184,6 +206,43 @@ final class Stage<T> extends MailboxFuture<T> {
     return asAction(super.thenAcceptBothAsync(other, action, executor));
   }
 
+  @Override
+  public CompletableFuture<Void> runAfterBoth(CompletionStage<?> other, Runnable action) {
+    return asAction(super.runAfterBoth(other, action));
+  }
+
+  @Override
+  public CompletableFuture<Void> runAfterBothAsync(CompletionStage<?> other, Runnable action) {
+    return asAction(super.runAfterBothAsync(other, action));
+  }
+
+  @Override
+  public CompletableFuture<Void> runAfterBothAsync(
+      CompletionStage<?> other, Runnable action, Executor executor) {
+    return asAction(super.runAfterBothAsync(other, action, executor));
+  }
+
+  @Override
+  public CompletableFuture<T> whenComplete(BiConsumer<? super T, ? super Throwable> action) {
+    return asObserver(super.whenComplete(action));
+  }
+
+  @Override
+  public CompletableFuture<T> whenCompleteAsync(BiConsumer<? super T, ? super Throwable> action) {
+    return asObserver(super.whenCompleteAsync(action));
+  }
+
+  @Override
+  public CompletableFuture<T> whenCompleteAsync(
+      BiConsumer<? super T, ? super Throwable> action, Executor executor) {
+    return asObserver(super.whenCompleteAsync(action, executor));
+  }
+
+  private CompletableFuture<T> asObserver(CompletableFuture<T> child) {
+    ((Stage<T>) child).isObserver = true;
+    return child;
+  }
+
   private static CompletableFuture<Void> asAction(CompletableFuture<Void> child) {
     ((Stage<Void>) child).isAction = true;
     return child;
@@ -194,7 +253,7 @@ final class Stage<T> extends MailboxFuture<T> {
     Stage<U> child = new Stage<>(mailbox, this);
     family.add(child);
     uses.incrementAndGet();
-    hasChild = true;
+    children.incrementAndGet();
     return child;
   }
 }
