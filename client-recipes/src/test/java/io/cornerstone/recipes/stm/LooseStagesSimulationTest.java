@@ -16,6 +16,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -101,6 +103,23 @@ class LooseStagesSimulationTest {
         });
   }
 
+  @Test
+  void writesNothingIfAStageBehindAllOfWritesOnAnotherExecutor() {
+    simulate(
+        bank -> {
+          var timers = (ScheduledExecutorService) bank.client.callbackExecutor();
+          Executor busy =
+              task -> {
+                var unused = timers.schedule(task, 100, TimeUnit.MILLISECONDS);
+              };
+          checkRefusal(
+              bank,
+              tx ->
+                  CompletableFuture.allOf(tx.get(BERT), tx.get("fee"))
+                      .thenRunAsync(() -> tx.put(BERT, 1L), busy));
+        });
+  }
+
   private static void refuses(Function<Transaction, CompletableFuture<?>> work) {
     simulate(bank -> checkRefusal(bank, work));
   }
@@ -110,6 +129,23 @@ class LooseStagesSimulationTest {
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("thenCompose");
     assertThat(bank.balance(ANNA)).isEqualTo(1000);
+  }
+
+  @Test
+  void waitsOnlyForStagesThatItCannotFollow() {
+    loose.put("combined", tx -> tx.get(BERT).thenCombine(tx.get("fee"), (to, fee) -> 1));
+    loose.put("limited", tx -> tx.get(BERT).orTimeout(1, TimeUnit.MINUTES));
+    loose.put("raced", tx -> CompletableFuture.anyOf(tx.get(BERT), tx.get(ANNA)));
+    simulate(
+        bank -> {
+          for (var work : loose.values()) {
+            bank.world.await(
+                bank.stm.run(tx -> debit(tx, work)).orTimeout(900, TimeUnit.MILLISECONDS));
+          }
+          bank.world.await(
+              bank.stm.run(tx -> debit(tx, same -> CompletableFuture.allOf(tx.get(BERT)))));
+          assertThat(bank.balance(ANNA)).isEqualTo(1000 - loose.size() - 1);
+        });
   }
 
   @Test

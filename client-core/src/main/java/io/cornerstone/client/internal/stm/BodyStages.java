@@ -53,6 +53,7 @@ public final class BodyStages {
   private int deliveries; // In progress.
   private List<Stage<?>> openAtEnd = List.of();
   private List<Stage<?>> leftOut = List.of(); // Those reads, and their stages that were pending.
+  private boolean hasHiddenStages; // Of those reads.
   private @Nullable IllegalStateException lateUse;
   private boolean mayCommit;
 
@@ -136,6 +137,7 @@ public final class BodyStages {
         openAtEnd = reads.stream().filter(Stage::isAwaited).toList();
         leftOut =
             openAtEnd.stream().flatMap(Stage::withStages).filter(stage -> !stage.isDone()).toList();
+        hasHiddenStages = leftOut.stream().anyMatch(Stage::hasHiddenStages);
       }
       if (phase != Phase.READING || !openAtEnd.stream().allMatch(Stage::isDone)) {
         return;
@@ -146,7 +148,7 @@ public final class BodyStages {
   }
 
   private void awaitStages() {
-    Stage<?>[] pending = lastStages().filter(stage -> !stage.isDone()).toArray(Stage<?>[]::new);
+    CompletableFuture<?>[] pending = pendingStages().toArray(CompletableFuture<?>[]::new);
     if (pending.length == 0) {
       settle();
       return;
@@ -193,8 +195,11 @@ public final class BodyStages {
                 fault("a read or its stage has failed outside the body's future", stage.failure()));
   }
 
-  private synchronized Stream<Stage<?>> lastStages() {
-    return List.copyOf(reads).stream().flatMap(Stage::lastStages);
+  /** Nothing tells when hidden stages end, so they get the whole grace period. */
+  private synchronized List<? extends CompletableFuture<?>> pendingStages() {
+    return hasHiddenStages
+        ? List.of(new CompletableFuture<>())
+        : reads.stream().flatMap(Stage::lastStages).filter(stage -> !stage.isDone()).toList();
   }
 
   private static IllegalStateException fault(String what, @Nullable Throwable cause) {

@@ -74,6 +74,11 @@ final class Stage<T> extends MailboxFuture<T> {
     return uses.get() > children.get();
   }
 
+  /** Whether {@code allOf} or the like waits for this stage. Its own stages cannot be followed. */
+  boolean hasHiddenStages() {
+    return userDependents() > uses.get();
+  }
+
   boolean isAwaited() {
     return userDependents() > 0;
   }
