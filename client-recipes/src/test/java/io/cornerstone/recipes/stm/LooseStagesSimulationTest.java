@@ -87,8 +87,7 @@ class LooseStagesSimulationTest {
         "before",
         tx -> tx.get(REFUSED).orTimeout(1, TimeUnit.MINUTES).thenAccept(to -> tx.put(BERT, 1L)));
     loose.put(
-        "after",
-        tx -> tx.get(BERT).thenAccept(to -> sneak(BROKEN)).orTimeout(1, TimeUnit.MINUTES));
+        "after", tx -> tx.get(BERT).thenAccept(to -> sneak(BROKEN)).orTimeout(1, TimeUnit.MINUTES));
     simulate(
         bank -> {
           for (var work : loose.values()) {
