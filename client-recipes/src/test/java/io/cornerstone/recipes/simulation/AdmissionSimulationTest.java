@@ -27,6 +27,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Processes contend for all kinds of holds at once, and their waiters give up at random. The store
@@ -78,7 +80,14 @@ class AdmissionSimulationTest {
 
   @Test
   void theStoreHasRoomForEachAdmission() {
-    Simulation.run(SEEDS, world -> new Run(world).run());
+    Simulation.run(SEEDS, world -> new Run(world, QUEUES).run());
+  }
+
+  /** Only a waiter behind more than eight others reads ahead, so all callers share one queue. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void theStoreHasRoomForEachAdmissionFromALongQueue(int queue) {
+    Simulation.run(SEEDS / 3, world -> new Run(world, List.of(QUEUES.get(queue))).run());
   }
 
   /** A waiter behind many holders counts deletions, and does not look at their keys. */
@@ -139,6 +148,7 @@ class AdmissionSimulationTest {
 
   private static final class Run {
     private final World world;
+    private final List<List<Kind>> queues;
     private final boolean endsEarly = SimulatedEtcd.allowEarlyEnds();
     private final Admissions admissions = new Admissions();
     private final Map<String, List<Hold>> holds = new HashMap<>();
@@ -147,8 +157,9 @@ class AdmissionSimulationTest {
     private final List<Waiter> waiters = new ArrayList<>();
     private boolean isOver; // No waiter comes or gives up any more.
 
-    Run(World world) {
+    Run(World world, List<List<Kind>> queues) {
       this.world = world;
+      this.queues = queues;
     }
 
     void run() {
@@ -181,7 +192,7 @@ class AdmissionSimulationTest {
               .thenCompose(
                   session -> {
                     for (int i = 0; i < CALLERS; i++) {
-                      contend(process, session, QUEUES.get(i % QUEUES.size()));
+                      contend(process, session, queues.get(i % queues.size()));
                     }
                     return session.ended();
                   })
