@@ -6,9 +6,12 @@ import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.stm.Stm;
+import io.cornerstone.client.stm.StmKey;
 import io.cornerstone.recipes.election.Election;
 import io.cornerstone.recipes.lock.Mutex;
 import io.cornerstone.recipes.lock.ReadWriteLock;
+import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.testkit.simulation.ExactLinks;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
@@ -56,18 +59,42 @@ class RoundTripsTest {
         call("publish", 1, (s, n) -> s.anna.topic("news", Codec.UTF8).publish("message")),
         call(
             "new timer", 1, (s, n) -> s.anna.timers("later", Codec.UTF8).set("key" + n, LATER, "")),
+        call("changed timer", 2, (s, n) -> s.anna.timers("t", Codec.UTF8).set("k", LATER, "" + n)),
+        call("transfer", 3, RoundTripsTest::transfer),
+        call("put after a pause", 2, RoundTripsTest::putAfterAPause),
         call("from a put to its idle handler", 4, RoundTripsTest::putAndHandle),
-        call("item of a backlog", 2, RoundTripsTest::handleItem),
+        call("item of a backlog", 2, (s, n) -> handleItem(s, n, QueueOptions.DEFAULT)),
+        call(
+            "item with a visibility timeout",
+            3,
+            (s, n) -> handleItem(s, n, QueueOptions.DEFAULT.withVisibilityTimeout(WAIT))),
         call("due timer", 1, RoundTripsTest::handleTimer),
         call("put", 1, (s, n) -> s.anna.queue("items", Codec.UTF8).put("item")));
   }
 
-  private static void handleItem(Stage stage, int number) throws Exception {
+  private static void transfer(Stage stage, int number) throws Exception {
+    StmKey<Long> from = StmKey.of("from", Codec.DECIMAL);
+    StmKey<Long> to = StmKey.of("to", Codec.DECIMAL);
+    Stm.of(stage.anna.client())
+        .call(
+            tx -> {
+              tx.put(from, tx.get(from).orElse(0L) - 1);
+              tx.put(to, tx.get(to).orElse(0L) + 1);
+              return true;
+            });
+  }
+
+  private static void putAfterAPause(Stage stage, int number) throws Exception {
+    stage.idle();
+    stage.anna.queue("items", Codec.UTF8).put("item");
+  }
+
+  private static void handleItem(Stage stage, int number, QueueOptions options) throws Exception {
     if (number == 0) {
       for (int i = 0; i < REPEATS; i++) {
-        stage.anna.queue("backlog", Codec.UTF8).put("item");
+        stage.anna.queue("backlog", Codec.UTF8, options).put("item");
       }
-      stage.bert.queue("backlog", Codec.UTF8).onItem(1, item -> stage.turns++);
+      stage.bert.queue("backlog", Codec.UTF8, options).onItem(1, item -> stage.turns++);
     }
     stage.awaitTurns(1);
   }
@@ -105,6 +132,7 @@ class RoundTripsTest {
   @CsvSource({
     "lock, 3",
     "lock, 8",
+    "lock, 10",
     "lock, 50",
     "election, 8",
     "election, 50",
