@@ -61,6 +61,41 @@ class NextItemSimulationTest {
   }
 
   @Test
+  void theNextItemOfALostSessionReturnsToItsPlaceUncounted() {
+    Simulation.run(
+        2,
+        world -> {
+          Client client = world.cluster(1).newClient();
+          TappedClient tapped = new TappedClient(client);
+          WorkQueue<String> queue = Coordinator.of(tapped.client()).queue("q", Codec.UTF8).async();
+          Stream.of("first", "second").forEach(item -> world.await(queue.put(item)));
+          List<String> handled = new ArrayList<>();
+          CompletableFuture<CompletableFuture<Void>> ack = new CompletableFuture<>();
+          CompletableFuture<Bytes> key = new CompletableFuture<>();
+          var unused =
+              Worker.start(
+                  queue,
+                  1,
+                  item -> {
+                    handled.add(item.payload() + " " + item.deliveries());
+                    if (key.complete(item.key())) {
+                      ack.complete(tapped.holdNext("commit"));
+                    }
+                    return List.of();
+                  });
+          world.advance(Duration.ofSeconds(2));
+          var owner = world.await(client.kv().get(world.await(key))).first().orElseThrow();
+
+          world.await(client.leases().revoke(owner.lease()));
+          world.advance(Duration.ofSeconds(15));
+          world.await(ack).complete(null);
+
+          world.await("three runs", () -> handled.size() >= 3);
+          assertThat(handled).containsExactly("first 1", "first 2", "second 1");
+        });
+  }
+
+  @Test
   void aLateAnswerDoesNotUseUpTheVisibilityTimeoutOfTheNextItem() {
     QueueOptions options =
         QueueOptions.DEFAULT.withVisibilityTimeout(Duration.ofSeconds(2)).withDeliveriesMax(1);
