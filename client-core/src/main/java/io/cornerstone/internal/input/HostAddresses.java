@@ -23,6 +23,17 @@ public final class HostAddresses {
     failed.add(group);
   }
 
+  /** A channel has connected to this address, so the ones that it tried first have failed. */
+  synchronized void connected(SocketAddress address) {
+    List<EquivalentAddressGroup> order = inOrder();
+    int index = order.indexOf(new EquivalentAddressGroup(address));
+    if (index > 0) {
+      List<EquivalentAddressGroup> skipped = order.subList(0, index);
+      failed.removeAll(skipped);
+      failed.addAll(skipped);
+    }
+  }
+
   /** Takes the result of a lookup. An empty one changes nothing. */
   synchronized void update(List<EquivalentAddressGroup> found) {
     if (!found.isEmpty()) {

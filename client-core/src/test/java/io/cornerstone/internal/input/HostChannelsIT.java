@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.fake.Eventually;
 import io.grpc.ConnectivityState;
+import io.grpc.EquivalentAddressGroup;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.ProxyDetector;
@@ -12,6 +13,8 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,14 +66,58 @@ class HostChannelsIT {
     channels.forEach(channel -> await(channel, ConnectivityState.READY));
   }
 
+  @Test
+  void aChannelThatWasIdleSkipsTheAddressThatDidNotConnect() throws IOException {
+    try (ServerSocket broken = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      AtomicInteger tries = new AtomicInteger();
+      new Thread(() -> hangUp(broken, tries)).start();
+      HostAddresses addresses = new HostAddresses();
+      addresses.update(
+          List.of(
+              new EquivalentAddressGroup(broken.getLocalSocketAddress()),
+              new EquivalentAddressGroup(server.getListenSockets().get(0))));
+      ProxyDetector hanging = // The lookup must not replace these addresses.
+          target -> {
+            answer.join();
+            return null;
+          };
+      ManagedChannel channel = open("localhost", hanging, addresses);
+      await(channel, ConnectivityState.READY);
+      int before = tries.get();
+      assertThat(before).isPositive();
+
+      channel.enterIdle();
+      Eventually.holds(() -> channel.getState(false) == ConnectivityState.IDLE);
+      await(channel, ConnectivityState.READY);
+      assertThat(tries).hasValue(before);
+    }
+  }
+
+  private static void hangUp(ServerSocket listener, AtomicInteger tries) {
+    try {
+      while (true) {
+        Socket caller = listener.accept();
+        tries.incrementAndGet();
+        caller.close();
+      }
+    } catch (IOException e) {
+      // The test has closed the listener.
+    }
+  }
+
   private ManagedChannel open(String host, ProxyDetector proxies) {
+    return open(host, proxies, new HostAddresses());
+  }
+
+  private ManagedChannel open(String host, ProxyDetector proxies, HostAddresses addresses) {
     ManagedChannel channel =
         HostChannels.builder(
                 host,
                 server.getPort(),
                 InsecureChannelCredentials.create(),
                 lookups,
-                Duration.ofMillis(50))
+                Duration.ofMillis(50),
+                addresses)
             .proxyDetector(proxies)
             .build();
     channels.add(channel);
