@@ -6,6 +6,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.fake.Eventually;
+import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.server.LimitConfig;
 import io.cornerstone.testkit.cluster.TestCluster;
@@ -59,13 +60,19 @@ class BlockedProbesIT {
   }
 
   @Test
-  void anAnsweredUploadHidesNoFailure() throws IOException {
+  void anAnsweredOrRefusedUploadHidesNoFailure() throws IOException {
     try (TestCluster cluster = TestCluster.start(TestClusterConfig.DEFAULT);
         Client owner = cluster.newClient();
         FaultProxy link = FaultProxy.before(cluster.endpoints().get(0));
         Client client = withoutPings(link.endpoint())) {
       Waits waits = new Waits(owner, client);
-      client.kv().withTimeout(LONG).put("large", "x".repeat(1_000_000)).join();
+      String value = "x".repeat(1_000_000);
+      client.kv().withTimeout(LONG).put("large", value).join();
+      PutOptions missingLease = PutOptions.DEFAULT.withLease(new LeaseId(1));
+      assertThat(client.kv().withTimeout(LONG).put("large", value, missingLease))
+          .failsWithin(PATIENCE)
+          .withThrowableThat()
+          .withMessageContaining("lease not found");
       link.stall(Direction.TO_SERVER);
       for (CompletableFuture<?> call : waits.calls) {
         assertThat(call)

@@ -1,6 +1,7 @@
 package io.cornerstone.client.internal.transport;
 
 import io.cornerstone.client.internal.env.ClientClock;
+import io.cornerstone.client.internal.retry.FailureKind;
 import io.grpc.Attributes;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -10,6 +11,7 @@ import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import java.net.SocketAddress;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -183,10 +185,25 @@ final class Connection {
 
     @Override
     public void inboundMessage(int number) {
-      if (uploadNanos > 0) {
-        addUploadTime(-uploadNanos);
-      }
+      endUpload();
       messageBytes = 0;
+    }
+
+    /** A refusal is an answer too. After a timeout, the request may still fill the link. */
+    @Override
+    public void streamClosed(Status status) {
+      if (uploadNanos > 0
+          && Statuses.failure(endpoint, true, status).kind() == FailureKind.REFUSED) {
+        endUpload();
+      }
+    }
+
+    private void endUpload() {
+      long nanos = uploadNanos;
+      if (nanos > 0) {
+        uploadNanos = 0;
+        addUploadTime(-nanos);
+      }
     }
 
     @Override
