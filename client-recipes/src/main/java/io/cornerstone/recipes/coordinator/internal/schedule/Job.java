@@ -105,11 +105,6 @@ final class Job {
    */
   private int hanging;
 
-  /**
-   * The lost hold of a run that still works and was not given up. This instance waits for that run.
-   */
-  private @Nullable RunHold awaited;
-
   /** The stop sets this future. It completes when the declaration is removed. */
   private @Nullable CompletableFuture<Void> undeclared;
 
@@ -208,11 +203,12 @@ final class Job {
     advance();
   }
 
-  private void advance() {
-    if (awaited != null && awaited.isGivenUpIn(live)) {
-      awaited = null;
-    }
+  void advance() {
     if (undeclared == null) {
+      RunHold awaited =
+          shared
+              .awaited()
+              .computeIfPresent(keys.name(), (name, hold) -> hold.isGivenUpIn(live) ? null : hold);
       long token = awaited != null && awaited.hasSessionEnded() ? awaited.fencingToken() : 0;
       shared.declarations().setAwaitedRun(keys.name(), token);
     }
@@ -298,7 +294,7 @@ final class Job {
       problem =
           "its key %s is damaged or from a later version; upgrade, or delete the key"
               .formatted(keys.state().utf8());
-    } else if (awaited != null) {
+    } else if (shared.awaited().containsKey(keys.name())) {
       problem =
           "an earlier run has lost its session and still works; if it never returns, give it up,"
               + " and see CurrentWork.onStop and JobOptions.withGiveUpAfter";
@@ -398,6 +394,8 @@ final class Job {
     log.onWritten(claim);
     RunningJob started = new RunningJob(shared, keys, planner.options(), hold, claim.state());
     run = started;
+    shared.awaited().put(keys.name(), hold);
+    steps.whenDone(started.returned(), () -> stopAwaiting(hold));
     passOnStop(); // The watch can be faster than the answer to the claim.
     boolean isWanted = undeclared == null;
     steps.deliver(isWanted ? () -> started.start(work) : started::withdraw);
@@ -412,16 +410,8 @@ final class Job {
       return;
     }
     hanging++;
-    awaited = hold;
-    Runnable stopWaiting =
-        () -> {
-          if (hold.equals(awaited)) {
-            awaited = null;
-          }
-          advance();
-        };
     Optional<Registration> patience =
-        planner.options().giveUpAfter().map(time -> steps.schedule(time, stopWaiting));
+        planner.options().giveUpAfter().map(time -> steps.schedule(time, () -> stopAwaiting(hold)));
     becomeIdle();
     steps.whenDone(
         released.returned(),
@@ -429,8 +419,14 @@ final class Job {
           hanging--;
           shared.limit().leave();
           patience.ifPresent(Registration::close);
-          stopWaiting.run();
+          advance();
         });
+  }
+
+  private void stopAwaiting(RunHold hold) {
+    if (shared.awaited().remove(keys.name(), hold)) {
+      shared.advance().accept(keys.name());
+    }
   }
 
   /**

@@ -29,6 +29,7 @@ import io.cornerstone.recipes.internal.shared.ThisProcess;
 import io.cornerstone.recipes.internal.watch.RangeFollower;
 import io.cornerstone.recipes.internal.work.Tasks;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -75,11 +76,19 @@ public final class Scheduler {
 
   private @Nullable Deadline nextRefusalLog;
 
-  /** All jobs of a scheduler share these objects. */
+  /**
+   * All jobs of a scheduler share these objects.
+   *
+   * @param awaited has, by the name of its job, the hold of each run that still works and was not
+   *     given up. It outlasts a job that is closed, since the name can be scheduled again
+   * @param advance lets the job that has a name now plan again
+   */
   record Shared(
       Context context,
       SerialExecutor steps,
       Declarations declarations,
+      Map<String, RunHold> awaited,
+      Consumer<String> advance,
       Alarms alarms,
       FairGate limit,
       Tasks tasks,
@@ -98,6 +107,8 @@ public final class Scheduler {
             context,
             steps,
             declarations,
+            new HashMap<>(),
+            name -> Optional.ofNullable(jobs.get(name)).ifPresent(Job::advance),
             new Alarms(client, steps),
             new FairGate(options.runningJobsMax()),
             context.runner().tasks(),
