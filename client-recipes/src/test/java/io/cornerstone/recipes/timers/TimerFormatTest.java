@@ -13,6 +13,7 @@ import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.TimerStatus;
 import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleText;
 import io.cornerstone.recipes.queue.ItemFailure;
+import io.cornerstone.recipes.schedule.Instance;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Method;
@@ -94,6 +95,19 @@ class TimerFormatTest {
           stage.handle("a");
           stage.jumpTo("13:00");
           assertThat(stage.runs).containsExactly("bill x 13:00 #1");
+        });
+  }
+
+  @Test
+  void aClockThatTakesATimeBackWritesIt() {
+    Stage.run(
+        stage -> {
+          stage.timers.set("bill", HOURLY, "x");
+          Instance slow = stage.start("slow").setClock(time("09:30").toString());
+          Stage.timersOf(slow).set("bill", HOURLY, "x");
+          assertThat(stage.stored())
+              .map(kv -> Map.entry(kv.key().utf8(), kv.value().utf8()))
+              .containsExactlyInAnyOrderElementsOf(fixture("timer-keys-0.6.0.txt").entrySet());
         });
   }
 

@@ -4,6 +4,10 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.Client;
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.kv.GetOptions;
+import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.recovery.CapturedLog;
 import io.cornerstone.recipes.schedule.Instance;
@@ -80,6 +84,47 @@ class OutageSimulationTest {
         world ->
             assertThat(outlastSession(world, HandlerKind.QUEUE, options))
                 .containsExactly("query", "other", "query", "ended"));
+  }
+
+  /** Other releases read this count. A leading zero would tell them that a process has died. */
+  @ParameterizedTest
+  @EnumSource(names = {"QUEUE", "TIMERS"})
+  void aLateReportStoresThePlainCountOfDeliveries(HandlerKind kind) {
+    Simulation.run(
+        1,
+        world -> {
+          SimulatedCluster cluster = world.cluster(1);
+          Instance only = Instance.start(world, cluster, "a");
+          Client reader = cluster.newClient();
+          kind.handle(
+              only.coordinator(),
+              "work",
+              QueueOptions.DEFAULT,
+              1,
+              item -> only.sleep(ofMinutes(5)));
+          kind.add(only.coordinator(), "work", "query");
+          world.advance(ofSeconds(2));
+          assertThat(storedCounts(world, reader)).containsExactly("01");
+
+          outage(world, cluster, List.of(only));
+
+          KeyValue claimed = readyKeys(world, reader).get(0);
+          GetOptions before = GetOptions.DEFAULT.withRevision(claimed.modRevision() - 1);
+          assertThat(world.await(reader.kv().get(KeyRange.single(claimed.key()), before)).kvs())
+              .extracting(kv -> kv.value().utf8())
+              .containsExactly("1");
+          assertThat(storedCounts(world, reader)).containsExactly("02");
+        });
+  }
+
+  private static List<KeyValue> readyKeys(World world, Client client) {
+    return world.await(client.kv().get(KeyRange.prefix("work"))).kvs().stream()
+        .filter(kv -> kv.key().utf8().contains("/ready/"))
+        .toList();
+  }
+
+  private static List<String> storedCounts(World world, Client client) {
+    return readyKeys(world, client).stream().map(kv -> kv.value().utf8()).toList();
   }
 
   @ParameterizedTest
