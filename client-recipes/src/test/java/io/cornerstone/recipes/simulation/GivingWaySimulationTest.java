@@ -143,6 +143,37 @@ class GivingWaySimulationTest {
         });
   }
 
+  /** Here most cycles pass through several requests, and independent waiters are in between. */
+  @Test
+  void manyThreadsThatShareFewAccountsDoNotStallLongerAndLonger() {
+    Pair.run(
+        pair -> {
+          Bank bank = new Bank(pair);
+          Duration start = now(pair);
+          var random = Environment.of(pair.admin).random();
+          List<CompletableFuture<Void>> callers = new ArrayList<>();
+          for (Coordinator one : List.of(pair.anna, pair.bert, bank.instance(), bank.instance())) {
+            Pair.Step transfer =
+                () -> {
+                  int low = random.nextInt(3);
+                  int high = random.nextInt(low + 1, 4);
+                  if (random.nextBoolean()) {
+                    bank.nested(one, "n" + low, "n" + high);
+                  } else {
+                    bank.together(one, "n" + low, "n" + high);
+                  }
+                };
+            for (int thread = 0; thread < 3; thread++) {
+              callers.add(repeat(one, 8, transfer));
+            }
+          }
+
+          callers.forEach(pair.world::await);
+
+          assertThat(now(pair).minus(start)).isLessThan(SECOND.multipliedBy(40));
+        });
+  }
+
   @Test
   void aCycleThroughANameThatTheRequestDoesNotWantEndsToo() {
     Pair.run(

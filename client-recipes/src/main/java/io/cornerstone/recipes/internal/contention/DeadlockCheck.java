@@ -143,8 +143,10 @@ final class DeadlockCheck implements Registration {
       patience.onNewHolders(holders);
       stalledAtNanos = Environment.of(client).nanos();
     }
-    boolean seemsNested = waiters.stream().anyMatch(this::seemsNested);
-    boolean isExpected = seemsNested && patience.expectsNesting();
+    List<KeyValue> seemingNested = waiters.stream().filter(this::seemsNested).toList();
+    // The holder that a waiter is nested in can hide behind another request, or have another name.
+    boolean isExpected =
+        patience.expectsNesting() && !waiters.stream().allMatch(ContenderNames::isOneOfSeveral);
     long nanosLeft =
         isExpected
             ? patience.nanosLeftForHolder(queuedAtNanos)
@@ -153,9 +155,9 @@ final class DeadlockCheck implements Registration {
       pause(nanosLeft);
     } else {
       if (!isExpected) {
-        patience.onStall(seemsNested);
+        patience.onStall(!seemingNested.isEmpty());
       }
-      patience.onGivenWay(waiters, holders);
+      patience.onGivenWay(seemingNested, holders);
       giveWay.run();
     }
   }

@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
  *
  * <p>A request keeps its place for as long as its holders keep changing. Only a stall can be a
  * deadlock. If a stall has looked like nested code, the requests of this process expect more of it
- * for a minute, and give way to such code sooner, as follows.
+ * for a minute, and give way to any single lock sooner, as follows.
  *
  * <p>The keys do not show whether a waiter is nested inside a holder, or is only another thread of
  * the same process. The first needs the request to give way, and the second would starve a request
@@ -23,8 +23,9 @@ import java.util.function.LongSupplier;
  * promptly for twice as long. These times double, so it keeps a place long enough in the end,
  * however long the holds are. Nested code stands still while a place is kept.
  *
- * <p>A waiter that outlasts the holder was not nested inside it. A request that sees this keeps its
- * place at once.
+ * <p>A waiter that seemed nested and outlasts the holder was not nested inside it. A request that
+ * sees this keeps its place at once. Other waiters prove nothing, since they also pass by between
+ * nested ones.
  */
 final class Patience {
   private static final long KEEP_NANOS_FIRST = Duration.ofMillis(20).toNanos();
@@ -73,7 +74,7 @@ final class Patience {
     }
   }
 
-  /** Returns how much longer the request blocks a waiter that has the session of a holder. */
+  /** Returns how much longer the request blocks a single lock, while it expects nesting. */
   long nanosLeftForHolder(long queuedAtNanos) {
     return isPrompt() ? 0 : queuedAtNanos + keepNanos - nanos.getAsLong();
   }
