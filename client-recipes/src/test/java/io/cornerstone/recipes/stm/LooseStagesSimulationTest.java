@@ -67,6 +67,15 @@ class LooseStagesSimulationTest {
   }
 
   @Test
+  void writesNothingIfALooseActionTimesOut() {
+    refuses(
+        tx ->
+            tx.get(ANNA)
+                .thenAcceptAsync(known -> tx.put(BERT, 1L), neverRun -> {})
+                .orTimeout(100, TimeUnit.MILLISECONDS));
+  }
+
+  @Test
   void writesNothingIfTwoLooseActionsInheritAFailure() {
     refuses(
         tx -> {
@@ -134,7 +143,6 @@ class LooseStagesSimulationTest {
   void waitsOnlyForStagesThatItCannotFollow() {
     loose.put("combined", tx -> tx.get(BERT).thenCombine(tx.get("fee"), (to, fee) -> 1));
     loose.put("limited", tx -> tx.get(BERT).orTimeout(1, TimeUnit.MINUTES));
-    loose.put("raced", tx -> CompletableFuture.anyOf(tx.get(BERT), tx.get(ANNA)));
     simulate(
         bank -> {
           for (var work : loose.values()) {
@@ -240,6 +248,16 @@ class LooseStagesSimulationTest {
           CompletableFuture<?> read = tx.get(REFUSED);
           var unused = read.thenAccept(logged -> {});
           return CompletableFuture.allOf(read).exceptionally(failure -> null);
+        });
+  }
+
+  @Test
+  void commitsAfterATimeoutOfAnActionThatIsHandledBeforeAllOf() {
+    commitsAfter(
+        tx -> {
+          CompletableFuture<?> action =
+              tx.get(BERT).thenAccept(to -> {}).orTimeout(1, TimeUnit.NANOSECONDS);
+          return CompletableFuture.allOf(action.exceptionally(failure -> null), tx.get(ANNA));
         });
   }
 

@@ -206,7 +206,8 @@ public final class BodyStages {
     return new IllegalStateException(
         what
             + ". Return a future that includes every stage: nest reads with thenCompose, not with"
-            + " thenAccept or thenApply. Or use Stm.call, which needs no futures",
+            + " thenAccept or thenApply, and handle a failure before you pass its stage to allOf."
+            + " Or use Stm.call, which needs no futures",
         cause);
   }
 }
