@@ -217,6 +217,34 @@ class GivingWaySimulationTest {
   }
 
   @Test
+  void aWrongSuspicionDoesNotStarveTheRequestBehindOtherProcesses() {
+    Pair.run(
+        pair -> {
+          Bank bank = new Bank(pair);
+          CoordinatedHold held = pair.anna.lock("a").acquire(WAIT);
+          var stalled = onThread(pair.bert, () -> bank.together(pair.bert, "a", "b"));
+          pair.world.advance(WORK.multipliedBy(10));
+          pair.anna.lock("b").run(WAIT, hold -> held.close()); // This looks like nested code.
+          pair.world.await(stalled);
+          Duration time = WORK.multipliedBy(10);
+          for (String name : List.of("a", "b")) {
+            for (int i = 0; i < (name.equals("a") ? 30 : 1); i++) {
+              Coordinator one = bank.instance();
+              var unused =
+                  repeat(one, 1_000, () -> bank.under(one, List.of(name), () -> sleep(one, time)));
+            }
+          }
+          pair.world.advance(SECOND);
+          Duration start = now(pair);
+
+          bank.together(pair.bert, "a", "b");
+
+          // One turn of the queue takes about three seconds.
+          assertThat(now(pair).minus(start)).isLessThan(SECOND.multipliedBy(8));
+        });
+  }
+
+  @Test
   void shortHoldsThatDoNotNestCostNoRequestItsPlace() {
     Pair.run(
         pair -> {

@@ -149,7 +149,7 @@ final class DeadlockCheck implements Registration {
         patience.expectsNesting() && !waiters.stream().allMatch(ContenderNames::isOneOfSeveral);
     long nanosLeft =
         isExpected
-            ? patience.nanosLeftForHolder(queuedAtNanos)
+            ? patience.nanosLeftForHolder(seemingNested.isEmpty() ? stalledAtNanos : queuedAtNanos)
             : patience.nanosLeftForOthers(stalledAtNanos, areJoint(waiters) && areJoint(holders));
     if (nanosLeft > 0) {
       pause(nanosLeft);

@@ -74,9 +74,14 @@ final class Patience {
     }
   }
 
-  /** Returns how much longer the request blocks a single lock, while it expects nesting. */
-  long nanosLeftForHolder(long queuedAtNanos) {
-    return isPrompt() ? 0 : queuedAtNanos + keepNanos - nanos.getAsLong();
+  /**
+   * Returns how much longer the request blocks a single lock, while it expects nesting.
+   *
+   * @param sinceNanos when the request was queued, if the waiter seems nested. Otherwise when the
+   *     holders last changed, so that the request keeps its place in a long queue that moves
+   */
+  long nanosLeftForHolder(long sinceNanos) {
+    return isPrompt() ? 0 : sinceNanos + keepNanos - nanos.getAsLong();
   }
 
   /**
