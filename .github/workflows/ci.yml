@@ -99,6 +99,7 @@ jobs:
           cache: maven
       - run: mvn -B -ntp verify -Dquickstart -pl examples -am
       - run: tools/test
+      - run: mvn -q -ntp install -Dquickstart=libraries
 
   containers:
     runs-on: ubuntu-24.04
