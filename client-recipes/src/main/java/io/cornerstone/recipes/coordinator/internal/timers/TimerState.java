@@ -300,7 +300,9 @@ public record TimerState(
         fields.anyTime("due"),
         fields.anyTime("dead-letter"),
         fields.anyTime("replay"),
-        FailureFormat.decode(Bytes.of(fields.text("failure"))),
+        fields.has("failure")
+            ? FailureFormat.decode(Bytes.of(fields.text("failure")))
+            : Optional.empty(),
         fields.has("item")
             ? Optional.of(
                 new Item(fields.number("item"), fields.number("wake"), fields.flag("outdated")))
