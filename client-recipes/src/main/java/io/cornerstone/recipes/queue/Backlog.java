@@ -155,18 +155,18 @@ final class Backlog {
   }
 
   /**
-   * Timers have no priorities, so those that are due can stay delayed until the ready ones are
-   * taken. Otherwise each read would walk over all timers that are due at once.
+   * Timers have no priorities, so those that are due can stay delayed while more are ready than one
+   * read returns. Otherwise each read would walk over all timers that are due at once.
    */
   private boolean skipsLater(int count) {
-    return layout.isOfTimers() && isReliable && candidates().size() > count;
+    return layout.isOfTimers() && isReliable && ready.more() && candidates().size() > count;
   }
 
   /** Makes the first delayed items ready if they are due. */
   List<Move> promotions(long nowMillis) {
     return delayed().stream()
         .filter(kv -> QueueKeys.dueMillis(kv.key()) <= nowMillis)
-        .limit(Move.BATCH_MAX)
+        .limit(layout.isOfTimers() ? Move.TIMERS_MAX : Move.BATCH_MAX)
         .map(kv -> new Move(kv, layout.ready(ItemIds.idOf(kv.key())), kv.value()))
         .toList();
   }

@@ -12,10 +12,12 @@ import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
+import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Outcome;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
@@ -141,6 +143,12 @@ final class Claims<T> {
     return last == null ? CompletableFuture.completedFuture(null) : last.place().abandon();
   }
 
+  /** Our requests fit the default limits of a cluster, but an operator can lower those. */
+  private static boolean exceedsLimit(Throwable failure) {
+    return Failures.is(failure, EtcdError.TOO_MANY_OPS)
+        || Failures.is(failure, EtcdError.REQUEST_TOO_LARGE);
+  }
+
   private final class Attempt {
     private final Session session;
     private final Client client;
@@ -152,7 +160,7 @@ final class Claims<T> {
     private final long startNanos;
     private boolean hasPromoted;
     private boolean mustSweep;
-    private List<KeyValue> beyond = List.of(); // The candidates after those that the claim aims at.
+    private List<KeyValue> offered = List.of(); // All candidates, also those beyond the chain.
 
     Attempt(
         Session session,
@@ -202,7 +210,7 @@ final class Claims<T> {
     /** Makes the moves that nobody else has made, and reads the queue after them. */
     void read(List<Move> moves) {
       readNanos = startNanos;
-      int wanted = count + spare + (layout.isOfTimers() ? Move.BATCH_MAX : 0);
+      int wanted = count + spare + (layout.isOfTimers() ? Move.TIMERS_MAX : 0);
       long now = spec.clock().millis();
       List<Op> writes =
           Stream.concat(moves.stream().map(Move::op), floor.writes(moves).stream()).toList();
@@ -235,7 +243,15 @@ final class Claims<T> {
               read(List.of());
             }
           },
-          this::fail);
+          failure -> notRead(moves, failure));
+    }
+
+    private void notRead(List<Move> moves, Throwable failure) {
+      if (moves.size() > Move.BATCH_MAX && exceedsLimit(failure)) {
+        read(moves.subList(0, Move.BATCH_MAX));
+      } else {
+        fail(failure);
+      }
     }
 
     private void warnOfForeignKey(Bytes key) {
@@ -319,7 +335,7 @@ final class Claims<T> {
           candidates.stream()
               .limit(Math.min(links, ClaimChain.candidatesMax(slots.size())))
               .toList();
-      beyond = candidates.subList(slots.size(), candidates.size());
+      offered = candidates;
       ClaimChain chain = new ClaimChain(layout, fitting, slots, attached);
       Bytes key = own.place().key();
       Txn txn =
@@ -348,16 +364,21 @@ final class Claims<T> {
       List<Won> won = chain.won(answer.nested(1), answer.revision());
       spec.recent().note(answer.revision());
       adapt(chain, won);
-      boolean isAlone =
-          won.size() == places.size() && won.get(0).entry().equals(chain.candidates().get(0));
-      if (layout.isOfTimers() && isAlone) {
-        untried = beyond.stream().takeWhile(item -> Backlog.deliveries(item) == 0).toList();
+      if (layout.isOfTimers() && !won.isEmpty()) {
+        untried =
+            offered.stream()
+                .skip(offered.indexOf(won.get(won.size() - 1).entry()) + 1L)
+                .takeWhile(item -> DeliveryCount.unreportedIn(item.value()) == 0)
+                .toList();
       }
       pauseIfCrowded(chain, won, () -> finish(places, won));
     }
 
     private void notClaimed(List<ContenderKey> places, Throwable failure, Outcome<?> outcome) {
-      if (outcome instanceof Outcome.NotApplied && failure instanceof EtcdException) {
+      if (outcome instanceof Outcome.NotApplied && exceedsLimit(failure) && spare > 1) {
+        spare /= 2;
+        finish(places, List.of());
+      } else if (outcome instanceof Outcome.NotApplied && failure instanceof EtcdException) {
         places.forEach(ContenderKey::abandon);
         fail(failure);
       } else {

@@ -100,8 +100,9 @@ final class DelayedFront implements Registration {
     Bytes until = seeksItems ? beyondHorizon(nowMillis) : notDue;
     fresh.clear();
     dropped = all.rangeEnd();
-    latest =
-        new Read(KeyRange.between(from, until), Move.BATCH_MAX + foreign, nowMillis, seeksItems);
+    boolean hasUnknownDue = layout.millisOf(horizon).orElse(Long.MAX_VALUE) <= nowMillis;
+    int limit = layout.isOfTimers() && hasUnknownDue ? Move.TIMERS_MAX : Move.BATCH_MAX;
+    latest = new Read(KeyRange.between(from, until), limit + foreign, nowMillis, seeksItems);
     return latest;
   }
 

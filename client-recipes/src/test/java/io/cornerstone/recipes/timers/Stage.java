@@ -1,12 +1,14 @@
 package io.cornerstone.recipes.timers;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.CoordinatedTimers;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.TimerStatus;
+import io.cornerstone.recipes.coordinator.internal.timers.TimerStore;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.queue.QueueOptions;
@@ -20,6 +22,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 /** A simulated cluster with an instance that has no handler. All clocks start at {@link #NOON}. */
 final class Stage {
@@ -103,6 +106,18 @@ final class Stage {
   @CanIgnoreReturnValue
   Instance handle(String name) {
     return handle(name, timer -> {});
+  }
+
+  /** Sets a multiple of 50 timers, whose keys end with their numbers. */
+  void setMany(String prefix, int count, Schedule schedule) {
+    TimerStore store = new TimerStore(client, KEYS);
+    for (int first = 0; first < count; first += 50) {
+      world.await(
+          CompletableFuture.allOf(
+              IntStream.range(first, first + 50)
+                  .mapToObj(i -> store.set(prefix + i, schedule, Bytes.EMPTY))
+                  .toArray(CompletableFuture<?>[]::new)));
+    }
   }
 
   /** Blocks a handler of any instance. */

@@ -7,20 +7,16 @@ import static io.cornerstone.recipes.timers.Stage.at;
 import static io.cornerstone.recipes.timers.Stage.time;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.client.Bytes;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.CoordinatedTimers;
 import io.cornerstone.recipes.Coordinator;
-import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.TappedClient;
-import io.cornerstone.recipes.coordinator.internal.timers.TimerStore;
 import io.cornerstone.recipes.schedule.Instance;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,7 +29,7 @@ class TimerCostTest {
   void timersThatAreNotDueCostNothing(int count) {
     Stage.run(
         stage -> {
-          setMany(stage, "later", count, at("18:00"));
+          stage.setMany("later", count, at("18:00"));
           TappedClient tap = new TappedClient(stage.client).countingKeys();
           CoordinatedTimers<String> timers = Coordinator.of(tap.client()).timers(NAME, Codec.UTF8);
           timers.onDue(4, timer -> stage.runs.add(timer.key()));
@@ -63,8 +59,8 @@ class TimerCostTest {
     Stage.run(
         seeds,
         stage -> {
-          setMany(stage, "later", count, at("18:00"));
-          setMany(stage, "due", count, HOURLY);
+          stage.setMany("later", count, at("18:00"));
+          stage.setMany("due", count, HOURLY);
           List<TappedClient> taps = new ArrayList<>();
           for (int i = 0; i < 3; i++) {
             taps.add(new TappedClient(stage.client));
@@ -89,7 +85,7 @@ class TimerCostTest {
   void aLoneHandlerClaimsManyTimersAfterOneRead() {
     Stage.run(
         stage -> {
-          setMany(stage, "due", 400, at("13:00"));
+          stage.setMany("due", 400, at("13:00"));
           TappedClient tap = new TappedClient(stage.client);
           Coordinator.of(tap.client())
               .timers(NAME, Codec.UTF8)
@@ -110,7 +106,7 @@ class TimerCostTest {
           Instance dying = stage.handle("a", timer -> stage.await(new CompletableFuture<>()));
           stage.timers.set("oldest", at("12:30"), "x");
           stage.jumpTo("12:30");
-          setMany(stage, "due", 30, at("13:00"));
+          stage.setMany("due", 30, at("13:00"));
           Instance slow = stage.start("b");
           List<String> runs = new ArrayList<>();
           Stage.timersOf(slow)
@@ -129,16 +125,5 @@ class TimerCostTest {
 
   private static long requests(TappedClient tap) {
     return tap.calls.stream().filter(call -> call.equals("commit") || call.equals("get")).count();
-  }
-
-  private static void setMany(Stage stage, String prefix, int count, Schedule schedule) {
-    TimerStore store = new TimerStore(stage.client, KEYS);
-    for (int first = 0; first < count; first += 50) {
-      stage.world.await(
-          CompletableFuture.allOf(
-              IntStream.range(first, first + 50)
-                  .mapToObj(i -> store.set(prefix + i, schedule, Bytes.EMPTY))
-                  .toArray(CompletableFuture<?>[]::new)));
-    }
   }
 }
