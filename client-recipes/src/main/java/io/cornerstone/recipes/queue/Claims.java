@@ -12,12 +12,10 @@ import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
-import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
-import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Outcome;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
@@ -66,6 +64,7 @@ final class Claims<T> {
   private final Suspects suspects;
   private final LocalRuns runs;
   private final Runnable wakeUp;
+  private final RequestLimit limit = new RequestLimit();
 
   /**
    * The due timers that the last read has found, and that no claim has tried yet. The next claim
@@ -141,12 +140,6 @@ final class Claims<T> {
     Fence last = fence;
     fence = null;
     return last == null ? CompletableFuture.completedFuture(null) : last.place().abandon();
-  }
-
-  /** Our requests fit the default limits of a cluster, but an operator can lower those. */
-  private static boolean exceedsLimit(Throwable failure) {
-    return Failures.is(failure, EtcdError.TOO_MANY_OPS)
-        || Failures.is(failure, EtcdError.REQUEST_TOO_LARGE);
   }
 
   private final class Attempt {
@@ -247,8 +240,8 @@ final class Claims<T> {
     }
 
     private void notRead(List<Move> moves, Throwable failure) {
-      if (moves.size() > Move.BATCH_MAX && exceedsLimit(failure)) {
-        read(moves.subList(0, Move.BATCH_MAX));
+      if (limit.lowerAfter(failure, moves.size())) {
+        read(limit.cut(moves));
       } else {
         fail(failure);
       }
@@ -285,7 +278,7 @@ final class Claims<T> {
         moves.addAll(due);
       }
       if (!moves.isEmpty() || (candidates.size() < count && backlog.isRangeUsedUp())) {
-        read(moves);
+        read(limit.cut(moves));
       } else if (!candidates.isEmpty()) {
         withFence(own -> reserve(own, candidates));
       } else if (backlog.isCut() || front.isUnknown()) {
@@ -319,7 +312,8 @@ final class Claims<T> {
       if (admitted.isEmpty()) {
         read(List.of());
       } else {
-        claim(own, admitted);
+        offered = admitted;
+        claim(own, limit.cut(admitted));
       }
     }
 
@@ -335,7 +329,6 @@ final class Claims<T> {
           candidates.stream()
               .limit(Math.min(links, ClaimChain.candidatesMax(slots.size())))
               .toList();
-      offered = candidates;
       ClaimChain chain = new ClaimChain(layout, fitting, slots, attached);
       Bytes key = own.place().key();
       Txn txn =
@@ -351,7 +344,7 @@ final class Claims<T> {
           outcome ->
               outcome.accept(
                   answer -> claimed(own, chain, places, answer),
-                  failure -> notClaimed(places, failure, outcome)),
+                  failure -> notClaimed(chain, places, failure, outcome)),
           failure -> revoke(places, failure));
     }
 
@@ -374,9 +367,10 @@ final class Claims<T> {
       pauseIfCrowded(chain, won, () -> finish(places, won));
     }
 
-    private void notClaimed(List<ContenderKey> places, Throwable failure, Outcome<?> outcome) {
-      if (outcome instanceof Outcome.NotApplied && exceedsLimit(failure) && spare > 1) {
-        spare /= 2;
+    private void notClaimed(
+        ClaimChain chain, List<ContenderKey> places, Throwable failure, Outcome<?> outcome) {
+      if (outcome instanceof Outcome.NotApplied
+          && limit.lowerAfter(failure, chain.candidates().size())) {
         finish(places, List.of());
       } else if (outcome instanceof Outcome.NotApplied && failure instanceof EtcdException) {
         places.forEach(ContenderKey::abandon);

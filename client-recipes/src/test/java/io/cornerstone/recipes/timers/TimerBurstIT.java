@@ -6,6 +6,7 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.CoordinatedTimers;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Schedule;
+import io.cornerstone.recipes.recovery.CapturedLog;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestClusterConfig;
 import java.time.Instant;
@@ -17,11 +18,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Timeout(60)
+@Timeout(120)
 class TimerBurstIT {
   private static final int COUNT = 400;
-  private static final int WORKERS = 4;
-  private static final int HANDLERS = 10;
+  private static final int WORKERS = 2;
+  private static final int HANDLERS = 32;
 
   /** The last timers wait for each other, which shows that no worker has got stuck before. */
   @ParameterizedTest
@@ -30,7 +31,8 @@ class TimerBurstIT {
     List<String> runs = new CopyOnWriteArrayList<>();
     AtomicInteger started = new AtomicInteger();
     CountDownLatch all = new CountDownLatch(COUNT);
-    try (TestCluster cluster =
+    try (CapturedLog log = new CapturedLog();
+        TestCluster cluster =
             TestCluster.start(TestClusterConfig.DEFAULT.withMembers(1).withFlags(flag));
         Coordinator coordinator = Coordinator.of(cluster.newClient())) {
       CoordinatedTimers<String> timers = coordinator.timers("reminders", Codec.UTF8);
@@ -49,6 +51,7 @@ class TimerBurstIT {
             });
       }
       all.await();
+      assertThat(log.lines("no item can be taken")).isEmpty();
     }
     assertThat(runs).hasSize(COUNT).doesNotHaveDuplicates();
   }
