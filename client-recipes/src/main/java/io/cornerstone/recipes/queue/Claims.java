@@ -64,7 +64,8 @@ final class Claims<T> {
   private final Suspects suspects;
   private final LocalRuns runs;
   private final Runnable wakeUp;
-  private final RequestLimit limit = new RequestLimit();
+  private final RequestLimit moveLimit = new RequestLimit();
+  private final RequestLimit chainLimit = new RequestLimit();
 
   /**
    * The due timers that the last read has found, and that no claim has tried yet. The next claim
@@ -121,7 +122,7 @@ final class Claims<T> {
     Attempt attempt = new Attempt(session, count, isLastTry, worker, onResult);
     List<KeyValue> known = untried;
     untried = List.of();
-    if (known.size() < count || attempt.startNanos - readNanos > UNTRIED_NANOS_MAX) {
+    if (known.size() < attempt.count || attempt.startNanos - readNanos > UNTRIED_NANOS_MAX) {
       attempt.read(List.of());
     } else {
       attempt.withFence(own -> attempt.reserve(own, known));
@@ -164,7 +165,7 @@ final class Claims<T> {
       this.worker = worker;
       this.session = session;
       this.client = session.client();
-      this.count = count;
+      this.count = Math.min(count, Math.max(1, chainLimit.itemsMax() / 2)); // Two blocks must fit.
       this.startNanos = Environment.of(client).nanos();
       this.isLastTry = isLastTry;
       this.onResult = onResult;
@@ -240,8 +241,8 @@ final class Claims<T> {
     }
 
     private void notRead(List<Move> moves, Throwable failure) {
-      if (limit.lowerAfter(failure, moves.size())) {
-        read(limit.cut(moves));
+      if (moveLimit.lowerAfter(failure, moves.size())) {
+        read(moveLimit.cut(moves));
       } else {
         fail(failure);
       }
@@ -278,7 +279,7 @@ final class Claims<T> {
         moves.addAll(due);
       }
       if (!moves.isEmpty() || (candidates.size() < count && backlog.isRangeUsedUp())) {
-        read(limit.cut(moves));
+        read(moveLimit.cut(moves));
       } else if (!candidates.isEmpty()) {
         withFence(own -> reserve(own, candidates));
       } else if (backlog.isCut() || front.isUnknown()) {
@@ -313,7 +314,7 @@ final class Claims<T> {
         read(List.of());
       } else {
         offered = admitted;
-        claim(own, limit.cut(admitted));
+        claim(own, chainLimit.cut(admitted));
       }
     }
 
@@ -370,7 +371,7 @@ final class Claims<T> {
     private void notClaimed(
         ClaimChain chain, List<ContenderKey> places, Throwable failure, Outcome<?> outcome) {
       if (outcome instanceof Outcome.NotApplied
-          && limit.lowerAfter(failure, chain.candidates().size())) {
+          && chainLimit.lowerAfter(failure, chain.candidates().size())) {
         finish(places, List.of());
       } else if (outcome instanceof Outcome.NotApplied && failure instanceof EtcdException) {
         places.forEach(ContenderKey::abandon);
@@ -394,7 +395,8 @@ final class Claims<T> {
      * lose. They pause for about as long as the others need, and do not repeat the collision.
      */
     private void pauseIfCrowded(ClaimChain chain, List<Won> won, Runnable next) {
-      boolean isFull = chain.candidates().size() == ClaimChain.candidatesMax(chain.slots().size());
+      int fitting = Math.min(chainLimit.itemsMax(), ClaimChain.candidatesMax(chain.slots().size()));
+      boolean isFull = chain.candidates().size() == fitting;
       defeats = won.isEmpty() && isFull ? Math.min(PAUSE_ATTEMPTS_MAX, defeats + 1) : 0;
       if (defeats == 0) {
         next.run();

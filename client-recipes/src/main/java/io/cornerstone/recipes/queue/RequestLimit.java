@@ -3,13 +3,21 @@ package io.cornerstone.recipes.queue;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The most items that a request of one consumer names. Our requests fit the default limits of a
- * cluster, but an operator can lower those. Pure; belongs to the executor of {@link Takers}.
+ * The most items that a consumer names in one kind of request. Our requests fit the default limits
+ * of a cluster, but an operator can lower those. Belongs to the executor of {@link Takers}.
  */
 final class RequestLimit {
+  private static final Logger LOG = LoggerFactory.getLogger(WorkQueue.class);
+
   private int itemsMax = Integer.MAX_VALUE;
+
+  int itemsMax() {
+    return itemsMax;
+  }
 
   /** Returns the first items, as many as may fit. */
   <I> List<I> cut(List<I> items) {
@@ -25,6 +33,10 @@ final class RequestLimit {
       return false;
     }
     itemsMax = items / 2;
+    LOG.info(
+        "a consumer shortens its requests to {} items to fit the limits of the cluster: {}",
+        itemsMax,
+        failure.getMessage());
     return true;
   }
 }

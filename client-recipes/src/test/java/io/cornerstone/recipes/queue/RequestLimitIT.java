@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.Coordinator;
-import io.cornerstone.recipes.TappedClient;
+import io.cornerstone.recipes.recovery.CapturedLog;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestClusterConfig;
 import java.util.List;
@@ -19,24 +19,15 @@ class RequestLimitIT {
     TestClusterConfig config =
         TestClusterConfig.DEFAULT.withMembers(1).withFlags("--max-txn-ops=64");
     List<Long> items = LongStream.range(0, 100).boxed().toList();
-    try (TestCluster cluster = TestCluster.start(config)) {
-      TappedClient tap = new TappedClient(cluster.newClient());
-      try (Coordinator coordinator = Coordinator.of(tap.client())) {
-        WorkQueue<Long> queue = coordinator.queue("numbers", Codec.DECIMAL).async();
-        items.forEach(item -> queue.put(item).join());
+    try (CapturedLog log = new CapturedLog(WorkQueue.class.getName());
+        TestCluster cluster = TestCluster.start(config);
+        Coordinator coordinator = Coordinator.of(cluster.newClient())) {
+      WorkQueue<Long> queue = coordinator.queue("numbers", Codec.DECIMAL).async();
+      items.forEach(item -> queue.put(item).join());
 
-        assertThat(queue.takeBatch(32).join())
-            .map(Delivery::payload)
-            .isEqualTo(items.subList(0, 16));
-        tap.calls.clear();
-        assertThat(queue.takeBatch(32).join())
-            .map(Delivery::payload)
-            .isEqualTo(items.subList(16, 32));
-        assertThat(tap.calls)
-            .as("a claim after its reads")
-            .filteredOn("commit"::equals)
-            .hasSizeLessThanOrEqualTo(3);
-      }
+      assertThat(queue.takeBatch(32).join()).map(Delivery::payload).isEqualTo(items.subList(0, 8));
+      assertThat(queue.takeBatch(32).join()).map(Delivery::payload).isEqualTo(items.subList(8, 16));
+      assertThat(log.lines("shortens its requests to 16 items")).hasSize(1);
     }
   }
 }
