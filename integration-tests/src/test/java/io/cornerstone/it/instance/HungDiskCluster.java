@@ -60,6 +60,9 @@ final class HungDiskCluster implements AutoCloseable {
     for (int worker = 0; worker < SIZE; worker++) {
       Client client = Client.connect(all(host -> pods.address(host) + ":2379"));
       closers.push(client::close);
+      // The first call of a new JVM can outlast the call timeout while other tests start processes.
+      pods.await(
+          "an answer", () -> client.kv().get("any").handle((read, e) -> read != null).join());
       StringBuffer lines = new StringBuffer();
       closers.push(new SessionWork(client, line -> lines.append(line).append('\n'))::close);
       reports.add(lines::toString);
