@@ -3,10 +3,12 @@ package io.cornerstone.recipes.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.fake.Eventually;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.recovery.CapturedLog;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestClusterConfig;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -28,6 +30,13 @@ class RequestLimitIT {
       assertThat(queue.takeBatch(32).join()).map(Delivery::payload).isEqualTo(items.subList(0, 8));
       assertThat(queue.takeBatch(32).join()).map(Delivery::payload).isEqualTo(items.subList(8, 16));
       assertThat(log.lines("shortens its requests to 16 items")).hasSize(1);
+
+      // The refused claim must not shrink the group of due items in which priorities hold.
+      ItemOptions soon = ItemOptions.DEFAULT.withDelay(Duration.ofMillis(1));
+      items.subList(0, 30).forEach(item -> queue.put(item, soon).join());
+      queue.put(-1L, soon.withPriority(1)).join();
+      Eventually.holds(() -> queue.counts().join().delayed() == 0);
+      assertThat(queue.take().join().payload()).isEqualTo(-1L);
     }
   }
 }
