@@ -62,7 +62,7 @@ public final class Autopilot {
     final Forming forming = new Forming(self, timing, random, effects, now);
     this.binding = new Binding(verdicts, around, forming, notices, now);
     this.recovery = new Recovery(verdicts, around, binding, effects);
-    this.departure = new Departure(own, around, binding);
+    this.departure = new Departure(own, around, binding, effects);
     this.diagnosis = new Diagnosis(verdicts, around, binding, notices, now);
     this.readiness = new Readiness(own, link, departure, effects);
     this.rivalry = new Rivalry(verdicts, around, recovery, notices, now);

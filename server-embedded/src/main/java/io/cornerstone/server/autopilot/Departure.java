@@ -22,15 +22,17 @@ final class Departure {
   private final Contacts contacts;
   private final LeaderLink link;
   private final Binding binding;
+  private final Effects effects;
   private Stage stage = Stage.STAYING;
   private long since;
 
-  Departure(Affiliation own, Surroundings around, Binding binding) {
+  Departure(Affiliation own, Surroundings around, Binding binding, Effects effects) {
     this.timing = around.timing();
     this.own = own;
     this.contacts = around.contacts();
     this.link = around.link();
     this.binding = binding;
+    this.effects = effects;
   }
 
   void begin(long now) {
@@ -55,6 +57,12 @@ final class Departure {
 
   /** Ends a departure that has waited long enough. */
   void tick(long now) {
+    if (stage == Stage.LEAVING
+        && now - since > timing.leave()
+        && MemberInfo.contains(MemberInfo.voters(link.members()), own.id())) {
+      effects.warn(
+          "the vote was not passed on in time, so the cluster may lack a majority without this instance");
+    }
     if (now - since > (mayBeNeeded(now) ? timing.leave() : 3 * timing.tick())) {
       end();
     }

@@ -161,6 +161,8 @@ class MembershipPlannerTest extends Instances {
     restarted.runs(members(), LogEnd.UNKNOWN, 0);
     pass(2);
     assertThat(all.get(1).autopilot.hasLeft()).isTrue();
+    pass(10);
+    assertThat(all.get(1).warnings).isEmpty();
   }
 
   @Test
@@ -169,6 +171,7 @@ class MembershipPlannerTest extends Instances {
     all.get(1).autopilot.leave(now);
     pass(21);
     assertThat(all.get(1).autopilot.hasLeft()).isTrue();
+    assertThat(all.get(1).warnings).singleElement().asString().contains("vote was not passed on");
     assertThat(leader.changes).isEmpty();
   }
 
