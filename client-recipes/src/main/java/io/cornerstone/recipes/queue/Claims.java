@@ -64,8 +64,8 @@ final class Claims<T> {
   private final Suspects suspects;
   private final LocalRuns runs;
   private final Runnable wakeUp;
-  private final RequestLimit moveLimit = new RequestLimit();
-  private final RequestLimit chainLimit = new RequestLimit();
+  private final RequestLimit moveLimit;
+  private final RequestLimit chainLimit;
 
   /**
    * The due timers that the last read has found, and that no claim has tried yet. The next claim
@@ -104,6 +104,8 @@ final class Claims<T> {
     this.runs = LocalRuns.of(sessions);
     this.wakeUp = () -> owner.execute(onMissed);
     this.delayed = new DelayedFront(client, layout, wakeUp);
+    this.moveLimit = new RequestLimit(layout.subject().name(), "moves");
+    this.chainLimit = new RequestLimit(layout.subject().name(), "claims");
     this.cursor = Cursor.start(floor.key());
   }
 

@@ -13,7 +13,15 @@ import org.slf4j.LoggerFactory;
 final class RequestLimit {
   private static final Logger LOG = LoggerFactory.getLogger(WorkQueue.class);
 
+  private final String queue;
+  private final String requests;
   private int itemsMax = Integer.MAX_VALUE;
+
+  /** Both names are for the log. */
+  RequestLimit(String queue, String requests) {
+    this.queue = queue;
+    this.requests = requests;
+  }
 
   int itemsMax() {
     return itemsMax;
@@ -34,7 +42,9 @@ final class RequestLimit {
     }
     itemsMax = items / 2;
     LOG.info(
-        "a consumer shortens its requests to {} items to fit the limits of the cluster: {}",
+        "a consumer of {} shortens its {} to {} items to fit the limits of the cluster: {}",
+        queue,
+        requests,
         itemsMax,
         failure.getMessage());
     return true;
