@@ -184,6 +184,7 @@ public final class Coordinator implements AutoCloseable {
   @CanIgnoreReturnValue
   public CoordinatedJob schedule(
       String name, Schedule schedule, JobOptions options, JobRun.Work work) {
+    LastingData.of(client()).noteUse("the state of the job", name);
     return new CoordinatedJob(
         context, scheduler, name, scheduler.add(name, schedule, options, work));
   }

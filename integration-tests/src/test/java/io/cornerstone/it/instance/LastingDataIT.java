@@ -7,6 +7,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.fake.FreePorts;
 import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.Schedule;
 import io.cornerstone.server.ClusterInstance;
 import io.cornerstone.server.JoinConfig;
 import io.cornerstone.server.ServerConfig;
@@ -15,6 +16,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -24,7 +26,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class LastingDataIT {
   @Test
   void theFirstLastingRecipeInATemporaryDirectoryWarns() {
-    assertThat(warnings(StorageConfig.DEFAULT))
+    assertThat(warnings(StorageConfig.DEFAULT, LastingDataIT::useSeveral))
         .singleElement()
         .asString()
         .contains("the counter invoices", "StorageConfig.withDataDir");
@@ -32,10 +34,26 @@ class LastingDataIT {
 
   @Test
   void aDataDirectoryNeedsNoWarning(@TempDir Path directory) {
-    assertThat(warnings(StorageConfig.DEFAULT.withDataDir(directory))).isEmpty();
+    assertThat(warnings(StorageConfig.DEFAULT.withDataDir(directory), LastingDataIT::useSeveral))
+        .isEmpty();
   }
 
-  private static List<String> warnings(StorageConfig storage) {
+  @Test
+  void aJobWarnsSinceItWouldForgetItsPauseAndItsMissedTimes() {
+    Consumer<Coordinator> use = one -> one.schedule("report", Schedule.onDemand(), run -> {});
+    assertThat(warnings(StorageConfig.DEFAULT, use))
+        .singleElement()
+        .asString()
+        .contains("the job report");
+  }
+
+  private static void useSeveral(Coordinator coordinator) {
+    var unusedLock = coordinator.lock("stock");
+    var unusedCounter = coordinator.counter("invoices");
+    var unusedQueue = coordinator.queue("mails", Codec.UTF8);
+  }
+
+  private static List<String> warnings(StorageConfig storage, Consumer<Coordinator> use) {
     JoinConfig join = JoinConfig.of("127.0.0.1:" + FreePorts.one()).withVoters(1);
     ByteArrayOutputStream log = new ByteArrayOutputStream();
     PrintStream before = System.err;
@@ -45,9 +63,7 @@ class LastingDataIT {
         Client client = instance.newClient();
         Coordinator coordinator = Coordinator.of(client)) {
       instance.ready().join();
-      var unusedLock = coordinator.lock("stock");
-      var unusedCounter = coordinator.counter("invoices");
-      var unusedQueue = coordinator.queue("mails", Codec.UTF8);
+      use.accept(coordinator);
     } finally {
       System.setErr(before);
     }
