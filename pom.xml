@@ -66,7 +66,9 @@
     <!-- gRPC asks for this version for Android. That flavor lacks methods, and must not replace the Guava of an application. -->
     <guava.version>33.6.0-jre</guava.version>
     <resilience4j.version>2.4.0</resilience4j.version>
+    <!-- Applications bring their own Micrometer and OpenTelemetry. With newer ones here, the compiler could choose methods that theirs lack. -->
     <micrometer.version>1.15.0</micrometer.version>
+    <micrometer-tracing.version>1.5.0</micrometer-tracing.version>
     <opentelemetry.version>1.50.0</opentelemetry.version>
     <slf4j.version>2.0.20</slf4j.version>
     <jspecify.version>1.0.1</jspecify.version>

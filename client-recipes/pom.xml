@@ -100,7 +100,7 @@
         <dependency>
           <groupId>io.micrometer</groupId>
           <artifactId>micrometer-tracing-bridge-otel</artifactId>
-          <version>1.5.0</version>
+          <version>${micrometer-tracing.version}</version>
           <scope>test</scope>
         </dependency>
       </dependencies>
