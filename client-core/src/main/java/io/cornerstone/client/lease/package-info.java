@@ -2,8 +2,9 @@
  * Leases: grant, keep alive, revoke, read.
  *
  * <pre>{@code
- * GrantResult minute = client.leases().grant(Duration.ofMinutes(1)).join();
- * client.kv().put("invitations/7", "open", PutOptions.DEFAULT.withLease(minute.id())).join();
+ * CompletableFuture<PutResult> invited = client.leases().grant(Duration.ofMinutes(1))
+ *     .thenCompose(lease ->
+ *         client.kv().put("invitations/7", "open", PutOptions.DEFAULT.withLease(lease.id())));
  * }</pre>
  */
 @NullMarked
