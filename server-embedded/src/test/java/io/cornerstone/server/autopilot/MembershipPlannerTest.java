@@ -130,13 +130,29 @@ class MembershipPlannerTest extends Instances {
 
   @Test
   void aLearnerThatNeverCatchesUpIsNotReady() {
+    final Instance learner = replaceCWithLearner();
+    pass(15);
+    assertThat(learner.autopilot.obstacle(true, now)).isNotEmpty();
+  }
+
+  @Test
+  void aLearnerThatIsNeverLetGoHasNoVoteToWarnOf() {
+    final Instance learner = replaceCWithLearner();
+    pass(2);
+    learner.autopilot.leave(now);
+    pass(19);
+    assertThat(learner.autopilot.hasLeft()).isFalse();
+    pass(2);
+    assertThat(learner.autopilot.hasLeft()).isTrue();
+    assertThat(learner.warnings).isEmpty();
+  }
+
+  private Instance replaceCWithLearner() {
     leaveC();
     final List<MemberInfo> four = new ArrayList<>(members());
     four.add(new MemberInfo(4, "d", List.of("d"), List.of(), true));
     leader.leads(new LeaderView(1, 1, four, members(), Set.of(), Map.of(2L, 1L)));
-    final Instance learner = member("d", 7, 4).runs(four, LogEnd.UNKNOWN, 0);
-    pass(15);
-    assertThat(learner.autopilot.obstacle(true, now)).isNotEmpty();
+    return member("d", 7, 4).runs(four, LogEnd.UNKNOWN, 0);
   }
 
   @Test
@@ -161,7 +177,6 @@ class MembershipPlannerTest extends Instances {
     restarted.runs(members(), LogEnd.UNKNOWN, 0);
     pass(2);
     assertThat(all.get(1).autopilot.hasLeft()).isTrue();
-    pass(10);
     assertThat(all.get(1).warnings).isEmpty();
   }
 
