@@ -104,8 +104,8 @@ final class Claims<T> {
     this.runs = LocalRuns.of(sessions);
     this.wakeUp = () -> owner.execute(onMissed);
     this.delayed = new DelayedFront(client, layout, wakeUp);
-    this.moveLimit = new RequestLimit(layout.subject().name(), "moves");
-    this.chainLimit = new RequestLimit(layout.subject().name(), "claims");
+    this.moveLimit = new RequestLimit(layout.subject().name());
+    this.chainLimit = new RequestLimit(layout.subject().name());
     this.cursor = Cursor.start(floor.key());
   }
 

@@ -14,13 +14,10 @@ final class RequestLimit {
   private static final Logger LOG = LoggerFactory.getLogger(WorkQueue.class);
 
   private final String queue;
-  private final String requests;
   private int itemsMax = Integer.MAX_VALUE;
 
-  /** Both names are for the log. */
-  RequestLimit(String queue, String requests) {
+  RequestLimit(String queue) {
     this.queue = queue;
-    this.requests = requests;
   }
 
   int itemsMax() {
@@ -42,10 +39,8 @@ final class RequestLimit {
     }
     itemsMax = items / 2;
     LOG.info(
-        "a consumer of {} shortens its {} to {} items to fit the limits of the cluster: {}",
+        "a consumer of {} takes fewer items at a time, to fit the cluster's --max-txn-ops and --max-request-bytes: {}",
         queue,
-        requests,
-        itemsMax,
         failure.getMessage());
     return true;
   }
