@@ -39,7 +39,7 @@ final class RequestLimit {
     }
     itemsMax = items / 2;
     LOG.info(
-        "a consumer of {} takes fewer items at a time, to fit the cluster's --max-txn-ops and --max-request-bytes: {}",
+        "a consumer of {} halves the items in a request, to fit the cluster's --max-txn-ops and --max-request-bytes: {}",
         queue,
         failure.getMessage());
     return true;

@@ -29,7 +29,7 @@ class RequestLimitIT {
 
       assertThat(queue.takeBatch(32).join()).map(Delivery::payload).isEqualTo(items.subList(0, 8));
       assertThat(queue.takeBatch(32).join()).map(Delivery::payload).isEqualTo(items.subList(8, 16));
-      assertThat(log.lines("a consumer of numbers takes fewer items")).hasSize(1);
+      assertThat(log.lines("a consumer of numbers halves the items")).hasSize(1);
 
       // The refused claim must not shrink the group of due items in which priorities hold.
       ItemOptions soon = ItemOptions.DEFAULT.withDelay(Duration.ofMillis(1));

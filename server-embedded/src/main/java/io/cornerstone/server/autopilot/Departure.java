@@ -60,7 +60,7 @@ final class Departure {
     if (stage == Stage.LEAVING
         && now - since > timing.leave()
         && MemberInfo.contains(MemberInfo.voters(link.members()), own.id())) {
-      effects.warn("the vote was not passed on in time, so this instance stops as a voter");
+      effects.warn("the vote was not passed on in time, so this instance stops with its vote");
     }
     if (now - since > (mayBeNeeded(now) ? timing.leave() : 3 * timing.tick())) {
       end();
