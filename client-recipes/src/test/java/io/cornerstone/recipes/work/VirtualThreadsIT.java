@@ -13,8 +13,11 @@ import io.cornerstone.testkit.junit.WithCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
@@ -22,6 +25,7 @@ import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Before Java 24, a virtual thread that blocks inside a monitor also blocks its carrier. */
@@ -43,26 +47,54 @@ class VirtualThreadsIT {
 
   @Test
   void workThatWaitsInTheRecipesPinsNoCarrier(Client client, @TempDir Path folder)
-      throws Exception {
+      throws Throwable {
+    Executable work =
+        () -> {
+          CountDownLatch handled = new CountDownLatch(2 * TASKS);
+          try (Coordinator coordinator = open(client)) {
+            coordinator.queue("shared", Codec.UTF8).onItem(TASKS, item -> handled.countDown());
+            coordinator.partitions(
+                "tenants", TASKS, (partition, hold) -> serve(coordinator, partition, handled));
+            handled.await();
+          }
+        };
+
+    assertThat(waitsDuring(work, folder)).allMatch(VirtualThreadsIT::awaitsClass);
+  }
+
+  @Test
+  void aWaitInAMonitorIsDetected(@TempDir Path folder) throws Throwable {
+    FutureTask<?> wait =
+        new FutureTask<>(
+            () -> {
+              synchronized (this) {
+                TimeUnit.MILLISECONDS.timedWait(this, 1);
+              }
+              return null;
+            });
+    Executable work =
+        () -> {
+          factory().newThread(wait).start();
+          wait.get();
+        };
+
+    assertThat(waitsDuring(work, folder)).anyMatch(event -> !awaitsClass(event));
+  }
+
+  /** The events of virtual threads that were pinned, or have waited in a monitor. */
+  private static List<RecordedEvent> waitsDuring(Executable work, Path folder) throws Throwable {
     Path file = folder.resolve("pinning.jfr");
     try (Recording recording = new Recording()) {
       recording.enable("jdk.VirtualThreadPinned").withoutThreshold().withStackTrace();
       recording.enable("jdk.JavaMonitorWait").withoutThreshold().withStackTrace();
       recording.start();
-      CountDownLatch handled = new CountDownLatch(2 * TASKS);
-      try (Coordinator coordinator = open(client)) {
-        coordinator.queue("shared", Codec.UTF8).onItem(TASKS, item -> handled.countDown());
-        coordinator.partitions(
-            "tenants", TASKS, (partition, hold) -> serve(coordinator, partition, handled));
-        handled.await();
-      }
+      work.execute();
       recording.dump(file);
     }
-
-    assertThat(RecordingFile.readAllEvents(file))
-        .filteredOn(event -> event.getEventType().getName().startsWith("jdk."))
-        .filteredOn(event -> event.getThread() != null && event.getThread().getBoolean("virtual"))
-        .allMatch(VirtualThreadsIT::awaitsClass);
+    return RecordingFile.readAllEvents(file).stream()
+        .filter(event -> event.getEventType().getName().startsWith("jdk."))
+        .filter(event -> event.getThread() != null && event.getThread().getBoolean("virtual"))
+        .toList();
   }
 
   private static void serve(Coordinator coordinator, int partition, CountDownLatch handled)
@@ -79,12 +111,14 @@ class VirtualThreadsIT {
 
   /**
    * The JVM itself pins a thread that waits for a class to be loaded or initialized. From Java 24
-   * on, no other wait for a monitor pins.
+   * on, no other wait for a monitor pins. The lock of an initialization is an array of ints.
    */
   private static boolean awaitsClass(RecordedEvent event) {
     return (event.hasField("pinnedReason")
             && (event.getString("pinnedReason") + event.getString("blockingOperation"))
                 .matches(".*(initialization|Contended monitor enter).*"))
+        || (event.hasField("monitorClass")
+            && event.getClass("monitorClass").getName().equals(int[].class.getName()))
         || (event.getStackTrace() != null
             && event.getStackTrace().getFrames().stream()
                 .anyMatch(frame -> frame.getMethod().getName().matches("loadClass|<clinit>")));
