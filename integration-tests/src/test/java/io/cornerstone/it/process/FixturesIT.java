@@ -9,12 +9,18 @@ import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.backup.Import;
 import io.cornerstone.server.backup.SnapshotFile;
 import io.cornerstone.server.datadir.DataDirectory;
+import io.cornerstone.server.datadir.FileSizes;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.env.Disk;
 import io.cornerstone.server.env.FileDisk;
+import io.cornerstone.server.mvcc.Engine;
 import io.cornerstone.server.version.Program;
+import io.cornerstone.server.wal.Wal;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -50,7 +56,10 @@ class FixturesIT {
     "0.4.0, snapshot.db",
     "0.5.0, stopped",
     "0.5.0, killed",
-    "0.5.0, snapshot.db"
+    "0.5.0, snapshot.db",
+    "0.6.0, stopped",
+    "0.6.0, killed",
+    "0.6.0, snapshot.db"
   })
   void opensWhatAReleaseWrote(String version, String name) throws Exception {
     Path data = dataDir(version + ".zip", name, Program.CURRENT);
@@ -61,6 +70,38 @@ class FixturesIT {
       Fixture.assertV2Served(url);
       assertThat(Fixture.asRoot(url, "get", "last"))
           .isEqualTo(name.equals("snapshot.db") ? "" : "last\nacknowledged\n");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = "0.6.0")
+  void readsTheRestoreMarksOfARelease(String version) throws Exception {
+    Path restored = dataDir(version + "-restored.zip", "restored", Program.CURRENT);
+    Path founded = dataDir(version + ".zip", "stopped", Program.CURRENT);
+    Path snapshot = dir.resolve("snapshot.db");
+    byte[] hash = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(snapshot));
+
+    assertThat(restoreMark(founded)).isEqualTo("not restored");
+    String mark = restoreMark(restored);
+    assertThat(mark)
+        .matches(
+            "restored from file " + HexFormat.of().formatHex(hash, 0, 8) + " to revision \\d+");
+
+    try (EmbeddedServer server = EmbeddedServer.start(ServerConfig.singleMember(restored))) {
+      server.ready().get(1, TimeUnit.MINUTES);
+      Fixture.assertServed(server.clientUrls().get(0).toString());
+    }
+    assertThat(restoreMark(restored)).isEqualTo(mark);
+  }
+
+  private static String restoreMark(Path dataDir) throws IOException {
+    try (DataDirectory directory = DataDirectory.lock(new FileDisk(), dataDir, FileSizes.DEFAULT)) {
+      DataDirectory.Opened opened = directory.open();
+      try (Wal unusedLog = opened.wal();
+          Engine unusedStore = opened.stateMachine().engine()) {
+        opened.stateMachine().index();
+        return opened.stateMachine().restoreMark().orElseThrow();
+      }
     }
   }
 

@@ -46,6 +46,17 @@ class ReleasedFixturesIT {
       writeInstance(released.resolve("instance"));
     }
     pack(released, Released.version() + ".zip");
+    if (!Released.version().matches("0\\.[1-5]\\.0")) {
+      restore(released.resolve("snapshot.db"), dir.resolve("restore"));
+    }
+  }
+
+  /** A restored store has a restore mark since 0.6.0. */
+  private static void restore(Path snapshot, Path directory) throws IOException {
+    String dataDir = "--data-dir=" + directory.resolve("restored");
+    CommandResult result = Released.run("snapshot", "restore", snapshot.toString(), dataDir);
+    assertThat(result.exitCode()).as(result.both()).isZero();
+    pack(directory, Released.version() + "-restored.zip");
   }
 
   private static void pack(Path directory, String name) throws IOException {
