@@ -16,9 +16,19 @@ public final class HostAddresses {
   /** The addresses that have failed; the latest failure comes last. */
   private final List<EquivalentAddressGroup> failed = new ArrayList<>();
 
-  /** Lets later connections try this address after all others. */
+  /**
+   * Lets later connections try this address after all others. If it is the last one already, the
+   * connection that began with the first address was never ready, so that one has failed too.
+   */
   public synchronized void tryLast(SocketAddress address) {
     EquivalentAddressGroup group = new EquivalentAddressGroup(address);
+    if (known.contains(group) && failed.indexOf(group) == Math.max(0, failed.size() - 1)) {
+      markFailed(inOrder().get(0));
+    }
+    markFailed(group);
+  }
+
+  private void markFailed(EquivalentAddressGroup group) {
     failed.remove(group);
     failed.add(group);
   }

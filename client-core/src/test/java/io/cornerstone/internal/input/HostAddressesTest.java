@@ -25,6 +25,14 @@ class HostAddressesTest {
   }
 
   @Test
+  void anAddressWhoseConnectionWasNeverReadyDoesNotStayFirst() {
+    addresses.update(groups(1, 2, 3));
+    addresses.tryLast(address(1));
+    addresses.tryLast(address(1));
+    assertThat(addresses.inOrder()).isEqualTo(groups(3, 2, 1));
+  }
+
+  @Test
   void aFailedLookupKeepsTheAddresses() {
     addresses.update(groups(1, 2));
     addresses.update(groups());

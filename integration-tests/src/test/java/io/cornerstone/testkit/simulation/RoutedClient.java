@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
@@ -55,6 +56,9 @@ final class RoutedClient implements Network, Names {
 
   /** How long each call waits before the member handles it. */
   Duration delay = Duration.ZERO;
+
+  /** The member that gets all further connections, whatever the route. */
+  Optional<SimulatedMember> nextConnections = Optional.empty();
 
   private final World world;
   private final Route route;
@@ -114,6 +118,9 @@ final class RoutedClient implements Network, Names {
 
   private SimulatedMember next(String address) {
     handshakes++;
+    if (nextConnections.isPresent()) {
+      return nextConnections.get();
+    }
     SimulatedMember next =
         members.stream()
             .filter(

@@ -66,12 +66,19 @@ public final class Endpoint {
     return new Connection(this, channel, clock);
   }
 
-  /**
-   * Gives new calls a new connection. The caller holds the pool's lock, and retires the old one.
-   */
-  void redial() {
-    SocketAddress failed = connection.remote();
-    connection = dial(failed);
+  /** Gives new calls a new connection, and returns it. The caller holds the pool's lock. */
+  Connection redial() {
+    connection = dial(connection.remote());
+    return connection;
+  }
+
+  /** See {@link EndpointPool#goBackUnlessReady}. The caller holds the pool's lock. */
+  boolean goBackUnlessReady(Connection fresh, Connection old) {
+    if (isRetired || connection != fresh || fresh.remote() != null || isConnected()) {
+      return false;
+    }
+    connection = old;
+    return true;
   }
 
   Address address() {

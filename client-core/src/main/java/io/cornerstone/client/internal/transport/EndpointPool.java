@@ -54,8 +54,8 @@ final class EndpointPool {
     /** An endpoint has failed and is avoided from now on. */
     void onFailed();
 
-    /** A connection has a successor, and must be retired. */
-    void onReplaced(Connection connection);
+    /** A connection has a successor, and a {@link Redial} must decide between them. */
+    void onRedialed(Connection old, Connection fresh);
   }
 
   private static final Listener NOBODY =
@@ -67,7 +67,7 @@ final class EndpointPool {
         public void onFailed() {}
 
         @Override
-        public void onReplaced(Connection connection) {}
+        public void onRedialed(Connection old, Connection fresh) {}
       };
 
   private final ClientConfig config;
@@ -347,32 +347,42 @@ final class EndpointPool {
       long since = endpoint.avoid(failures, startedAt, clock.nanos() + pause, failure.text());
       endpoint.resolveIfConnected();
       log(endpoint, failure, isConnectFailure(endpoint, failure));
-      if (owner.redial(connection, since)) {
-        listener.onReplaced(connection);
-      }
+      owner.redial(connection, since).ifPresent(fresh -> listener.onRedialed(connection, fresh));
       listener.onFailed();
     } else if (failure.kind() == FailureKind.REFUSED) {
       endpoint.succeeded(); // The member answered, so it works.
     }
   }
 
-  private boolean redial(Connection failed, long failingSince) {
+  private Optional<Connection> redial(Connection failed, long failingSince) {
     Endpoint endpoint = failed.endpoint();
     // A channel without a connection dials by itself, and tries each address.
     if (!(endpoint.address() instanceof Address.Tcp) || !endpoint.isConnected() || hasHealthy()) {
-      return false;
+      return Optional.empty();
     }
     lock.lock();
     try {
       boolean isInUse = !closed && failed.isCurrent() && endpoints.contains(endpoint);
-      if (!isInUse || !redials.tryAcquire(clock.nanos(), failingSince)) {
-        return false;
-      }
-      endpoint.redial();
-      return true;
+      return isInUse && redials.tryAcquire(clock.nanos(), failingSince)
+          ? Optional.of(endpoint.redial())
+          : Optional.empty();
     } finally {
       lock.unlock();
     }
+  }
+
+  /** Takes a redial back if its connection is not ready, and returns whether it did. */
+  boolean goBackUnlessReady(Connection fresh, Connection old) {
+    lock.lock();
+    try {
+      if (!fresh.endpoint().goBackUnlessReady(fresh, old)) {
+        return false;
+      }
+    } finally {
+      lock.unlock();
+    }
+    fresh.channel().shutdownNow(); // Without the lock, because its calls may end on this thread.
+    return true;
   }
 
   /** Reports the failure of a request that the member has left unanswered for this time. */

@@ -246,8 +246,8 @@ public final class Transport {
     }
 
     @Override
-    public void onReplaced(Connection connection) {
-      env.loop().execute(connection::retire);
+    public void onRedialed(Connection old, Connection fresh) {
+      env.loop().execute(new Redial(Transport.this, old, fresh, env.clock().nanos())::start);
     }
 
     @Override

@@ -1,0 +1,90 @@
+package io.cornerstone.testkit.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.client.kv.Kv;
+import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.Hold;
+import io.cornerstone.testkit.simulation.RoutedClient.Route;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A server stalls, and then serves its old connections but no new ones, as at its limit. */
+class RedialSimulationTest {
+  private static final Duration STEP = Duration.ofMillis(500);
+  private static final Duration NO_NEW_CONNECTIONS = Duration.ofSeconds(40);
+
+  @ParameterizedTest
+  @CsvSource({"6,false", "6,true", "12,false"})
+  void readsWorkAsSoonAsTheOldConnectionDoes(int stallSeconds, boolean refusesConnections) {
+    Simulation.run(
+        1,
+        world -> {
+          RoutedClient routed = connected(world);
+          stall(world, routed, stallSeconds, refusesConnections);
+          Kv hasty = routed.client.kv().withTimeout(STEP);
+          reads(world, hasty, 2 * stallSeconds);
+          assertThat(routed.handshakes).as("it has dialled again").isGreaterThan(1);
+          assertThat(reads(world, hasty, 40))
+              .noneMatch(CompletableFuture::isCompletedExceptionally);
+          world.advance(NO_NEW_CONNECTIONS); // A paused member notices no close.
+          assertThat(world.clients().connections()).isOne();
+        });
+  }
+
+  @Test
+  void aLockAndAWriteThatWaitedForTheNewConnectionSurvive() {
+    Simulation.run(
+        1,
+        world -> {
+          RoutedClient routed = connected(world);
+          Hold hold = world.await(Coordinator.of(routed.client).lock("a").async().acquire());
+          stall(world, routed, 6, false);
+          reads(world, routed.client.kv().withTimeout(STEP), 11);
+          world.await(routed.client.kv().put("key", "once"));
+          world.advance(Duration.ofSeconds(30));
+          assertThat(hold.isHeld()).isTrue();
+          assertThat(world.await(routed.client.kv().get("key")).first().orElseThrow().version())
+              .isOne();
+        });
+  }
+
+  private static RoutedClient connected(World world) {
+    world.cluster(5).awaitLeader();
+    RoutedClient routed = new RoutedClient(world, Route.ROUND_ROBIN, followers(world).get(0));
+    world.await(routed.client.kv().get("any"));
+    return routed;
+  }
+
+  private static List<SimulatedMember> followers(World world) {
+    return world.members().stream().filter(member -> !member.isLeader()).toList();
+  }
+
+  /** New connections go to another member, which never serves them. */
+  private static void stall(
+      World world, RoutedClient routed, int seconds, boolean refusesConnections) {
+    List<SimulatedMember> followers = followers(world);
+    routed.nextConnections = Optional.of(followers.get(1));
+    if (refusesConnections) {
+      followers.get(1).kill();
+    } else {
+      followers.get(1).pause(NO_NEW_CONNECTIONS);
+    }
+    followers.get(0).pause(Duration.ofSeconds(seconds));
+  }
+
+  private static List<CompletableFuture<?>> reads(World world, Kv kv, int count) {
+    List<CompletableFuture<?>> all = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      all.add(kv.get("any"));
+      world.advance(STEP);
+    }
+    return all;
+  }
+}
