@@ -1,70 +1,129 @@
 package io.cornerstone.recipes;
 
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.collect.Multiset;
+import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Registration;
+import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.NameUse;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
+import io.cornerstone.recipes.internal.plumbing.Slot;
+import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.sync.DoubleBarrier;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * One member of a {@link DoubleBarrier} of a {@link Coordinator}. It enters and leaves once per
- * round. A member that loses its session after the entry counts as having left. Entering and
- * leaving take several requests, so a timeout below a second counts as one second.
+ * round. A member that loses its session after the entry counts as having left, and gets {@link
+ * HoldLostException} when it leaves. Entering and leaving take several requests, so a timeout below
+ * a second counts as one second.
  *
  * <pre>{@code
  * CoordinatedDoubleBarrier step = coordinator.doubleBarrier("barriers/step", 3);
- * step.enter(Duration.ofMinutes(1)); // Returns when all three have entered.
- * compute();
- * step.leave(Duration.ofMinutes(1)); // Returns when all three have left.
+ * step.run(Duration.ofMinutes(1), () -> compute()); // All three start and end together.
  * }</pre>
  */
 public final class CoordinatedDoubleBarrier {
   private final Context context;
   private final String name;
   private final int members;
-  private final AtomicReference<State> state = new AtomicReference<>(Step.OUTSIDE);
+  private final AtomicReference<State> state = new AtomicReference<>(Step.NEW);
+
+  /** Has the name of a barrier once for each member of this coordinator that is inside it. */
+  private final Multiset<String> entered;
+
+  /**
+   * The work of one member in one round.
+   *
+   * @param <E> the checked exception of the work, which the compiler infers
+   */
+  @FunctionalInterface
+  public interface Work<E extends Exception> {
+    /** Does the work. */
+    void run() throws E, InterruptedException;
+  }
 
   /**
    * The thread that moves the state to ENTERING or LEAVING owns it until its call returns.
    *
    * <pre>
-   * OUTSIDE   enter                             ENTERING
-   * ENTERING  all have entered; the call fails  Inside; OUTSIDE
-   * Inside    leave                             LEAVING
-   * LEAVING   the call ends                     OUTSIDE
+   * NEW, OUTSIDE  enter                             ENTERING
+   * ENTERING      all have entered; the call fails  Inside; OUTSIDE
+   * Inside        leave                             LEAVING
+   * LEAVING       the call ends                     OUTSIDE
    * </pre>
    */
   private sealed interface State {}
 
   private enum Step implements State {
+    NEW,
     OUTSIDE,
     ENTERING,
     LEAVING
   }
 
-  private record Inside(DoubleBarrier barrier) implements State {}
+  private record Inside(DoubleBarrier barrier, Session session, Registration counted)
+      implements State {}
 
-  CoordinatedDoubleBarrier(Context context, String name, int members) {
+  CoordinatedDoubleBarrier(Context context, Multiset<String> entered, String name, int members) {
     Arguments.requirePositive(members, "members");
     this.context = context;
     this.name = name;
     this.members = members;
+    this.entered = entered;
+  }
+
+  /**
+   * {@linkplain #enter Enters}, runs work on the calling thread, and {@linkplain #leave leaves},
+   * however the work ends. If the work throws, this member still waits for the others, unless it is
+   * interrupted. It then throws the exception of the work, with a failure of that wait as a
+   * suppressed exception.
+   *
+   * @param timeout how long to wait for the others before the work, and again after it. It does not
+   *     limit the work.
+   * @throws HoldLostException as {@link #leave} does. The loss does not interrupt the work.
+   */
+  public <E extends Exception> void run(Duration timeout, Work<E> work)
+      throws E, InterruptedException, TimeoutException {
+    requireNonNull(work, "work");
+    enter(timeout);
+    try {
+      work.run();
+    } catch (Throwable thrown) {
+      leaveAfter(thrown, timeout);
+      throw thrown;
+    }
+    leave(timeout);
+  }
+
+  private void leaveAfter(Throwable thrown, Duration timeout) {
+    try {
+      leave(timeout, !(thrown instanceof InterruptedException));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (TimeoutException | RuntimeException e) {
+      thrown.addSuppressed(e);
+    }
   }
 
   /**
    * Enters, and waits until all members have entered, also across lost sessions. A timeout or an
-   * interrupt reverts the entry.
+   * interrupt reverts the entry. Call {@link #leave} on this same object in a {@code finally}
+   * block, or use {@link #run}: until then, this member counts in every round.
    *
    * @throws IllegalStateException if this object has entered before and has not left
    */
   public void enter(Duration timeout) throws InterruptedException, TimeoutException {
     Deadline deadline = context.deadline(timeout).withAttempt();
-    if (!state.compareAndSet(Step.OUTSIDE, Step.ENTERING)) {
+    if (!state.compareAndSet(Step.NEW, Step.ENTERING)
+        && !state.compareAndSet(Step.OUTSIDE, Step.ENTERING)) {
       throw new IllegalStateException("double barrier " + name + " was entered already");
     }
     State next = Step.OUTSIDE;
@@ -78,7 +137,7 @@ public final class CoordinatedDoubleBarrier {
                     context.names().sampleOthers(name, NameUse.DOUBLE_BARRIER);
                     DoubleBarrier barrier = new DoubleBarrier(session, name, members);
                     context.waits().await(barrier.enter(), deadline);
-                    return new Inside(barrier);
+                    return new Inside(barrier, session, countInside(session));
                   });
     } catch (TimeoutException e) {
       throw late("entered", timeout);
@@ -87,22 +146,95 @@ public final class CoordinatedDoubleBarrier {
     }
   }
 
+  /** Counts this member until the result is closed, or its key ends with the session. */
+  private Registration countInside(Session session) {
+    entered.add(name);
+    Slot count = new Slot();
+    count.put(() -> entered.remove(name));
+    Registration sessionEnd = session.onEnded(last -> count.close());
+    return () -> {
+      sessionEnd.close();
+      count.close();
+    };
+  }
+
   /**
    * Leaves, and waits until all members have left. This member has left also after a timeout or an
-   * interrupt. Has no effect if this object has not entered.
+   * interrupt. Has no effect if the entry has failed, or this object has left already.
+   *
+   * @throws HoldLostException after the wait, if the session has ended since the entry. The members
+   *     may then not have ended the round together.
+   * @throws IllegalStateException if {@link #enter} was never called on this object, and another
+   *     object of this coordinator is inside the barrier
    */
   public void leave(Duration timeout) throws InterruptedException, TimeoutException {
+    leave(timeout, true);
+  }
+
+  private void leave(Duration timeout, boolean waitsForOthers)
+      throws InterruptedException, TimeoutException {
     Deadline deadline = context.deadline(timeout).withAttempt();
+    if (state.get() == Step.NEW && entered.contains(name)) {
+      throw new IllegalStateException(
+          "double barrier %s was entered through another object; each call of doubleBarrier returns a new member, so call leave on the object that has entered, or use run"
+              .formatted(name));
+    }
     if (!(state.get() instanceof Inside inside) || !state.compareAndSet(inside, Step.LEAVING)) {
       return;
     }
     try {
-      context.waits().await(inside.barrier().leave(), deadline);
+      inside.counted().close();
+      CompletableFuture<Void> left = inside.barrier().leave();
+      if (waitsForOthers) {
+        awaitOthers(left, inside.session(), deadline);
+      } else {
+        left.cancel(false); // The key is still deleted.
+      }
     } catch (TimeoutException e) {
       throw late("left", timeout);
     } finally {
       state.set(Step.OUTSIDE);
     }
+  }
+
+  /** Waits also after a loss, so that the next round does not begin while others still work. */
+  private void awaitOthers(CompletableFuture<Void> left, Session session, Deadline deadline)
+      throws InterruptedException, TimeoutException {
+    try {
+      context.waits().await(left, deadline);
+    } catch (TimeoutException | EtcdException e) {
+      if (isLost(session)) {
+        HoldLostException lost = lost();
+        lost.addSuppressed(e);
+        throw lost;
+      }
+      throw e;
+    }
+    if (isLost(session) || isLeaseGone(session, deadline)) {
+      throw lost();
+    }
+  }
+
+  private static boolean isLost(Session session) {
+    return !session.isAlive() && !(session.state() instanceof LeaseState.Closed);
+  }
+
+  /** Asks the cluster, because the session learns of a revocation only with its next renewal. */
+  private static boolean isLeaseGone(Session session, Deadline deadline)
+      throws InterruptedException {
+    CompletableFuture<Boolean> isGone =
+        session
+            .client()
+            .leases()
+            .timeToLive(session.leaseId())
+            .handle((lease, failure) -> failure == null && lease.remaining().isEmpty());
+    return (deadline.await(isGone) && isGone.join()) || isLost(session);
+  }
+
+  private HoldLostException lost() {
+    return new HoldLostException(
+        "the session ended inside double barrier %s, so its members may not have ended the round together"
+            .formatted(name));
   }
 
   private TimeoutException late(String step, Duration timeout) {

@@ -2,6 +2,8 @@ package io.cornerstone.recipes;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.Multiset;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
@@ -65,6 +67,7 @@ public final class Coordinator implements AutoCloseable {
   private final NamedLocks locks;
   private final Closer closer;
   private final Map<String, PartitionMember> partitionMembers = new ConcurrentHashMap<>();
+  private final Multiset<String> entered = ConcurrentHashMultiset.create(); // Double barriers.
 
   private Coordinator(Client client, boolean ownsClient, CoordinatorOptions options) {
     this.context = Context.of(client, options);
@@ -424,7 +427,7 @@ public final class Coordinator implements AutoCloseable {
    * @param members how many must enter; the same for all instances
    */
   public CoordinatedDoubleBarrier doubleBarrier(String name, int members) {
-    return new CoordinatedDoubleBarrier(context, Arguments.requireName(name), members);
+    return new CoordinatedDoubleBarrier(context, entered, Arguments.requireName(name), members);
   }
 
   /** The client, for keys and for the asynchronous recipes. */

@@ -20,9 +20,7 @@ abstract class BarriersPage extends Surroundings {
 
   void doubleBarrierWithCoordinator() throws Exception {
     CoordinatedDoubleBarrier step = coordinator.doubleBarrier("barriers/step", 3);
-    step.enter(Duration.ofMinutes(1)); // Returns when all three have entered.
-    compute();
-    step.leave(Duration.ofMinutes(1)); // Returns when all three have left.
+    step.run(Duration.ofMinutes(1), () -> compute()); // All three start and end together.
   }
 
   void barrierAndCountDown() throws Exception {

@@ -14,6 +14,7 @@ import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.Contenders;
+import io.cornerstone.recipes.internal.contention.RefusedDeletion;
 import io.cornerstone.recipes.internal.layout.ContenderNames;
 import io.cornerstone.recipes.internal.layout.KeyParts;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
@@ -143,8 +144,7 @@ final class Round {
   private void revertIfFailed() {
     if (hasFailed() && (state == State.GATHERING || state == State.INSIDE)) {
       state = State.REVERTING;
-      steps.whenDone(
-          place.abandon(), gone -> reverted.complete(null), refusal -> reverted.complete(null));
+      steps.whenDone(deleteKey(), () -> reverted.complete(null));
     }
   }
 
@@ -233,7 +233,19 @@ final class Round {
 
   private void removeKey() {
     state = State.LEAVING;
-    steps.whenDone(place.remove(), existed -> awaitStragglers(), this::failLeave);
+    steps.whenDone(deleteKey(), existed -> awaitStragglers(), this::failLeave);
+  }
+
+  /** A key that stayed would count as a member in all later rounds. */
+  private CompletableFuture<Boolean> deleteKey() {
+    return place
+        .remove()
+        .whenComplete(
+            (existed, refusal) -> {
+              if (refusal != null) {
+                RefusedDeletion.repeat(session, place.key(), place::remove);
+              }
+            });
   }
 
   private void awaitStragglers() {
