@@ -76,7 +76,7 @@
  *   <li>{@code stm} offers optimistic transactions with five isolation levels. A range that was
  *       read is protected by one condition against new keys and one per key against deletions. In
  *       {@code internal.stm}, {@code Mailbox} lets a waiting thread run the tasks of its
- *       transaction, {@code BodyStages} finds work that a body has left behind, and {@code Turns}
+ *       transaction, {@code BodyStages} refuses a write after the end of a body, and {@code Turns}
  *       orders conflicting transactions.
  *   <li>{@code cache} offers a typed local copy of a range. It lists at one revision and watches
  *       from the next; the number of keys and their highest modRevision prove that the copy is

@@ -20,7 +20,7 @@ record AsyncRun<T>(
     TransactionRun<T> run, Function<? super Transaction, ? extends CompletionStage<T>> body) {
   CompletableFuture<StmResult<T>> start() {
     MailboxFuture<StmResult<T>> result = new MailboxFuture<>(run.mailbox());
-    result.whenDone(run::close);
+    var unused = result.whenComplete((value, failure) -> run.close());
     run.mailbox().deliver(result, () -> attempt(result));
     return result;
   }
@@ -55,7 +55,7 @@ record AsyncRun<T>(
   }
 
   private CompletableFuture<T> runBody(Attempt attempt) {
-    BodyStages stages = new BodyStages(run.mailbox());
+    BodyStages stages = new BodyStages(run.mailbox(), attempt.readWriteSet()::ignoreFurtherReads);
     try {
       CompletionStage<T> returned = body.apply(new AsyncTransaction(attempt, stages));
       return stages.resultOf(requireNonNull(returned, "the body returned null, not a future"));

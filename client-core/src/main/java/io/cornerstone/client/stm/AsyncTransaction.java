@@ -48,21 +48,21 @@ final class AsyncTransaction implements Transaction {
 
   @Override
   public void put(Bytes key, Bytes value, LeaseId lease) {
-    stages.whileOpen(() -> attempt.readWriteSet().put(key, value, lease));
+    stages.write(() -> attempt.readWriteSet().put(key, value, lease));
   }
 
   @Override
   public void putKeepingLease(Bytes key, Bytes value) {
-    stages.whileOpen(() -> attempt.readWriteSet().putKeepingLease(key, value));
+    stages.write(() -> attempt.readWriteSet().putKeepingLease(key, value));
   }
 
   @Override
   public void delete(Bytes key) {
-    stages.whileOpen(() -> attempt.readWriteSet().delete(key));
+    stages.write(() -> attempt.readWriteSet().delete(key));
   }
 
   @Override
   public void discardWrites() {
-    stages.whileOpen(attempt.readWriteSet()::discardWrites);
+    stages.write(attempt.readWriteSet()::discardWrites);
   }
 }

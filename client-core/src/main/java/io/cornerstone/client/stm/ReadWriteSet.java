@@ -39,9 +39,11 @@ final class ReadWriteSet {
   private final Set<KeyRange> ranges = new LinkedHashSet<>();
   private final TreeMap<Bytes, Op> writes = new TreeMap<>();
   private long snapshot;
+  private boolean recordsReads;
 
   ReadWriteSet(Isolation isolation) {
     this.isolation = isolation;
+    this.recordsReads = isolation != Isolation.READ_COMMITTED;
   }
 
   /** The value of a key that was written or read before; null if the key must be read. */
@@ -61,6 +63,11 @@ final class ReadWriteSet {
     }
   }
 
+  /** A read that arrives after the end of the body has not affected it, and needs no condition. */
+  synchronized void ignoreFurtherReads() {
+    recordsReads = false;
+  }
+
   /** Records a key that was read, and returns the value that the body sees. */
   synchronized Optional<Bytes> read(Bytes key, GetResult result) {
     Optional<KeyValue> version = remember(key, result.first());
@@ -74,7 +81,7 @@ final class ReadWriteSet {
     for (KeyValue kv : result.kvs()) {
       remember(kv.key(), Optional.of(kv)).ifPresent(v -> visible.put(v.key(), v.value()));
     }
-    if (isolation.guardsRanges()) {
+    if (recordsReads && isolation.guardsRanges()) {
       ranges.add(range);
     }
     // A key that was read before keeps that value, even if it is deleted now.
@@ -152,7 +159,7 @@ final class ReadWriteSet {
   }
 
   private Optional<KeyValue> remember(Bytes key, Optional<KeyValue> version) {
-    if (isolation == Isolation.READ_COMMITTED) {
+    if (!recordsReads) {
       return version;
     }
     Optional<KeyValue> before = seen.putIfAbsent(key, version);

@@ -140,12 +140,11 @@ public final class Stm {
    * Runs a transaction whose body composes futures, on the callback executor. If every attempt has
    * a conflict, the result is {@link StmResult.Contended}; see {@link StmResult#orElseThrow}.
    *
-   * <p>The body's future must include every stage of its reads. If it does not, the commit waits
-   * for the reads that have stages, and then up to a second for those stages. Nothing is written,
-   * and the returned future fails with {@link IllegalStateException}, if a stage uses the
-   * transaction meanwhile, if a stage of a read that was still open fails or stays pending, if the
-   * only chain of stages of a read is left out and stays pending, or if a {@code thenAccept} or
-   * {@code thenRun} has failed unnoticed.
+   * <p>The body's future must include every write. The body has ended when that future is complete
+   * and no read is running its stages. The commit then waits for the open reads that have a stage.
+   * If such a stage writes, nothing is written, and the returned future fails with {@link
+   * IllegalStateException}. This check misses a forgotten stage that throws, or that runs on
+   * another executor.
    *
    * <p>On any executor, the body may join a read or a stage that is derived from it. Other futures,
    * such as that of {@code CompletableFuture.allOf}, need a free thread of the executor. Prefer

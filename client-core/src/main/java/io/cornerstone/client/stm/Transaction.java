@@ -13,8 +13,9 @@ import java.util.concurrent.CompletableFuture;
  * One attempt of a transaction. Reads go to the server and include the attempt's own writes. Writes
  * are kept until the commit.
  *
- * <p>Valid during one run of the body: when the future of the body is done, all methods throw
- * {@link IllegalStateException}. Thread-safe.
+ * <p>Valid during one run of the body. A write after the {@linkplain Stm#run end of the body}
+ * throws {@link IllegalStateException}, and so does a read once the attempt commits or has failed.
+ * Thread-safe.
  */
 public interface Transaction {
   /** Reads the value of a key; empty if it does not exist. */

@@ -15,9 +15,8 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -31,21 +30,17 @@ class LooseStagesSimulationTest {
       new LinkedHashMap<>();
 
   @Test
-  void writesNothingIfALooseStageMayMatter() {
-    loose.put("writes", tx -> tx.get(BERT).thenAccept(to -> tx.put(BERT, 1L)));
-    loose.put("reads", tx -> tx.range(KeyRange.all()).thenCompose(all -> tx.get(BERT)));
-    loose.put("throws", tx -> tx.get(BERT).thenApply(to -> sneak(BROKEN)));
-    loose.put("hides", tx -> tx.get(BERT).thenApply(to -> sneak(BROKEN)).exceptionally(e -> 0));
-    loose.put("has thrown", tx -> tx.get(ANNA).thenAccept(known -> sneak(BROKEN)));
-    loose.put("hangs", tx -> tx.get(BERT).thenCompose(to -> new CompletableFuture<>()));
+  void aWriteAfterTheEndRefusesTheTransaction() {
+    loose.put("thenAccept", tx -> tx.get(BERT).thenAccept(to -> tx.put(BERT, 1L)));
+    loose.put("default executor", tx -> tx.get(BERT).thenAcceptAsync(to -> tx.put(BERT, 1L)));
+    loose.put("discards", tx -> tx.get(BERT).thenRun(tx::discardWrites));
+    loose.put("hidden", tx -> tx.get(BERT).thenRun(() -> tx.delete(BERT)).exceptionally(e -> null));
     loose.put(
-        "writes after the grace period",
-        tx -> tx.get(ANNA).thenAcceptAsync(known -> tx.put(BERT, 1L), neverRun -> {}));
-    loose.put("is refused", tx -> tx.get(REFUSED).thenAccept(to -> {}));
-    loose.put("writes later", tx -> tx.get(ANNA).thenRunAsync(() -> tx.put(BERT, 1L)));
+        "after a late read",
+        tx -> tx.get("owner").thenCompose(name -> tx.get(BERT)).thenRun(() -> tx.put(BERT, 1L)));
     loose.put(
         "follows allOf",
-        tx -> CompletableFuture.allOf(tx.get(BERT)).thenRun(() -> tx.delete(BERT)));
+        tx -> CompletableFuture.allOf(tx.get(BERT), tx.get("fee")).thenRun(() -> tx.delete(BERT)));
     simulate(
         bank ->
             loose.forEach(
@@ -62,96 +57,55 @@ class LooseStagesSimulationTest {
   }
 
   @Test
-  void writesNothingIfAnActionFailsWithinALooseChain() {
-    refuses(tx -> tx.get(ANNA).thenAccept(known -> sneak(BROKEN)).thenApply(done -> true));
-  }
-
-  @Test
-  void writesNothingIfALooseActionTimesOut() {
-    refuses(
-        tx ->
-            tx.get(ANNA)
-                .thenAcceptAsync(known -> tx.put(BERT, 1L), neverRun -> {})
-                .orTimeout(100, TimeUnit.MILLISECONDS));
-  }
-
-  @Test
-  void writesNothingIfTwoLooseActionsInheritAFailure() {
-    refuses(
-        tx -> {
-          CompletableFuture<?> failed = tx.get(ANNA).thenApply(known -> sneak(BROKEN));
-          var unused = failed.thenAccept(logged -> {});
-          return failed.thenAccept(to -> tx.put(BERT, 1L));
-        });
-  }
-
-  @Test
-  void writesNothingIfAnActionAfterTwoReadsFails() {
-    refuses(tx -> tx.get(ANNA).runAfterBoth(tx.get(ANNA), () -> sneak(BROKEN)));
-  }
-
-  @Test
-  void takesNoTimeLimitForAReceiverOfAFailure() {
-    loose.put(
-        "before",
-        tx -> tx.get(REFUSED).orTimeout(1, TimeUnit.MINUTES).thenAccept(to -> tx.put(BERT, 1L)));
-    loose.put(
-        "after", tx -> tx.get(BERT).thenAccept(to -> sneak(BROKEN)).orTimeout(1, TimeUnit.MINUTES));
+  void aRunningStageIsPartOfTheBody() {
     simulate(
         bank -> {
-          for (var work : loose.values()) {
-            var run =
-                bank.stm.run(
-                    tx -> {
-                      var unused = work.apply(tx); // It is answered first.
-                      return tx.get("first").handle((value, e) -> tx).thenCompose(Bank::transfer);
-                    });
-            assertThat(bank.failureOf(run)).hasMessageContaining("thenCompose");
-          }
+          bank.commitAll(
+              1,
+              i ->
+                  bank.stm.run(
+                      tx -> debit(tx, same -> tx.get(ANNA).thenRunAsync(() -> tx.put(BERT, 1L)))));
+          assertThat(bank.balance(ANNA)).isEqualTo(999);
+          assertThat(bank.balance(BERT)).isEqualTo(1);
         });
   }
 
   @Test
-  void writesNothingIfAStageBehindAllOfWritesOnAnotherExecutor() {
-    simulate(
-        bank -> {
-          var timers = (ScheduledExecutorService) bank.client.callbackExecutor();
-          Executor busy =
-              task -> {
-                var unused = timers.schedule(task, 100, TimeUnit.MILLISECONDS);
-              };
-          checkRefusal(
-              bank,
-              tx ->
-                  CompletableFuture.allOf(tx.get(BERT), tx.get("fee"))
-                      .thenRunAsync(() -> tx.put(BERT, 1L), busy));
-        });
-  }
-
-  private static void refuses(Function<Transaction, CompletableFuture<?>> work) {
-    simulate(bank -> checkRefusal(bank, work));
-  }
-
-  private static void checkRefusal(Bank bank, Function<Transaction, CompletableFuture<?>> work) {
-    assertThat(bank.failureOf(bank.stm.run(tx -> debit(tx, work))))
-        .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("thenCompose");
-    assertThat(bank.balance(ANNA)).isEqualTo(1000);
-  }
-
-  @Test
-  void waitsOnlyForStagesThatItCannotFollow() {
+  void commitsAtOnceDespiteUnusedStages() {
+    loose.put("throws", tx -> tx.get("missing").thenApply(Optional::orElseThrow));
+    loose.put("has thrown", tx -> tx.get(ANNA).thenAccept(known -> sneak(BROKEN)));
+    loose.put("is refused", tx -> tx.get(REFUSED).thenAccept(to -> {}));
+    loose.put("reads", tx -> tx.get("owner").thenCompose(name -> tx.get(BERT)));
+    loose.put("allOf", tx -> CompletableFuture.allOf(tx.get(BERT), tx.get("fee")));
     loose.put("combined", tx -> tx.get(BERT).thenCombine(tx.get("fee"), (to, fee) -> 1));
     loose.put("limited", tx -> tx.get(BERT).orTimeout(1, TimeUnit.MINUTES));
+    loose.put("hangs", tx -> tx.get(BERT).thenCompose(to -> new CompletableFuture<>()));
+    loose.put("logs slowly", tx -> tx.get(BERT).thenAcceptAsync(to -> {}, neverRun -> {}));
     simulate(
         bank -> {
-          for (var work : loose.values()) {
-            bank.world.await(
-                bank.stm.run(tx -> debit(tx, work)).orTimeout(900, TimeUnit.MILLISECONDS));
-          }
-          bank.world.await(
-              bank.stm.run(tx -> debit(tx, same -> CompletableFuture.allOf(tx.get(BERT)))));
-          assertThat(bank.balance(ANNA)).isEqualTo(1000 - loose.size() - 1);
+          loose.forEach(
+              (name, work) -> {
+                var run = bank.stm.run(tx -> debit(tx, work));
+                assertThat(bank.failureOf(run.orTimeout(900, TimeUnit.MILLISECONDS)))
+                    .as(name)
+                    .isNull();
+              });
+          assertThat(bank.balance(ANNA)).isEqualTo(1000 - loose.size());
+        });
+  }
+
+  @Test
+  void aLateReadAddsNoCondition() {
+    simulate(
+        bank -> {
+          bank.set(BERT, 1);
+          var plan =
+              bank.stm.dryRun(
+                  tx ->
+                      debit(
+                          tx,
+                          same -> tx.get("owner").thenCompose(name -> tx.range(KeyRange.all()))));
+          assertThat(bank.world.await(plan).compares()).hasSize(1);
         });
   }
 

@@ -1,71 +1,65 @@
 package io.cornerstone.client.internal.stm;
 
-import io.cornerstone.client.Registration;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the futures of one run of an asynchronous body, and finds work that the body's own future
- * does not include. A commit without that work would be half a transaction.
+ * Decides when one run of an asynchronous body has ended, and refuses it if a write comes later. A
+ * commit without that write would be half a transaction.
  *
  * <pre>
  * RUNNING  → RETURNED  the future of the body has succeeded
- * RETURNED → READING   no read is running its stages; the transaction is closed for the user
- * READING  → SETTLING  the reads that had stages are answered
- * SETTLING → OVER      their stages are done, or the grace period has passed
+ * RUNNING  → FAILED    the future of the body has failed
+ * RETURNED → ENDED     no read is running its stages; from now on, a write refuses the attempt
+ * ENDED    → FAILED    a write has come
+ * ENDED    → ACCEPTED  no open read has a stage, and none is running its stages
  * </pre>
- *
- * <p>A read that is open when the body ends is surely left out, so all its stages must succeed. A
- * read that was answered before may have side branches in a correct body. These prevent the commit
- * only if they use the transaction, or if an action fails unnoticed. The only chain of a read is no
- * side branch, so it must also end in time.
  */
 public final class BodyStages {
   private static final Logger LOG = LoggerFactory.getLogger(BodyStages.class);
 
-  /** Lets a harmless stage on another executor finish, such as one that logs. */
-  private static final Duration GRACE = Duration.ofSeconds(1);
-
   private enum Phase {
     RUNNING,
     RETURNED,
-    READING,
-    SETTLING,
-    OVER
+    ENDED,
+    ACCEPTED,
+    FAILED
   }
 
   private final Mailbox mailbox;
-  private final CompletableFuture<Void> settled = new CompletableFuture<>();
+  private final Runnable atEnd;
+  private final CompletableFuture<Void> verdict = new CompletableFuture<>();
   // The other fields are guarded by this object's monitor.
-  private final List<Stage<?>> reads = new ArrayList<>();
+  private final Set<Stage<?>> openReads = new HashSet<>();
   private Phase phase = Phase.RUNNING;
-  private int deliveries; // In progress.
-  private List<Stage<?>> openAtEnd = List.of();
-  private List<Stage<?>> leftOut = List.of(); // Those reads, and their stages that were pending.
-  private boolean hasHiddenStages; // Of those reads.
-  private @Nullable IllegalStateException lateUse;
-  private boolean mayCommit;
+  private int runningStages;
+  private @Nullable IllegalStateException lateWrite;
 
-  public BodyStages(Mailbox mailbox) {
+  /** Calls {@code atEnd}, which must be short, when the body has ended with a result. */
+  public BodyStages(Mailbox mailbox, Runnable atEnd) {
     this.mailbox = mailbox;
+    this.atEnd = atEnd;
   }
 
   /** Starts a read, and returns its future for the user. {@code decode} may be code of the user. */
   public <A, T> CompletableFuture<T> read(
       Supplier<CompletableFuture<A>> start, Function<A, T> decode) {
-    Stage<T> read = Stage.ofRead(mailbox);
-    whileOpen(() -> reads.add(read));
+    Stage<T> read = new Stage<>(mailbox, this, null);
+    synchronized (this) {
+      if (phase == Phase.ACCEPTED || phase == Phase.FAILED) {
+        throw usedTooLate();
+      }
+      openReads.add(read);
+    }
     CompletableFuture<A> answer = start.get();
     Runnable delivery = () -> deliver(read, () -> decode.apply(answer.join()));
     if (answer.isDone()) {
@@ -77,14 +71,14 @@ public final class BodyStages {
   }
 
   /** Makes a short change to the transaction, or throws if the body has ended. */
-  public synchronized void whileOpen(Runnable change) {
+  public synchronized void write(Runnable change) {
     if (phase != Phase.RUNNING && phase != Phase.RETURNED) {
-      lateUse = fault("this attempt of the transaction has ended, but a stage still uses it", null);
-      if (mayCommit) {
+      lateWrite = usedTooLate();
+      if (phase == Phase.ACCEPTED) {
         // The exception ends in a stage that nobody looks at.
-        LOG.warn("a stage has used its transaction too late to be part of the commit", lateUse);
+        LOG.warn("a stage has used its transaction too late to be part of the commit", lateWrite);
       }
-      throw lateUse;
+      throw lateWrite;
     }
     change.run();
   }
@@ -92,122 +86,76 @@ public final class BodyStages {
   /** Returns the result of the body once it is safe to commit. */
   public <T> CompletableFuture<T> resultOf(CompletionStage<T> body) {
     CompletableFuture<T> returned = new CompletableFuture<>();
-    CompletionStage<T> source = body instanceof Stage<T> stage ? stage.untracked() : body;
     var unused =
-        source.handle(
-            (value, failure) ->
-                failure == null
-                    ? returned.complete(value)
-                    : returned.completeExceptionally(failure));
-    return returned
-        .whenComplete((value, failure) -> bodyEnded(failure == null))
-        .thenCompose(value -> settled.thenApply(nothing -> value));
+        body.handle(
+            (value, failure) -> {
+              advance(() -> phase = failure == null ? Phase.RETURNED : Phase.FAILED);
+              return failure == null
+                  ? returned.complete(value)
+                  : returned.completeExceptionally(failure);
+            });
+    return returned.thenCompose(value -> verdict.thenApply(nothing -> value));
+  }
+
+  /** Runs an {@code …Async} stage that has no executor of its own. */
+  void runStage(Future<?> source, Runnable stage) {
+    advance(() -> runningStages++);
+    mailbox.deliver(
+        source,
+        () -> {
+          try {
+            stage.run();
+          } finally {
+            advance(() -> runningStages--);
+          }
+        });
   }
 
   private <T> void deliver(Stage<T> read, Supplier<T> value) {
     synchronized (this) {
-      deliveries++;
+      runningStages++;
+      openReads.remove(read);
     }
-    read.noteDependents();
     try {
       read.complete(value.get());
     } catch (Throwable e) {
       read.completeExceptionally(e instanceof CompletionException ? e : new CompletionException(e));
     }
-    synchronized (this) {
-      deliveries--;
-    }
-    advance();
+    advance(() -> runningStages--);
   }
 
-  private void bodyEnded(boolean hasSucceeded) {
+  /** Applies an event under the monitor, and makes the transitions that follow from it. */
+  private void advance(Runnable event) {
+    IllegalStateException refusal;
     synchronized (this) {
-      phase = hasSucceeded ? Phase.RETURNED : Phase.OVER;
-    }
-    advance();
-  }
-
-  private void advance() {
-    synchronized (this) {
-      if (deliveries > 0) {
+      event.run();
+      if (phase == Phase.RETURNED && runningStages == 0) {
+        phase = Phase.ENDED;
+        atEnd.run();
+      }
+      if (phase != Phase.ENDED || (lateWrite == null && mayStillWrite())) {
         return;
       }
-      if (phase == Phase.RETURNED) {
-        phase = Phase.READING;
-        openAtEnd = reads.stream().filter(Stage::isAwaited).toList();
-        leftOut =
-            openAtEnd.stream().flatMap(Stage::withStages).filter(stage -> !stage.isDone()).toList();
-        hasHiddenStages = leftOut.stream().anyMatch(Stage::hasHiddenStages);
-      }
-      if (phase != Phase.READING || !openAtEnd.stream().allMatch(Stage::isDone)) {
-        return;
-      }
-      phase = Phase.SETTLING;
+      refusal = lateWrite;
+      phase = refusal == null ? Phase.ACCEPTED : Phase.FAILED;
     }
-    mailbox.execute(this::awaitStages);
+    if (refusal == null) {
+      verdict.complete(null);
+    } else {
+      verdict.completeExceptionally(refusal);
+    }
   }
 
-  private void awaitStages() {
-    CompletableFuture<?>[] pending = pendingStages().toArray(CompletableFuture<?>[]::new);
-    if (pending.length == 0) {
-      settle();
-      return;
-    }
-    Registration timer = mailbox.environment().timer(GRACE, () -> mailbox.execute(this::settle));
-    var unused =
-        CompletableFuture.allOf(pending)
-            .whenComplete(
-                (nothing, failure) -> {
-                  timer.close();
-                  mailbox.execute(this::settle);
-                });
+  private boolean mayStillWrite() {
+    return runningStages > 0
+        || openReads.stream().anyMatch(read -> read.getNumberOfDependents() > 0);
   }
 
-  private void settle() {
-    Optional<IllegalStateException> fault;
-    synchronized (this) {
-      if (phase == Phase.OVER) {
-        return;
-      }
-      fault = end();
-      mayCommit = fault.isEmpty();
-    }
-    fault.ifPresentOrElse(settled::completeExceptionally, () -> settled.complete(null));
-  }
-
-  /** Returns the reason why the attempt must not commit. */
-  private synchronized Optional<IllegalStateException> end() {
-    phase = Phase.OVER;
-    if (lateUse != null) {
-      return Optional.of(lateUse);
-    }
-    if (Stream.concat(openAtEnd.stream(), reads.stream().filter(Stage::leadsNowhere))
-        .flatMap(Stage::lastStages)
-        .anyMatch(stage -> !stage.isDone())) {
-      return Optional.of(fault("the body has ended, but a stage of a read is still pending", null));
-    }
-    return Stream.concat(
-            leftOut.stream().filter(Stage::hasFailed),
-            reads.stream().flatMap(Stage::unnoticedFailures))
-        .findFirst()
-        .map(
-            stage ->
-                fault("a read or its stage has failed outside the body's future", stage.failure()));
-  }
-
-  /** Nothing tells when hidden stages end, so they get the whole grace period. */
-  private synchronized List<? extends CompletableFuture<?>> pendingStages() {
-    return hasHiddenStages
-        ? List.of(new CompletableFuture<>())
-        : reads.stream().flatMap(Stage::lastStages).filter(stage -> !stage.isDone()).toList();
-  }
-
-  private static IllegalStateException fault(String what, @Nullable Throwable cause) {
+  private static IllegalStateException usedTooLate() {
     return new IllegalStateException(
-        what
-            + ". Return a future that includes every stage: nest reads with thenCompose, not with"
-            + " thenAccept or thenApply, and handle a failure before you pass its stage to allOf."
-            + " Or use Stm.call, which needs no futures",
-        cause);
+        "this attempt of the transaction has ended, but a stage still uses it. Return a future that"
+            + " includes every stage: nest reads with thenCompose, not with thenAccept or"
+            + " thenApply, and handle a failure before you pass its stage to allOf. Or use"
+            + " Stm.call, which needs no futures");
   }
 }

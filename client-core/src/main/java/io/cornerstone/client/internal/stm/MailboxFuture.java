@@ -1,5 +1,6 @@
 package io.cornerstone.client.internal.stm;
 
+import io.cornerstone.client.Registration;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -7,19 +8,17 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** A future of a transaction that a callback can wait for, because the wait runs its tasks. */
 public class MailboxFuture<T> extends CompletableFuture<T> {
   private final Mailbox mailbox;
-  private final AtomicInteger ownDependents = new AtomicInteger();
 
   public MailboxFuture(Mailbox mailbox) {
     this.mailbox = mailbox;
   }
 
-  /** Called before each wait. Returns whether the calling thread runs tasks of the mailbox. */
-  boolean beginWait() {
+  /** Whether the calling thread runs tasks of the mailbox while it waits. */
+  boolean waitRunsTasks() {
     return !mailbox.environment().mayBlock(); // A body stays on the threads for callbacks.
   }
 
@@ -35,7 +34,7 @@ public class MailboxFuture<T> extends CompletableFuture<T> {
 
   @Override
   public final T join() {
-    boolean runsTasks = beginWait();
+    boolean runsTasks = waitRunsTasks();
     boolean wasInterrupted = false;
     while (!isDone()) {
       try {
@@ -52,14 +51,14 @@ public class MailboxFuture<T> extends CompletableFuture<T> {
 
   @Override
   public final T get() throws InterruptedException, ExecutionException {
-    await(beginWait(), Long.MAX_VALUE);
+    await(waitRunsTasks(), Long.MAX_VALUE);
     return super.get();
   }
 
   @Override
   public final T get(long timeout, TimeUnit unit)
       throws InterruptedException, ExecutionException, TimeoutException {
-    await(beginWait(), unit.toNanos(timeout));
+    await(waitRunsTasks(), unit.toNanos(timeout));
     return super.get(0, unit);
   }
 
@@ -88,25 +87,13 @@ public class MailboxFuture<T> extends CompletableFuture<T> {
 
   /** Follows the client's time, which may be simulated. */
   private CompletableFuture<T> limit(long nanos, Runnable whenLate) {
-    whenDone(mailbox.environment().timer(Duration.ofNanos(nanos), whenLate)::close);
+    Registration timer = mailbox.environment().timer(Duration.ofNanos(nanos), whenLate);
+    var unused = whenComplete((value, failure) -> timer.close());
     return this;
   }
 
-  /** Runs an action after the completion, without a call of {@link #newIncompleteFuture}. */
-  public final void whenDone(Runnable action) {
-    ownDependents.incrementAndGet();
-    // With a single argument, allOf would add two dependents.
-    var unused =
-        allOf(this, completedFuture(true)).whenComplete((nothing, failure) -> action.run());
-  }
-
-  /** Counts what waits for this future, apart from the actions of {@link #whenDone}. */
-  final int userDependents() {
-    return isDone() ? 0 : getNumberOfDependents() - ownDependents.get();
-  }
-
   @Override
-  public final Executor defaultExecutor() {
+  public Executor defaultExecutor() {
     return task -> mailbox.deliver(this, task);
   }
 
