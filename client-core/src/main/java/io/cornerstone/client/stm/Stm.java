@@ -36,8 +36,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Retries.</b> After a conflict, the body runs again after a random pause, up to {@link
  * StmOptions#attemptsMax()} times. Transactions of one client that conflict with each other take
- * turns, and a turn delays the next one by a second at most. A commit of unknown outcome fails with
- * {@link io.cornerstone.client.IndeterminateException} and is never repeated.
+ * turns, and a turn delays the next one by a second at most. A body that needs longer goes on
+ * without turns. A commit of unknown outcome fails with {@link
+ * io.cornerstone.client.IndeterminateException} and is never repeated.
  *
  * <p>Immutable and thread-safe.
  */

@@ -40,6 +40,7 @@ final class TransactionRun<T> {
   private final Turns turns;
   private final Mailbox mailbox;
   private int attempts;
+  private long attemptBeganNanos;
 
   // The keys of the last commit's conditions, as keys of the whole store.
   private Set<KeyRange> checked = Set.of();
@@ -65,6 +66,7 @@ final class TransactionRun<T> {
 
   Attempt begin() {
     attempts++;
+    attemptBeganNanos = mailbox.environment().nanos();
     return new Attempt(keyspace, mailbox, options.isolation());
   }
 
@@ -111,6 +113,10 @@ final class TransactionRun<T> {
 
   /** Completes when the next attempt may begin. */
   CompletableFuture<Void> nextTurn() {
+    Turns.Turn last = turn;
+    if (last != null && last.isTooShortFor(mailbox.environment().nanos() - attemptBeganNanos)) {
+      return mailbox.send(this::pause);
+    }
     return mailbox
         .send(this::pause)
         .thenCompose(

@@ -13,6 +13,7 @@ import io.cornerstone.client.stm.StmOptions;
 import io.cornerstone.client.stm.StmResult;
 import io.cornerstone.client.view.Namespace;
 import io.cornerstone.client.view.RevisionGuard;
+import io.cornerstone.internal.environment.Environment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,6 +91,42 @@ class TurnsSimulationTest {
           assertThat(bank.world.await(otherKey).attempts()).isEqualTo(1);
           assertThat(bank.world.await(behind).attempts()).isEqualTo(2);
           assertThat(bank.world.elapsed().minus(start)).isLessThan(Duration.ofSeconds(8));
+        });
+  }
+
+  @Test
+  void aSlowBodyDelaysTheOthersOnlyOnce() {
+    simulate(
+        bank -> {
+          Environment environment = Environment.of(bank.client);
+          var slow =
+              bank.stm.run(
+                  tx -> {
+                    CompletableFuture<Void> done = new CompletableFuture<>();
+                    environment.after(Duration.ofMillis(1300), () -> done.complete(null));
+                    return Bank.transfer(tx).thenCompose(written -> done);
+                  });
+          int delayed = 0;
+          for (int i = 0; i < 100; i++) {
+            Duration start = bank.world.elapsed();
+            bank.commitAll(1, same -> bank.stm.run(Bank::transfer));
+            delayed += bank.world.elapsed().minus(start).toMillis() > 300 ? 1 : 0;
+            bank.world.advance(Duration.ofMillis(100));
+          }
+          assertThat(delayed).isEqualTo(1);
+          assertThat(bank.world.await(slow).isCommitted()).isTrue();
+          assertThat(bank.balance(BERT)).isEqualTo(101);
+        });
+  }
+
+  @Test
+  void aBurstTakesTurnsAgainAfterAllItsBodiesHaveStalled() {
+    simulate(
+        bank -> {
+          CompletableFuture<Void> resumed = new CompletableFuture<>();
+          Environment.of(bank.client).after(Duration.ofSeconds(10), () -> resumed.complete(null));
+          bank.commitAll(200, i -> withSecondAttemptAfter(bank, () -> resumed));
+          assertThat(bank.requests).hasValueLessThan(200 * 12);
         });
   }
 

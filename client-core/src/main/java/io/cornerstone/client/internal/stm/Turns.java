@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A turn that takes too long leaves its lines, and its transaction goes on. The n-th such turn
  * since the last commit gets 1/n of {@link #PATIENCE}. So if all bodies hang, or the cluster is
- * down, a line of 1,000 has started after 8 seconds.
+ * down, a line of 1,000 has started after 8 seconds. A transaction that has overrun its turn takes
+ * no other one as long as its attempts last longer than {@link #PATIENCE}.
  */
 public final class Turns {
   private static final Duration PATIENCE = Duration.ofSeconds(1);
@@ -57,6 +58,7 @@ public final class Turns {
     private final Set<Line> lines = new LinkedHashSet<>();
     private final CompletableFuture<Void> begun = new CompletableFuture<>();
     private @Nullable Registration limit;
+    private volatile boolean hasOverrun;
 
     private Turn(Set<KeyRange> changed) {
       this.changed = changed;
@@ -65,6 +67,11 @@ public final class Turns {
     /** Completes when the turn begins, possibly on the thread of the timers. */
     public CompletableFuture<Void> begun() {
       return begun;
+    }
+
+    /** Whether a further turn would only delay the others, after an attempt of this length. */
+    public boolean isTooShortFor(long attemptNanos) {
+      return hasOverrun && attemptNanos > PATIENCE.toNanos();
     }
 
     private boolean isFirst() {
@@ -150,6 +157,7 @@ public final class Turns {
   }
 
   private synchronized void overrun(Turn turn) {
+    turn.hasOverrun = true;
     turn.lines.forEach(line -> line.overruns++);
     end(turn, false);
   }
