@@ -144,7 +144,7 @@ public final class Coordinator implements AutoCloseable {
   /**
    * The semaphore with this name. Sends no request.
    *
-   * @param permits how many can be held at a time; the same for all instances
+   * @param permits how many can be held at a time; while instances differ, each applies its own
    */
   public CoordinatedSemaphore semaphore(String name, int permits) {
     return new CoordinatedSemaphore(context, Arguments.requireName(name), permits);

@@ -161,14 +161,17 @@ final class Lines {
     return keys.containsKey(Bytes.of(id.name() + "/" + part));
   }
 
+  /** While the contenders have different numbers, the highest one limits the holders. */
   private Optional<Integer> permits() {
-    return firstKeys().stream()
-        .map(KeyValue::value)
+    return firstKeys().stream().flatMap(kv -> permitsOf(kv).stream()).max(Integer::compare);
+  }
+
+  private static Optional<Integer> permitsOf(KeyValue kv) {
+    return Optional.of(kv.value())
         .filter(value -> value.startsWith(KeyParts.PERMITS))
         .map(KeyParts::permits)
         .filter(number -> PERMITS.matcher(number).matches())
-        .map(Integer::valueOf)
-        .findFirst();
+        .map(Integer::valueOf);
   }
 
   private List<Participant> participants(List<RecipeKind> kinds, int permits) {
@@ -181,7 +184,7 @@ final class Lines {
       Role role =
           switch (kinds.get(0)) {
             case LOCK, ELECTION -> holderIf(keysAhead == 0);
-            case SEMAPHORE -> holderIf(keysAhead + request.size() <= permits);
+            case SEMAPHORE -> holderIf(keysAhead + request.size() <= permitsOf(kv).orElse(permits));
             case READ_WRITE_LOCK -> holderIf(mode.equals("read") ? !isWriterAhead : keysAhead == 0);
             default -> Role.MEMBER;
           };

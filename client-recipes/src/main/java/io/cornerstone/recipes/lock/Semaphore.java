@@ -15,6 +15,7 @@ import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -23,8 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A fair semaphore with a fixed number of permits for any number of processes. They get permits in
- * the order of their requests.
+ * A fair semaphore for any number of processes. They get permits in the order of their requests.
  *
  * <pre>{@code
  * Semaphore uploads = new Semaphore(session, "limits/uploads", 5);
@@ -36,10 +36,10 @@ import java.util.concurrent.TimeoutException;
  * <p>When the session of a process ends, its permits become free. Until then, a dead process blocks
  * the permits that it held or asked for, and no others.
  *
- * <p>All processes must use the same number of permits. Each contender stores its number in its
- * key, and a request that finds another number in the queue fails with {@link
- * IllegalStateException}. The number can change while there are no contenders. Keys without a
- * number, which earlier versions of this library write, are counted but not checked.
+ * <p>The number of permits can change in a deployment. Each contender applies its own number to the
+ * requests before it, so there are never more holders than the highest number allows, and a process
+ * logs the difference once. A request with a higher number can overtake one with a lower number.
+ * Releases up to 0.6.0 fail with {@link IllegalStateException} when they find another number.
  *
  * <p><b>Tokens.</b> The {@linkplain Hold#fencingToken token} of a permit is its position in the
  * queue: unique, and greater for each later request. It is no fencing token, since holders with
@@ -160,18 +160,16 @@ public final class Semaphore {
       return true;
     }
 
-    /** The oldest number counts: a newer key may be of a contender that is about to fail. */
     @Override
-    public Optional<RuntimeException> conflictWith(List<KeyValue> newest) {
-      return newest.stream()
-          .filter(kv -> kv.value().startsWith(KeyParts.PERMITS) && isRival(kv))
-          .reduce((newer, older) -> older)
-          .filter(kv -> !KeyParts.permits(kv.value()).equals(Integer.toString(permits)))
+    public Optional<String> differenceFrom(Collection<KeyValue> rivals) {
+      return rivals.stream()
+          .map(KeyValue::value)
+          .filter(other -> !other.equals(value) && other.startsWith(KeyParts.PERMITS))
+          .findFirst()
           .map(
-              kv ->
-                  new IllegalStateException(
-                      "this semaphore has %d permits, but the contender %s uses %s"
-                          .formatted(permits, kv.key().utf8(), KeyParts.permits(kv.value()))));
+              other ->
+                  "the semaphore %s has %d permits here, and %s for another contender; each applies its own number"
+                      .formatted(subject.orElseThrow().name(), permits, KeyParts.permits(other)));
     }
   }
 }

@@ -159,19 +159,13 @@ class ContentionIT {
   }
 
   @Test
-  void anotherNumberOfPermitsIsRefused() throws Exception {
-    Hold hold = get(new Semaphore(session, "numbers", 2).acquire());
+  void eachContenderAppliesItsOwnNumberOfPermits() throws Exception {
+    get(new Semaphore(session, "numbers", 2).acquire(2));
     Semaphore other = new Semaphore(session, "numbers", 3);
 
-    assertThatThrownBy(() -> get(other.acquire()))
-        .cause()
-        .isInstanceOf(IllegalStateException.class)
-        .hasMessageContainingAll("has 3 permits", "uses 2");
-    assertThatThrownBy(() -> get(other.tryAcquire()))
-        .hasCauseInstanceOf(IllegalStateException.class);
-    hold.close();
-    Queues.await(client, "numbers/", 0);
+    assertThat(get(new Semaphore(session, "numbers", 2).tryAcquire())).isEmpty();
     assertThat(get(other.tryAcquire())).isPresent();
+    assertThat(get(other.tryAcquire())).isEmpty();
   }
 
   @Test

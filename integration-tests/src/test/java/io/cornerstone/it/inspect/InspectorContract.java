@@ -151,6 +151,19 @@ abstract class InspectorContract {
   }
 
   @Test
+  void eachContenderOfASemaphoreIsJudgedByItsOwnNumber() {
+    new Semaphore(session, "resized", 1).acquire().join();
+    var unused = new Semaphore(session, "resized", 1).acquire();
+    awaitParticipants("resized", 2);
+    Hold raised = new Semaphore(session, "resized", 3).acquire().join();
+
+    Recipe pool = awaitParticipants("resized", 3);
+
+    assertThat(((Recipe.Line) pool).permits()).isEqualTo(3);
+    assertThat(pool.holders()).hasSize(2).last().returns(raised.key(), last -> last.key().key());
+  }
+
+  @Test
   void readersHoldBesideAWriterThatHasBecomeOne() {
     ReadWriteLock lock = new ReadWriteLock(session, "rw");
     WriteHold writer = lock.acquireWrite().join();

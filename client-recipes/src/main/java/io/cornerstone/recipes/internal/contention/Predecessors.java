@@ -16,6 +16,7 @@ import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.recipes.internal.layout.ContenderNames;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -289,6 +290,11 @@ final class Predecessors {
     return nextPage == null && candidates.isEmpty();
   }
 
+  /** The rivals that were read, newest first. */
+  Collection<KeyValue> known() {
+    return found.values();
+  }
+
   /** The oldest rival, which is a holder, if it is among those that were read. */
   Optional<KeyValue> holder() {
     return areAllKnown()
@@ -338,7 +344,10 @@ final class Predecessors {
     if (rule.permits() == 1) { // A rival can also give way by changing its value.
       return areAllKnown() && isExclusive() ? List.of() : List.of(rivalToWatch());
     }
-    if (rivals.size() > rule.permits() && isOfSameProcess.test(rivals.get(0))) {
+    // A rival with another number of permits may hold already, or be admitted after this contender.
+    boolean isBehindWaiter =
+        rivals.size() > rule.permits() && rivals.get(0).value().equals(rule.value());
+    if (isBehindWaiter && isOfSameProcess.test(rivals.get(0))) {
       return rivals.subList(0, 1); // It waits, and writes its key again when it is admitted.
     }
     int watches = room + 1; // Of any so many rivals, one has to leave.

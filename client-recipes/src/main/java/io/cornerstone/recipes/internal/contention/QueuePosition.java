@@ -83,8 +83,8 @@ final class QueuePosition {
     Executor answers();
   }
 
-  /** The names whose data was warned of. */
-  private record Warned(Once names) {}
+  /** The subjects of the warnings so far. */
+  private record Warned(Once subjects) {}
 
   private enum State {
     READING,
@@ -111,7 +111,6 @@ final class QueuePosition {
   private @Nullable Registration longWaitTimer;
   private boolean isLongWait;
   private boolean hasReadAgain;
-  private boolean isRuleChecked;
 
   /**
    * @param createRevision that of the own key; 0 for a try that has no key yet
@@ -129,10 +128,8 @@ final class QueuePosition {
 
   /** Starts with the result of {@link Predecessors#newest}, read without the own keys. */
   void start(GetResult firstPage, long readAt) {
-    if (agreesWith(firstPage)) {
-      predecessors.add(firstPage, readAt);
-      decide();
-    }
+    predecessors.add(firstPage, readAt);
+    decide();
   }
 
   /** Reads the predecessors anew. */
@@ -234,17 +231,8 @@ final class QueuePosition {
   }
 
   private void onPage(TxnResult seen) {
-    if (isRuleChecked || agreesWith(seen.get(1))) {
-      predecessors.add(seen);
-      decide();
-    }
-  }
-
-  private boolean agreesWith(GetResult firstPage) {
-    isRuleChecked = true;
-    Optional<RuntimeException> conflict = rule.conflictWith(firstPage.kvs());
-    conflict.ifPresent(owner::onFailure);
-    return conflict.isEmpty();
+    predecessors.add(seen);
+    decide();
   }
 
   private void decide() {
@@ -265,10 +253,7 @@ final class QueuePosition {
     long keys = predecessors.scannedData();
     if (keys >= DATA_KEYS_TO_WARN) {
       String name = rule.subject().map(Subject::name).orElse(rule.ownPrefix().utf8());
-      if (own.session()
-          .attachment(Warned.class, () -> new Warned(new Once(100)))
-          .names()
-          .isFirst(name)) {
+      if (isFirstWarning(name)) {
         LOG.warn(
             "each request for {} makes the server scan {} other keys under that name;"
                 + " use a name without data below it, such as locks/{}",
@@ -279,8 +264,16 @@ final class QueuePosition {
     }
   }
 
+  private boolean isFirstWarning(String subject) {
+    return own.session()
+        .attachment(Warned.class, () -> new Warned(new Once(100)))
+        .subjects()
+        .isFirst(subject);
+  }
+
   private void conclude() {
     warnOfData();
+    rule.differenceFrom(predecessors.known()).filter(this::isFirstWarning).ifPresent(LOG::warn);
     if (areFewEnough()) {
       reportRoom();
     } else {

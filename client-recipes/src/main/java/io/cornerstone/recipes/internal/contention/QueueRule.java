@@ -6,6 +6,7 @@ import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.internal.layout.ContenderNames;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.layout.Subject;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,7 +45,7 @@ public interface QueueRule {
     return rivalPrefixes().stream().anyMatch(prefix -> ContenderNames.isContender(prefix, kv));
   }
 
-  /** Whether {@link #isRival} or {@link #conflictWith} looks at the values of keys. */
+  /** Whether {@link #isRival} or {@link #differenceFrom} looks at the values of keys. */
   default boolean readsValues() {
     return ContenderNames.hasNotes(ownPrefix());
   }
@@ -67,12 +68,8 @@ public interface QueueRule {
     return 1;
   }
 
-  /**
-   * The failure of a contender that finds rivals with another rule.
-   *
-   * @param newest the last keys that were created before its own, newest first
-   */
-  default Optional<RuntimeException> conflictWith(List<KeyValue> newest) {
+  /** Returns a warning if a rival has another rule. */
+  default Optional<String> differenceFrom(Collection<KeyValue> rivals) {
     return Optional.empty();
   }
 
