@@ -61,6 +61,7 @@ public final class Execution {
 
   private volatile @Nullable Thread thread;
   private volatile boolean ownsInterrupt;
+  private int interrupts; // The thread lock guards it.
   private volatile boolean hasStartedAction;
 
   /**
@@ -86,18 +87,48 @@ public final class Execution {
   }
 
   /**
-   * Applies to the calling thread until it closes the result, which also ends the listeners. Does
-   * nothing if it applies already, as under a lock that is entered again.
+   * Applies to the calling thread until it closes the result, which also ends the listeners and
+   * {@linkplain #keepOuterInterrupts restores an interrupt of the outer work}. Does nothing if it
+   * applies already, as under a lock that is entered again.
    */
   public Registration enter() {
     if (ofThisThread().contains(this)) {
       return () -> {};
     }
+    Registration kept = keepOuterInterrupts();
     Registration applied = WorkContext.current().with(this).enter();
     return () -> {
       end();
       applied.close();
+      kept.close();
     };
+  }
+
+  /**
+   * Keeps inner work, which begins now, from using up an interrupt that stops the work around it.
+   * Closing the result interrupts the calling thread again if such an interrupt has reached the
+   * inner work. An interrupt that the thread has already taken does not count, so stopped work can
+   * clean up.
+   */
+  private static Registration keepOuterInterrupts() {
+    List<Execution> outer = ofThisThread();
+    int sent = interruptsOfCaller(outer); // This is read before the flag, so that none is missed.
+    int taken = Thread.currentThread().isInterrupted() ? 0 : sent;
+    return () -> {
+      if (interruptsOfCaller(outer) > taken) {
+        Thread.currentThread().interrupt();
+      }
+    };
+  }
+
+  private static int interruptsOfCaller(List<Execution> executions) {
+    int sum = 0;
+    for (Execution each : executions) {
+      each.threadLock.lock();
+      sum += Thread.currentThread().equals(each.thread) ? each.interrupts : 0;
+      each.threadLock.unlock();
+    }
+    return sum;
   }
 
   /**
@@ -189,7 +220,11 @@ public final class Execution {
   private void interrupt() {
     threadLock.lock();
     try {
-      Optional.ofNullable(thread).ifPresent(environment::interrupt);
+      Thread target = thread;
+      if (target != null) {
+        interrupts++;
+        environment.interrupt(target);
+      }
     } finally {
       threadLock.unlock();
     }

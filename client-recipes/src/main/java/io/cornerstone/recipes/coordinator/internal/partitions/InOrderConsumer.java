@@ -110,6 +110,7 @@ public final class InOrderConsumer<T> {
     } catch (Exception stopped) {
       Blocking.awaitEnd(context.client(), ((QueueHold) item).undo());
       if (stopped instanceof InterruptedException interrupt) {
+        Thread.interrupted(); // The exception stands for it.
         throw interrupt;
       }
       throw Blocking.unchecked(stopped);
@@ -181,7 +182,6 @@ public final class InOrderConsumer<T> {
       end = task.runHere(() -> handler.handle(item.payload()));
     }
     if (end instanceof WorkEnd.CutOff cutOff) {
-      Thread.interrupted(); // The exception stands for it.
       InterruptedException stopped =
           new InterruptedException("the handler was cut off; its item returns to " + name);
       cutOff.thrown().ifPresent(stopped::initCause);
