@@ -1,6 +1,6 @@
 package io.cornerstone.internal.environment;
 
-import java.util.concurrent.CompletableFuture;
+import java.security.PrivilegedAction;
 import java.util.concurrent.ThreadFactory;
 
 /**
@@ -19,14 +19,40 @@ public final class CleanThreads {
   }
 
   /**
+   * Returns a daemon thread that all applications in the JVM may share. It keeps no class loader of
+   * the caller in memory: not as its context, through its group, or through the protection domains
+   * of the caller's stack, which a thread inherits before Java 24.
+   */
+  @SuppressWarnings("removal")
+  static Thread createShared(String name, Runnable task) {
+    if (Runtime.version().feature() >= 24) {
+      return createInRootGroup(name, task);
+    }
+    PrivilegedAction<Thread> creation = () -> createInRootGroup(name, task);
+    return java.security.AccessController.doPrivileged(creation);
+  }
+
+  private static Thread createInRootGroup(String name, Runnable task) {
+    ThreadGroup root = Thread.currentThread().getThreadGroup();
+    while (root.getParent() != null) {
+      root = root.getParent();
+    }
+    Thread thread = new Thread(root, task, name, 0, /* inheritThreadLocals= */ false);
+    thread.setDaemon(true);
+    thread.setPriority(Thread.NORM_PRIORITY);
+    thread.setContextClassLoader(ClassLoader.getSystemClassLoader());
+    return thread;
+  }
+
+  /**
    * For a factory whose threads always inherit, as those of Netty do. It is called on a short-lived
    * thread that has nothing to pass on.
    */
   public static ThreadFactory around(ThreadFactory factory) {
     return task ->
-        CompletableFuture.supplyAsync(
+        Waiting.join(
+            ParkingFuture.supplyAsync(
                 () -> factory.newThread(task),
-                maker -> create("cornerstone-thread-factory", true, maker).start())
-            .join();
+                maker -> create("cornerstone-thread-factory", true, maker).start()));
   }
 }

@@ -32,7 +32,7 @@ public interface Environment extends Executor {
     return new SystemEnvironment() {
       @Override
       protected void dispatch(Runnable task) {
-        callbacks.execute(task);
+        TimerThread.runOutside(() -> callbacks.execute(task));
       }
     };
   }
@@ -53,7 +53,8 @@ public interface Environment extends Executor {
 
   /**
    * Runs a task after a delay, unless the result is closed before. All timers share a thread, so
-   * the task must be short. It runs even while all callbacks block.
+   * the task must be short, and must not reach code of the user; see {@link TimerThread}. It runs
+   * even while all callbacks block.
    */
   Registration timer(Duration delay, Runnable task);
 

@@ -3,9 +3,7 @@ package io.cornerstone.internal.environment;
 import io.cornerstone.client.Registration;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
@@ -13,7 +11,6 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.random.RandomGenerator;
 
 /** The environment with the clocks and the threads of the JVM. */
@@ -61,17 +58,7 @@ public abstract class SystemEnvironment implements Environment {
 
   @Override
   public final Registration timer(Duration delay, Runnable task) {
-    CompletableFuture<Boolean> due = new CompletableFuture<>();
-    var unused =
-        due.thenAccept(
-            isDue -> {
-              if (isDue) {
-                task.run();
-              }
-            });
-    var unusedToo =
-        due.completeOnTimeout(true, TimeUnit.NANOSECONDS.convert(delay), TimeUnit.NANOSECONDS);
-    return () -> due.complete(false);
+    return TimerThread.schedule(delay, task);
   }
 
   /** The threads get the context class loader of the caller, whichever thread starts them. */
@@ -120,14 +107,7 @@ public abstract class SystemEnvironment implements Environment {
     if (!future.isDone() && timeoutNanos > 0) {
       noteWait();
     }
-    try {
-      future.get(timeoutNanos, TimeUnit.NANOSECONDS);
-      return true;
-    } catch (ExecutionException | CancellationException e) {
-      return true;
-    } catch (TimeoutException e) {
-      return false;
-    }
+    return Waiting.await(future, timeoutNanos);
   }
 
   /** Reports that the calling thread is about to wait for the cluster. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The callback executor runs a task if no thread waits, or if the user has added a stage. The
  * thread that received an answer never does: a stage added at that moment would run there.
  */
-public class WaiterFuture<T> extends CompletableFuture<T> {
+public class WaiterFuture<T> extends ParkingFuture<T> {
   private static final Runnable NOTHING = () -> {};
 
   private volatile Executor fallback;
@@ -70,9 +70,14 @@ public class WaiterFuture<T> extends CompletableFuture<T> {
   public final T join() {
     if (isFirstToWait()) {
       Waiter waiting = beginWaiting();
-      do {
-        waiting.next.join().run();
-      } while (waiting.continues());
+      try {
+        do {
+          waiting.next.join().run();
+        } while (waiting.continues());
+      } catch (RuntimeException | Error e) {
+        waiting.leave();
+        throw e;
+      }
     }
     return super.join();
   }
@@ -88,6 +93,9 @@ public class WaiterFuture<T> extends CompletableFuture<T> {
       } catch (InterruptedException e) {
         waiting.leave();
         Thread.currentThread().interrupt(); // Thrown again below, unless there is a result.
+      } catch (RuntimeException | Error e) {
+        waiting.leave();
+        throw e;
       }
     }
     return super.get();
@@ -112,6 +120,9 @@ public class WaiterFuture<T> extends CompletableFuture<T> {
       return super.get(); // Throws it again, unless there is a result.
     } catch (TimeoutException e) {
       waiting.leave(); // There may be a result: a slow stage delays the one that wakes this thread.
+    } catch (RuntimeException | Error e) {
+      waiting.leave();
+      throw e;
     }
     return super.get(0, unit);
   }
@@ -137,21 +148,21 @@ public class WaiterFuture<T> extends CompletableFuture<T> {
 
   private final class Waiter {
     /** Passes one task to the thread. Done while the thread runs it, and after its wait. */
-    volatile CompletableFuture<Runnable> next = new CompletableFuture<>();
+    volatile CompletableFuture<Runnable> next = new ParkingFuture<>();
 
     /** Returns whether the thread waits for another task. */
     boolean continues() {
       if (isDone()) {
         return false;
       }
-      next = new CompletableFuture<>();
+      next = new ParkingFuture<>();
       if (isDone()) { // The stage may have found the previous one.
         next.complete(NOTHING);
       }
       return true;
     }
 
-    /** Runs a task that has arrived together with a timeout or an interrupt. */
+    /** Runs a task that has arrived together with a timeout, an interrupt or an error. */
     void leave() {
       next.complete(NOTHING);
       next.join().run();

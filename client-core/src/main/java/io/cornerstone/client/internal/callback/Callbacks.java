@@ -1,6 +1,7 @@
 package io.cornerstone.client.internal.callback;
 
 import io.cornerstone.internal.environment.SystemEnvironment;
+import io.cornerstone.internal.environment.TimerThread;
 import io.cornerstone.protocol.batch.Wakeups;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -35,6 +36,10 @@ public final class Callbacks extends SystemEnvironment {
   protected void dispatch(Runnable task) {
     Executor first = supplied;
     if (first != null) {
+      if (TimerThread.isCurrent()) {
+        TimerThread.runOutside(() -> dispatch(task)); // The executor may block, or run the task.
+        return;
+      }
       Wakeups.endBatch(); // The executor may run the task on this thread.
       if (isTakenBy(first, task)) {
         return;
@@ -80,7 +85,7 @@ public final class Callbacks extends SystemEnvironment {
     } catch (RejectedExecutionException e) {
       // The pool is closed. Running a late completion on this thread is better than dropping it.
       Wakeups.endBatch();
-      task.run();
+      TimerThread.runOutside(task);
     }
   }
 

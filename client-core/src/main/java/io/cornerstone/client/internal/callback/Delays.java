@@ -1,6 +1,7 @@
 package io.cornerstone.client.internal.callback;
 
-import java.util.concurrent.CompletableFuture;
+import io.cornerstone.internal.environment.TimerThread;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -19,12 +20,15 @@ public final class Delays {
 
   /** Returns an executor that runs tasks on another one after a delay. */
   public static Executor after(long nanos, Executor executor) {
-    return executor instanceof ScheduledExecutorService timer
-        ? task -> {
-          Future<?> unused = timer.schedule(task, nanos, TimeUnit.NANOSECONDS);
-        }
-        : CompletableFuture.delayedExecutor(
-            nanos, TimeUnit.NANOSECONDS, Redirect.resolve(executor));
+    if (executor instanceof ScheduledExecutorService timer) {
+      return task -> {
+        Future<?> unused = timer.schedule(task, nanos, TimeUnit.NANOSECONDS);
+      };
+    }
+    Executor target = Redirect.resolve(executor);
+    return task ->
+        TimerThread.schedule(
+            Duration.ofNanos(nanos), () -> TimerThread.runOutside(() -> target.execute(task)));
   }
 
   /** Returns a source of randomness for the length of delays. */

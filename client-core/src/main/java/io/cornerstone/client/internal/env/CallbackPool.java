@@ -1,8 +1,9 @@
 package io.cornerstone.client.internal.env;
 
+import io.cornerstone.internal.environment.TimerThread;
 import io.cornerstone.protocol.batch.Wakeups;
+import java.time.Duration;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -104,8 +105,7 @@ final class CallbackPool extends ThreadPoolExecutor {
   private void lookLater() {
     if (!getQueue().isEmpty() && isLooking.compareAndSet(false, true)) {
       long done = finished.sum();
-      CompletableFuture.delayedExecutor(LOOK_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
-          .execute(() -> look(done));
+      TimerThread.schedule(Duration.ofMillis(LOOK_MILLIS), () -> look(done));
     }
   }
 

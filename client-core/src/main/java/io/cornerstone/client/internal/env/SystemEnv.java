@@ -1,6 +1,8 @@
 package io.cornerstone.client.internal.env;
 
+import io.cornerstone.client.Registration;
 import io.cornerstone.client.internal.callback.SerialTasks;
+import io.cornerstone.internal.environment.TimerThread;
 import io.cornerstone.protocol.batch.Wakeups;
 import java.security.SecureRandom;
 import java.util.HashSet;
@@ -69,14 +71,21 @@ public final class SystemEnv {
 
   /** Creates the environment of a client of these endpoints. Its threads all end with its loop. */
   public static Env create(OwnThreads threads, List<String> endpoints) {
+
     DelayThread.start();
     SecureRandom secure = new SecureRandom();
     ThreadPoolExecutor lookups = lookupPool(threads, BLOCKING_THREADS);
     ClientClock replaced = REPLACED_CLOCKS.isEmpty() ? null : clockOf(endpoints);
+    Registration timers = TimerThread.keepAlive();
     return new Env(
         replaced == null ? System::nanoTime : replaced,
         replaced == null ? System::currentTimeMillis : wallMillisOf(replaced),
-        new SystemLoop(threads, () -> endIdleThreads(lookups)),
+        new SystemLoop(
+            threads,
+            () -> {
+              endIdleThreads(lookups);
+              timers.close();
+            }),
         lookups,
         new SplittableRandom(secure.nextLong()),
         () -> Math.max(1, secure.nextLong() & Long.MAX_VALUE),

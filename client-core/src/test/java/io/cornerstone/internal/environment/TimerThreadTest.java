@@ -1,0 +1,105 @@
+package io.cornerstone.internal.environment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.client.Registration;
+import io.cornerstone.client.internal.callback.Callbacks;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.slf4j.Logger;
+
+@Timeout(60)
+class TimerThreadTest {
+  private static final Duration SOON = Duration.ofMillis(1);
+
+  @Test
+  void stagesOfTimeoutsRunElsewhere() {
+    CompletableFuture<Boolean> failing = new ParkingFuture<>();
+    CompletableFuture<Boolean> completing = new ParkingFuture<>();
+    CompletableFuture<Boolean> first = failing.exceptionally(e -> TimerThread.isCurrent());
+    CompletableFuture<Boolean> second = completing.thenApply(any -> TimerThread.isCurrent());
+    TimerThread.orTimeout(failing, SOON);
+    TimerThread.completeOnTimeout(completing, true, SOON);
+    assertThat(List.of(first.join(), second.join())).containsOnly(false);
+  }
+
+  @Test
+  void directExecutorOfTheUserRunsElsewhere() {
+    Callbacks closed = new Callbacks(null, Executors::newCachedThreadPool);
+    closed.close();
+    Callbacks direct = new Callbacks(Runnable::run, Executors::newCachedThreadPool);
+    for (Environment environment : List.of(Environment.around(Runnable::run), direct, closed)) {
+      CompletableFuture<Boolean> isOnTimer = new CompletableFuture<>();
+      environment.after(SOON, () -> isOnTimer.complete(TimerThread.isCurrent()));
+      assertThat(isOnTimer.join()).isFalse();
+    }
+  }
+
+  @Test
+  void failedTaskDoesNotStopLaterOnes() {
+    CompletableFuture<Boolean> later = new CompletableFuture<>();
+    TimerThread.schedule(
+        SOON,
+        () -> {
+          TimerThread.schedule(SOON, () -> later.complete(TimerThread.isCurrent()));
+          throw new IllegalStateException("planted");
+        });
+    assertThat(later.join()).isTrue();
+  }
+
+  /** Other tests of this JVM may have timers, so this one loads the classes again. */
+  @Test
+  void threadInheritsNothingAndEndsWhenIdle() throws Exception {
+    URL[] path =
+        List.of(TimerThread.class, Lifetime.class, Logger.class).stream()
+            .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
+            .toArray(URL[]::new);
+    try (URLClassLoader loader = new URLClassLoader(path, ClassLoader.getPlatformClassLoader())) {
+      Object lifetime = loader.loadClass(Lifetime.class.getName()).getConstructor().newInstance();
+      Callable<?> steps = (Callable<?>) lifetime;
+      FutureTask<Object> seen = new FutureTask<>(steps::call);
+      Thread application = new Thread(seen);
+      application.setContextClassLoader(loader);
+      application.start();
+      assertThat(seen.get()).isEqualTo("value null, system loader true, kept true");
+    }
+  }
+
+  /** Starts the thread in two ways, and waits for its end after each. */
+  public static final class Lifetime implements Callable<String> {
+    private static final InheritableThreadLocal<String> USER = new InheritableThreadLocal<>();
+
+    @Override
+    public String call() throws InterruptedException {
+      USER.set("anna");
+      Registration pending = TimerThread.schedule(Duration.ofDays(1), () -> {});
+      CompletableFuture<String> value = new CompletableFuture<>();
+      TimerThread.schedule(Duration.ZERO, () -> value.complete(USER.get()));
+      Thread first = timerThread();
+      boolean hasSystemLoader = first.getContextClassLoader() == ClassLoader.getSystemClassLoader();
+      pending.close();
+      first.join();
+
+      Registration client = TimerThread.keepAlive();
+      Thread second = timerThread();
+      boolean isKept = second.equals(timerThread());
+      client.close();
+      second.join();
+      return "value %s, system loader %s, kept %s".formatted(value.join(), hasSystemLoader, isKept);
+    }
+
+    private static Thread timerThread() {
+      CompletableFuture<Thread> thread = new CompletableFuture<>();
+      TimerThread.schedule(Duration.ZERO, () -> thread.complete(Thread.currentThread()));
+      return thread.join();
+    }
+  }
+}
