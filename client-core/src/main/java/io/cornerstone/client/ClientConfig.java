@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.client.internal.address.EndpointSpec;
 import io.cornerstone.client.internal.transport.FixedToken;
 import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.input.PasswordFile;
 import io.cornerstone.internal.input.TokenText;
 import io.cornerstone.internal.text.Durations;
 import java.io.UncheckedIOException;
@@ -45,6 +46,7 @@ public final class ClientConfig {
   private final Duration backoffMax;
   private final @Nullable Executor callbackExecutor;
   private final @Nullable Credentials credentials;
+  private final @Nullable Path passwordFile;
   private final @Nullable Supplier<String> tokenSupplier;
   private final TlsFiles tls;
   private final Duration memberSyncInterval;
@@ -63,6 +65,7 @@ public final class ClientConfig {
     Duration backoffMax = Duration.ofSeconds(1);
     @Nullable Executor callbackExecutor;
     @Nullable Credentials credentials;
+    @Nullable Path passwordFile;
     @Nullable Supplier<String> tokenSupplier;
     TlsFiles tls = TlsFiles.DEFAULT;
     Duration memberSyncInterval = Duration.ZERO;
@@ -81,6 +84,7 @@ public final class ClientConfig {
     backoffMax = draft.backoffMax;
     callbackExecutor = draft.callbackExecutor;
     credentials = draft.credentials;
+    passwordFile = draft.passwordFile;
     tokenSupplier = draft.tokenSupplier;
     tls = draft.tls;
     memberSyncInterval = draft.memberSyncInterval;
@@ -100,6 +104,7 @@ public final class ClientConfig {
     draft.backoffMax = backoffMax;
     draft.callbackExecutor = callbackExecutor;
     draft.credentials = credentials;
+    draft.passwordFile = passwordFile;
     draft.tokenSupplier = tokenSupplier;
     draft.tls = tls;
     draft.memberSyncInterval = memberSyncInterval;
@@ -113,14 +118,14 @@ public final class ClientConfig {
    * Reads a configuration from names and values, such as those of a properties file.
    *
    * <p>The names are {@code endpoints} (separated by commas), {@code user}, {@code password},
-   * {@code token}, {@code token-file}, {@code call-timeout}, {@code connect-timeout}, {@code
-   * ping-interval}, {@code ping-timeout}, {@code backoff-first}, {@code backoff-max}, {@code
-   * member-sync-interval}, {@code token-ttl}, {@code watch-streams-max}, {@code key-prefix}, {@code
-   * trusted-ca-file}, {@code cert-file}, {@code key-file}, {@code server-name}, {@code secret-file}
-   * and {@code accepted-secret-file}. A missing name or an empty value means the default, but empty
-   * {@code endpoints} are an error. Spaces and quotes around a value are ignored, except in the
-   * password. A duration is written as {@code 500ms}, {@code 1.5s}, {@code 1h30m} or {@code 0}, or
-   * in the format of {@link Duration#parse}.
+   * {@code password-file}, {@code token}, {@code token-file}, {@code call-timeout}, {@code
+   * connect-timeout}, {@code ping-interval}, {@code ping-timeout}, {@code backoff-first}, {@code
+   * backoff-max}, {@code member-sync-interval}, {@code token-ttl}, {@code watch-streams-max},
+   * {@code key-prefix}, {@code trusted-ca-file}, {@code cert-file}, {@code key-file}, {@code
+   * server-name}, {@code secret-file} and {@code accepted-secret-file}. A missing name or an empty
+   * value means the default, but empty {@code endpoints} are an error. Spaces and quotes around a
+   * value are ignored, except in the password. A duration is written as {@code 500ms}, {@code
+   * 1.5s}, {@code 1h30m} or {@code 0}, or in the format of {@link Duration#parse}.
    *
    * @throws IllegalArgumentException if a name is unknown, or a value is malformed or out of
    *     bounds. The message has the name and the bounds
@@ -163,8 +168,8 @@ public final class ClientConfig {
    *       endpoints).
    * </ol>
    *
-   * <p>A password applies only to a user name of the same source. Empty variables are ignored, and
-   * so are variables with other names.
+   * <p>A password or its file applies only to a user name of the same source. Empty variables are
+   * ignored, and so are variables with other names.
    *
    * @throws IllegalArgumentException if a value is malformed or out of bounds, or a variable that
    *     begins with {@code CORNERSTONE_CLIENT_} is unknown. The message has the variable
@@ -281,7 +286,22 @@ public final class ClientConfig {
   public ClientConfig withCredentials(Credentials credentials) {
     Draft draft = draft();
     draft.credentials = requireNonNull(credentials, "credentials");
+    draft.passwordFile = null;
     draft.tokenSupplier = null;
+    return new ClientConfig(draft);
+  }
+
+  /**
+   * As {@link #withCredentials}, with a password that can change while the client runs. The file is
+   * read now, and again for each login. If that fails, the last password stays in use. If the
+   * cluster refuses the file's password, the client tries the last one that worked.
+   *
+   * @throws IllegalArgumentException if the file cannot be read, is empty or has several lines
+   */
+  public ClientConfig withPasswordFile(String user, Path file) {
+    String password = PasswordFile.read(requireNonNull(file, "file"));
+    Draft draft = withCredentials(new Credentials(user, password)).draft();
+    draft.passwordFile = file;
     return new ClientConfig(draft);
   }
 
@@ -308,6 +328,7 @@ public final class ClientConfig {
     Draft draft = draft();
     draft.tokenSupplier = requireNonNull(tokenSupplier, "tokenSupplier");
     draft.credentials = null;
+    draft.passwordFile = null;
     return new ClientConfig(draft);
   }
 
@@ -429,9 +450,14 @@ public final class ClientConfig {
     return callbackExecutor;
   }
 
-  /** The user name and password; empty if the client does not log in. */
+  /** The user name and the first password; empty if the client does not log in. */
   public Optional<Credentials> credentials() {
     return Optional.ofNullable(credentials);
+  }
+
+  /** The file with the current password; empty for none. See {@link #withPasswordFile}. */
+  public Optional<Path> passwordFile() {
+    return Optional.ofNullable(passwordFile);
   }
 
   /** The source of tokens, also of a {@linkplain #withToken fixed one}; empty for none. */

@@ -1,5 +1,7 @@
 package io.cornerstone.client;
 
+import static java.util.Objects.requireNonNull;
+
 import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.internal.input.FileNames;
 import io.cornerstone.internal.input.GoDuration;
@@ -26,6 +28,7 @@ final class ConfigReader {
                   "endpoints",
                   "user",
                   "password",
+                  "password-file",
                   "token",
                   "token-file",
                   "trusted-ca-file",
@@ -50,6 +53,7 @@ final class ConfigReader {
   private static final List<String> FREE_TEXTS =
       List.of(
           "user",
+          "password-file",
           "token-file",
           "trusted-ca-file",
           "cert-file",
@@ -143,6 +147,9 @@ final class ConfigReader {
   private ClientConfig withCredentials(ClientConfig config) {
     String user = source.values().get("user");
     String password = source.values().get("password");
+    if (source.values().containsKey("password-file")) {
+      return withPasswordFile(config, user, password);
+    }
     if (user != null) {
       return config.withCredentials(new Credentials(user, password == null ? "" : password));
     }
@@ -150,6 +157,22 @@ final class ConfigReader {
       throw new IllegalArgumentException(source.label("password") + ": a password needs a user");
     }
     return config;
+  }
+
+  private ClientConfig withPasswordFile(
+      ClientConfig config, @Nullable String user, @Nullable String password) {
+    String label = source.label("password-file");
+    if (password != null) {
+      throw new IllegalArgumentException(source.label("password") + " excludes " + label);
+    }
+    if (user == null) {
+      throw new IllegalArgumentException(label + ": a password needs a user");
+    }
+    try {
+      return config.withPasswordFile(user, requireNonNull(path("password-file")));
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(label + ": " + e.getMessage(), e);
+    }
   }
 
   private ClientConfig withToken(ClientConfig config) {

@@ -23,6 +23,7 @@ record ConfigSource(Map<String, String> values, Map<String, String> labels, Set<
   private static final String OURS = "CORNERSTONE_CLIENT_";
   private static final String FILE = OURS + "CONFIG";
   private static final String ETCDCTL_TOKEN = "ETCDCTL_AUTH_JWT_TOKEN";
+  private static final Set<String> PASSWORDS = Set.of("password", "password-file");
   private static final Pattern NUMBER = Pattern.compile("-?\\d{1,4}");
   private static final Map<String, String> ETCDCTL =
       Map.of(
@@ -147,11 +148,17 @@ record ConfigSource(Map<String, String> values, Map<String, String> labels, Set<
     labels.put(name, label);
   }
 
-  /** Overrides settings. A user with its password, a token and a token file replace each other. */
+  /**
+   * Overrides settings. A user with its password, a token and a token file replace each other. So
+   * do a password and a password file.
+   */
   private void putAll(ConfigSource overrides) {
     if (ConfigReader.LOGINS.stream().anyMatch(overrides.values::containsKey)) {
       ConfigReader.LOGINS.forEach(values::remove);
-      values.remove("password");
+      PASSWORDS.forEach(values::remove);
+    }
+    if (PASSWORDS.stream().anyMatch(overrides.values::containsKey)) {
+      PASSWORDS.forEach(values::remove);
     }
     values.putAll(overrides.values);
     labels.putAll(overrides.labels);

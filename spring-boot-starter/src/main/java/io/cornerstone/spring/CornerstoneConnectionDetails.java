@@ -1,6 +1,7 @@
 package io.cornerstone.spring;
 
 import io.cornerstone.client.ClientConfig;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -9,8 +10,8 @@ import org.springframework.boot.ssl.SslBundle;
 
 /**
  * Where the cluster is, and how to log in. A bean of this type replaces the properties {@code
- * cornerstone.endpoints}, {@code username}, {@code password}, {@code token}, {@code token-file} and
- * {@code ssl.bundle}.
+ * cornerstone.endpoints}, {@code username}, {@code password}, {@code password-file}, {@code token},
+ * {@code token-file} and {@code ssl.bundle}.
  */
 public interface CornerstoneConnectionDetails extends ConnectionDetails {
   /** The members of the cluster, in the forms of {@link ClientConfig#withEndpoints}. */
@@ -23,6 +24,14 @@ public interface CornerstoneConnectionDetails extends ConnectionDetails {
 
   /** The password of the user; null for none. */
   default @Nullable String getPassword() {
+    return null;
+  }
+
+  /**
+   * A file with the password, instead of a fixed one; null for none. See {@link
+   * ClientConfig#withPasswordFile}.
+   */
+  default @Nullable Path getPasswordFile() {
     return null;
   }
 

@@ -14,6 +14,7 @@
  *       {@code etcd_1}.
  *   <li>{@code TokenText}, {@code TokenFile}: tokens of another issuer; {@code TokenText} also
  *       hides them in messages.
+ *   <li>{@code PasswordFile}: a password that another program replaces.
  *   <li>{@code GoDuration}, {@code Dns}: durations; SRV and address records.
  * </ul>
  *

@@ -4,6 +4,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Credentials;
 import io.cornerstone.spring.CornerstoneConnectionDetails;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -85,7 +86,18 @@ public final class Clients {
     if (user.isEmpty() && !password.isEmpty()) {
       throw SetupException.invalid("cornerstone.password", "it needs cornerstone.username too");
     }
-    return user.isEmpty() ? config : config.withCredentials(new Credentials(user, password));
+    Path file = details.getPasswordFile();
+    if (file == null) {
+      return user.isEmpty() ? config : config.withCredentials(new Credentials(user, password));
+    }
+    if (user.isEmpty() || !password.isEmpty()) {
+      throw SetupException.invalid(
+          "cornerstone.password-file",
+          user.isEmpty()
+              ? "it needs cornerstone.username too"
+              : "it excludes cornerstone.password");
+    }
+    return SetupException.set("password-file", path -> config.withPasswordFile(user, path), file);
   }
 
   private static ClientConfig withToken(ClientConfig config, CornerstoneConnectionDetails details) {

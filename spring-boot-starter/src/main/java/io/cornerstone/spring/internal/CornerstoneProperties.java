@@ -15,6 +15,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param keyPrefix Prefix of all keys of this application, such as "shop/".
  * @param username User to log in as. By default the client does not log in.
  * @param password Password of the user.
+ * @param passwordFile File with the password, instead of a fixed one. It is read for each login.
  * @param token Token of another issuer, instead of a user. Nothing renews it.
  * @param tokenFile File with such a token. It is read again when the token must be renewed.
  * @param callTimeout Deadline of a call, retries included.
@@ -48,6 +49,7 @@ public record CornerstoneProperties(
     @DefaultValue("") String keyPrefix,
     @Nullable String username,
     @Nullable String password,
+    @Nullable String passwordFile,
     @Nullable String token,
     @Nullable String tokenFile,
     @DefaultValue("5s") Duration callTimeout,

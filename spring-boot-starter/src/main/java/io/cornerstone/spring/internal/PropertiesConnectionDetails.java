@@ -2,8 +2,10 @@ package io.cornerstone.spring.internal;
 
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.spring.CornerstoneConnectionDetails;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,12 @@ public final class PropertiesConnectionDetails implements CornerstoneConnectionD
   @Override
   public @Nullable String getPassword() {
     return properties.password();
+  }
+
+  @Override
+  public @Nullable Path getPasswordFile() {
+    String file = Objects.requireNonNullElse(properties.passwordFile(), "").strip();
+    return file.isEmpty() ? null : SetupException.set("password-file", Path::of, file);
   }
 
   @Override

@@ -3,15 +3,11 @@ package io.cornerstone.client.internal.transport;
 import io.cornerstone.client.Credentials;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.TlsFiles;
-import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.env.Env;
 import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.client.internal.retry.Failure;
 import io.cornerstone.client.internal.retry.FailureKind;
 import io.cornerstone.internal.input.TokenText;
-import io.cornerstone.protocol.AuthGrpc;
-import io.cornerstone.protocol.AuthenticateRequest;
-import io.cornerstone.protocol.AuthenticateResponse;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import io.grpc.Metadata;
@@ -21,7 +17,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -65,6 +60,7 @@ final class Tokens {
 
   private final Transport transport;
   private final @Nullable Credentials credentials;
+  private final @Nullable Logins logins;
   private final @Nullable SuppliedTokens supplied;
   private final List<Runnable> renewed = new ArrayList<>();
   private final List<Consumer<@Nullable EtcdException>> waiting = new ArrayList<>();
@@ -79,6 +75,7 @@ final class Tokens {
   Tokens(Transport transport) {
     this.transport = transport;
     this.credentials = transport.config().credentials().orElse(null);
+    this.logins = credentials == null ? null : new Logins(transport, credentials);
     Supplier<String> supplier = transport.config().tokenSupplier().orElse(null);
     this.current = supplier instanceof FixedToken fixed ? fixed.token() : null;
     this.supplied =
@@ -103,11 +100,6 @@ final class Tokens {
   static boolean demandsUser(Throwable failure) {
     EtcdError error = unwrapped(failure).error().orElse(null);
     return error == EtcdError.USER_EMPTY || error == EtcdError.PERMISSION_DENIED;
-  }
-
-  /** Whether a login failed because of the user name or the password. */
-  private static boolean isWrongLogin(EtcdError error) {
-    return error == EtcdError.AUTH_FAILED || error == EtcdError.NO_PASSWORD_USER;
   }
 
   /** Whether the client can get another token. */
@@ -214,18 +206,9 @@ final class Tokens {
     loggingIn = true;
     if (supplied != null) {
       supplied.request(this::answered);
-      return;
+    } else {
+      Objects.requireNonNull(logins).request(this::answered);
     }
-    Credentials who = Objects.requireNonNull(credentials);
-    AuthenticateRequest request =
-        AuthenticateRequest.newBuilder().setName(who.user()).setPassword(who.password()).build();
-    ClientFuture<String> answer =
-        transport.callWithoutToken(
-            CallSpec.read(AuthGrpc.getAuthenticateMethod(), AuthenticateResponse::getToken),
-            request);
-    CompletableFuture<String> unused =
-        answer.whenComplete(
-            (token, failure) -> transport.env().loop().execute(() -> answered(token, failure)));
   }
 
   private void answered(@Nullable String token, @Nullable Throwable failure) {
@@ -277,7 +260,7 @@ final class Tokens {
   }
 
   private static boolean isRefusal(EtcdException failure) {
-    return !failure.isTransient() || failure.error().filter(Tokens::isWrongLogin).isPresent();
+    return !failure.isTransient() || Logins.isWrongLogin(failure);
   }
 
   private void note(@Nullable String token) {
@@ -321,7 +304,7 @@ final class Tokens {
     }
   }
 
-  private static EtcdException unwrapped(Throwable failure) {
+  static EtcdException unwrapped(Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     return cause instanceof EtcdException refused
         ? refused

@@ -9,6 +9,7 @@ import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestClusterConfig;
 import io.cornerstone.testkit.namespace.TestNamespace;
 import io.cornerstone.testkit.seam.ExitOrder;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -38,17 +39,18 @@ final class ContextCluster extends MapPropertySource {
       List<String> endpoints, String prefix, @Nullable TestCluster own, Runnable closer) {
     super(
         NAME,
-        Map.of(
-            "cornerstone.enabled", "true",
-            "cornerstone.endpoints", String.join(",", endpoints),
-            "cornerstone.key-prefix", prefix,
-            "cornerstone.username", "",
-            "cornerstone.password", "",
-            "cornerstone.token", "",
-            "cornerstone.token-file", "",
-            "cornerstone.ssl.bundle", "",
-            "cornerstone.ssl.server-name", "",
-            "cornerstone.embedded.enabled", "false"));
+        Map.ofEntries(
+            Map.entry("cornerstone.enabled", "true"),
+            Map.entry("cornerstone.endpoints", String.join(",", endpoints)),
+            Map.entry("cornerstone.key-prefix", prefix),
+            Map.entry("cornerstone.username", ""),
+            Map.entry("cornerstone.password", ""),
+            Map.entry("cornerstone.password-file", ""),
+            Map.entry("cornerstone.token", ""),
+            Map.entry("cornerstone.token-file", ""),
+            Map.entry("cornerstone.ssl.bundle", ""),
+            Map.entry("cornerstone.ssl.server-name", ""),
+            Map.entry("cornerstone.embedded.enabled", "false")));
     this.endpoints = endpoints;
     this.own = own;
     this.closer = closer;
@@ -133,6 +135,12 @@ final class ContextCluster extends MapPropertySource {
     @Override
     public @Nullable String getPassword() {
       return property("password");
+    }
+
+    @Override
+    public @Nullable Path getPasswordFile() {
+      String name = property("password-file");
+      return name == null ? null : Path.of(name);
     }
 
     @Override

@@ -1,0 +1,154 @@
+package io.cornerstone.client.internal.transport;
+
+import io.cornerstone.client.Credentials;
+import io.cornerstone.client.EtcdException;
+import io.cornerstone.client.internal.env.Loop;
+import io.cornerstone.internal.input.PasswordFile;
+import io.cornerstone.protocol.AuthGrpc;
+import io.cornerstone.protocol.AuthenticateRequest;
+import io.cornerstone.protocol.AuthenticateResponse;
+import io.cornerstone.protocol.EtcdError;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs in with the user's password. {@link Tokens} makes one login at a time.
+ *
+ * <p>A password file is read before each login. It changes before the cluster's password does, so
+ * if its password is refused, the last one that worked is tried.
+ *
+ * <p>Runs on the client loop.
+ */
+final class Logins {
+  private static final Logger LOG = LoggerFactory.getLogger(Logins.class);
+
+  /** A login waits this long for the file, which may be on a disk that hangs. */
+  private static final long READ_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+
+  private final Transport transport;
+  private final String user;
+  private final @Nullable Path file;
+  private String lastRead;
+  private String lastAccepted;
+  private boolean wasRefused;
+  private boolean isReading;
+  private boolean isReadFailureLogged;
+
+  /** The login that waits for the file. */
+  private @Nullable Runnable afterRead;
+
+  Logins(Transport transport, Credentials credentials) {
+    this.transport = transport;
+    this.user = credentials.user();
+    this.file = transport.config().passwordFile().orElse(null);
+    this.lastRead = credentials.password();
+    this.lastAccepted = lastRead;
+  }
+
+  /** Whether a login failed because of the user name or the password. */
+  static boolean isWrongLogin(EtcdException failure) {
+    EtcdError error = failure.error().orElse(null);
+    return error == EtcdError.AUTH_FAILED || error == EtcdError.NO_PASSWORD_USER;
+  }
+
+  /** Calls back on the client loop, with a token or with a failure. */
+  void request(BiConsumer<@Nullable String, @Nullable Throwable> then) {
+    if (file == null || isReading || transport.isClosed()) {
+      send(passwords(), then);
+      return;
+    }
+    isReading = true;
+    afterRead = () -> send(passwords(), then);
+    Loop.Timer limit =
+        transport.pauses().begin(READ_NANOS_MAX, () -> goOn(file + " was not read in time"));
+    transport.env().blocking().execute(() -> read(file, limit));
+  }
+
+  /** Runs on a thread for blocking tasks. */
+  private void read(Path from, Loop.Timer limit) {
+    Runnable outcome;
+    try {
+      String password = PasswordFile.read(from);
+      outcome = () -> adopt(password);
+    } catch (RuntimeException | OutOfMemoryError e) {
+      outcome = () -> goOn(String.valueOf(e.getMessage()));
+    }
+    Runnable report = outcome;
+    transport
+        .env()
+        .loop()
+        .execute(
+            () -> {
+              isReading = false;
+              limit.cancel();
+              report.run();
+            });
+  }
+
+  private void adopt(String password) {
+    if (!password.equals(lastRead) || isReadFailureLogged) {
+      LOG.info("password reloaded: file={}", file);
+    }
+    lastRead = password;
+    isReadFailureLogged = false;
+    resume();
+  }
+
+  private void goOn(String problem) {
+    if (!isReadFailureLogged && !transport.isClosed()) {
+      isReadFailureLogged = true;
+      LOG.warn("cannot read the password file, so the last password stays in use: {}", problem);
+    }
+    resume();
+  }
+
+  private void resume() {
+    Runnable login = afterRead;
+    afterRead = null;
+    if (login != null) {
+      login.run();
+    }
+  }
+
+  /**
+   * The passwords to try, in order. The cluster may get the new one between the first two attempts,
+   * so that both are refused. Hence a third attempt, unless the previous login was refused too.
+   */
+  private List<String> passwords() {
+    if (lastRead.equals(lastAccepted)) {
+      return List.of(lastRead);
+    }
+    return wasRefused ? List.of(lastRead, lastAccepted) : List.of(lastRead, lastAccepted, lastRead);
+  }
+
+  private void send(
+      List<String> passwords, BiConsumer<@Nullable String, @Nullable Throwable> then) {
+    String password = passwords.get(0);
+    BiConsumer<@Nullable String, @Nullable Throwable> answered =
+        (token, failure) -> {
+          boolean isWrong = failure != null && isWrongLogin(Tokens.unwrapped(failure));
+          if (isWrong && passwords.size() > 1) {
+            send(passwords.subList(1, passwords.size()), then);
+            return;
+          }
+          wasRefused = isWrong;
+          if (failure == null) {
+            lastAccepted = password;
+          }
+          then.accept(token, failure);
+        };
+    var unused =
+        transport
+            .callWithoutToken(
+                CallSpec.read(AuthGrpc.getAuthenticateMethod(), AuthenticateResponse::getToken),
+                AuthenticateRequest.newBuilder().setName(user).setPassword(password).build())
+            .whenComplete(
+                (token, failure) ->
+                    transport.env().loop().execute(() -> answered.accept(token, failure)));
+  }
+}

@@ -1,0 +1,140 @@
+package io.cornerstone.testkit.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.client.Client;
+import io.cornerstone.client.ClientConfig;
+import io.cornerstone.client.Credentials;
+import io.cornerstone.protocol.AuthenticateRequest;
+import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.Hold;
+import io.cornerstone.testkit.simulation.RoutedClient.Route;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which passwords a client sends, and how often. Each login costs the member a hash. */
+class LoginSimulationTest {
+  @TempDir private Path directory;
+
+  @Test
+  void aLockIsHeldThroughTheChangeOfAPassword() {
+    Simulation.run(
+        1,
+        world -> {
+          Client root = accessControl(world, 1);
+          RoutedClient app = withFile(world);
+          Hold hold = world.await(Coordinator.of(app.client).lock("a").async().acquire());
+          write("second\r\n");
+          assertThat(loginsAfterChange(world, root, app, "first"))
+              .containsExactly("second", "first");
+          assertThat(loginsAfterChange(world, root, app, "second")).containsExactly("second");
+          write("mistyped");
+          assertThat(loginsAfterChange(world, root, app, "second"))
+              .containsExactly("mistyped", "second");
+          world.advance(Duration.ofSeconds(30));
+          assertThat(hold.isHeld()).isTrue();
+        });
+  }
+
+  @Test
+  void aFileThatCannotBeReadLeavesTheLastPassword() {
+    Simulation.run(
+        1,
+        world -> {
+          Client root = accessControl(world, 1);
+          RoutedClient app = withFile(world);
+          write("second");
+          assertThat(loginsAfterChange(world, root, app, "first"))
+              .containsExactly("second", "first");
+          write("");
+          assertThat(loginsAfterChange(world, root, app, "second")).containsExactly("second");
+          Files.delete(directory.resolve("password"));
+          assertThat(loginsAfterChange(world, root, app, "second")).containsExactly("second");
+          write("third");
+          assertThat(loginsAfterChange(world, root, app, "third")).containsExactly("third");
+        });
+  }
+
+  @Test
+  void thePasswordMayChangeBetweenTwoAttemptsOfALogin() {
+    Simulation.run(
+        1,
+        world -> {
+          Client root = accessControl(world, 1);
+          RoutedClient app = withFile(world);
+          write("second");
+          app.delay = Duration.ofMillis(500);
+          var read = app.client.kv().get("any");
+          world.await("the second attempt", () -> passwords(app).size() == 2);
+          world.await(root.auth().userChangePassword("app", "second"));
+          world.await(read);
+          assertThat(passwords(app)).containsExactly("second", "first", "second");
+        });
+  }
+
+  @Test
+  void aClientWithALoginLeavesAMemberThatIsCutOff() {
+    Simulation.run(
+        1,
+        world -> {
+          accessControl(world, 3);
+          SimulatedMember victim =
+              world.members().stream().filter(one -> !one.isLeader()).findFirst().orElseThrow();
+          RoutedClient app = new RoutedClient(world, Route.ROUND_ROBIN, victim, as("app", "first"));
+          Hold hold = world.await(Coordinator.of(app.client).lock("a").async().acquire());
+          RoutedClient.cutOff(world, victim);
+          world.advance(Duration.ofSeconds(30));
+          assertThat(hold.isHeld()).isTrue();
+        });
+  }
+
+  /** Sets the password, which also ends the user's logins, and makes a call. */
+  private static List<String> loginsAfterChange(
+      World world, Client root, RoutedClient app, String password) {
+    app.resetCounts();
+    world.await(root.auth().userChangePassword("app", password));
+    world.await(app.client.kv().get("any"));
+    return passwords(app);
+  }
+
+  private static List<String> passwords(RoutedClient routed) {
+    return routed.requests.stream()
+        .filter(AuthenticateRequest.class::isInstance)
+        .map(request -> ((AuthenticateRequest) request).getPassword())
+        .toList();
+  }
+
+  private Path write(String text) throws IOException {
+    return Files.writeString(directory.resolve("password"), text);
+  }
+
+  private RoutedClient withFile(World world) throws IOException {
+    return connect(world, ClientConfig.DEFAULT.withPasswordFile("app", write("first\n")));
+  }
+
+  private static ClientConfig as(String user, String password) {
+    return ClientConfig.DEFAULT.withCredentials(new Credentials(user, password));
+  }
+
+  private static RoutedClient connect(World world, ClientConfig config) {
+    return new RoutedClient(world, Route.LIST, world.members().get(0), config);
+  }
+
+  /** Returns a client of the administrator. */
+  private static Client accessControl(World world, int members) {
+    world.cluster(members).awaitLeader();
+    Client root = connect(world, as("root", "first")).client;
+    world.await(root.auth().roleAdd("root"));
+    for (String user : List.of("root", "app")) {
+      world.await(root.auth().userAdd(user, "first"));
+      world.await(root.auth().userGrantRole(user, "root"));
+    }
+    world.await(root.auth().enable());
+    return root;
+  }
+}
