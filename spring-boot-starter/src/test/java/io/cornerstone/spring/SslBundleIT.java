@@ -1,5 +1,6 @@
 package io.cornerstone.spring;
 
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,22 +8,31 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.TlsFiles;
 import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.server.x509.CertificateAuthority;
+import io.cornerstone.server.x509.CertificateTerms;
+import io.cornerstone.server.x509.Pem;
 import io.cornerstone.spring.internal.Clients;
 import io.cornerstone.testkit.cluster.TestCertificates;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestClusterConfig;
 import io.cornerstone.testkit.host.Ports;
 import io.cornerstone.testkit.junit.ClusterExtension;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore.PrivateKeyEntry;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.ssl.PemSslBundleProperties;
 import org.springframework.boot.autoconfigure.ssl.PropertiesSslBundle;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -82,6 +92,68 @@ class SslBundleIT {
               bundles.updateBundle("etcd", bundles.getBundle("renewed"));
               Contexts.until(
                   () -> context.getBean(Coordinator.class).sessions().current().isPresent());
+            });
+  }
+
+  /** Boot watches the files, and the client asks for the bundle in each handshake. */
+  @Test
+  void presentsARenewedCertificateWithReloadOnUpdate(TestCluster cluster, @TempDir Path directory)
+      throws Exception {
+    Path certificate = directory.resolve("client.pem");
+    Path key = directory.resolve("client.key");
+    CertificateTerms terms =
+        new CertificateTerms("root", List.of(), Instant.EPOCH, Instant.EPOCH.plusSeconds(1));
+    CertificateAuthority authority =
+        (CertificateAuthority)
+            requireNonNull(
+                ReflectionTestUtils.getField(
+                    requireNonNull(ReflectionTestUtils.getField(TestCertificates.class, "OF_JVM")),
+                    "authority"));
+    PrivateKeyEntry expired = authority.issue(terms);
+    Files.writeString(certificate, Pem.text(expired.getCertificate()));
+    Files.writeString(key, Pem.text(expired.getPrivateKey()));
+    Contexts.bare()
+        .withPropertyValues(settings(cluster, TestCertificates.trustedCa()))
+        .withPropertyValues(
+            "spring.ssl.bundle.pem.etcd.keystore.certificate=file:" + certificate,
+            "spring.ssl.bundle.pem.etcd.keystore.private-key=file:" + key,
+            "spring.ssl.bundle.pem.etcd.reload-on-update=true",
+            "spring.ssl.bundle.watch.file.quiet-period=200ms")
+        .run(
+            context -> {
+              Coordinator coordinator = context.getBean(Coordinator.class);
+              Contexts.until(() -> lastFailure(coordinator).contains("own certificate expired"));
+              assertThat(coordinator.sessions().current()).isEmpty();
+
+              TlsFiles renewed = TestCertificates.client("root");
+              Files.copy(renewed.key().orElseThrow(), key, REPLACE_EXISTING);
+              Files.copy(renewed.certificate().orElseThrow(), certificate, REPLACE_EXISTING);
+              Contexts.until(() -> coordinator.sessions().current().isPresent());
+            });
+  }
+
+  private static String lastFailure(Coordinator coordinator) {
+    return coordinator.client().diagnose().join().endpoints().get(0).lastFailure().orElse("");
+  }
+
+  @Test
+  void followsAPasswordFile(TestCluster cluster, @TempDir Path directory) throws IOException {
+    Path file = Files.writeString(directory.resolve("password"), "wrong\n");
+    var application =
+        Contexts.bare()
+            .withPropertyValues(settings(cluster, TestCertificates.trustedCa()))
+            .withPropertyValues("cornerstone.password-file=" + file);
+    application.run(
+        context ->
+            assertThat(Contexts.analysisOf(context)).contains("excludes cornerstone.password"));
+    application
+        .withPropertyValues("cornerstone.password=")
+        .run(
+            context -> {
+              Coordinator coordinator = context.getBean(Coordinator.class);
+              assertThat(coordinator.sessions().current()).isEmpty();
+              Files.writeString(file, "root\n");
+              Contexts.until(() -> coordinator.sessions().current().isPresent());
             });
   }
 

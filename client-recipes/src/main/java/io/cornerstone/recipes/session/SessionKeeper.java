@@ -11,6 +11,7 @@ import io.cornerstone.recipes.internal.plumbing.Backoff;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Listeners;
+import io.cornerstone.recipes.internal.plumbing.OpeningFailure;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.plumbing.Timeouts;
 import java.time.Duration;
@@ -51,6 +52,8 @@ public final class SessionKeeper implements AutoCloseable {
   private final Listeners<Boolean> endListeners;
   private final SerialExecutor steps;
   private final Attachments attachments = new Attachments(null);
+  private final OpeningFailure lastFailure =
+      attachments.get(OpeningFailure.class, OpeningFailure::new);
   private final List<Consumer<? super Session>> listeners = new ArrayList<>();
 
   /**
@@ -166,6 +169,7 @@ public final class SessionKeeper implements AutoCloseable {
 
   /** The keys of the lost session go first, so that a process is never in a group twice. */
   private void granted(Session session) {
+    lastFailure.set(null);
     if (state == State.ENDED || previous == null) {
       opened(session);
       return;
@@ -221,6 +225,7 @@ public final class SessionKeeper implements AutoCloseable {
         hasWarned = true;
         LOG.warn("no session can be opened: {}; trying again", failure.getMessage());
       }
+      lastFailure.set(failure);
       state = State.PAUSING;
       steps.schedule(failures.next(), this::open);
     }

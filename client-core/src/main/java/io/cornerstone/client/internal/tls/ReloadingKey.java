@@ -16,9 +16,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReloadingKey extends X509ExtendedKeyManager {
   private final Supplier<X509ExtendedKeyManager> current;
+  private final OwnCertificate own;
 
-  ReloadingKey(Supplier<X509ExtendedKeyManager> current) {
+  ReloadingKey(Supplier<X509ExtendedKeyManager> current, OwnCertificate own) {
     this.current = current;
+    this.own = own;
   }
 
   @Override
@@ -40,7 +42,9 @@ final class ReloadingKey extends X509ExtendedKeyManager {
 
   @Override
   public X509Certificate @Nullable [] getCertificateChain(String alias) {
-    return current.get().getCertificateChain(alias);
+    X509Certificate[] chain = current.get().getCertificateChain(alias);
+    own.presented(chain);
+    return chain;
   }
 
   @Override

@@ -37,16 +37,17 @@ public final class Tls {
   /**
    * Reads the files.
    *
+   * @param own is told of the certificate in each handshake
    * @throws IllegalArgumentException if a file cannot be read or has invalid content
    */
-  public static ChannelCredentials credentials(TlsFiles files) {
+  public static ChannelCredentials credentials(TlsFiles files, OwnCertificate own) {
     PrivateKeyEntry secret = files.sharedSecretKey().orElse(null);
     try {
       if (secret != null) {
         return credentials(
             TlsManagers.trust(SecretCertificates.trusted(secret)), TlsManagers.key(secret), files);
       }
-      return credentials(trustOf(files), keyOf(files), files);
+      return credentials(trustOf(files), keyOf(files, own), files);
     } catch (IOException | GeneralSecurityException e) {
       throw new IllegalArgumentException("TLS files cannot be used: " + TextFile.reason(e), e);
     }
@@ -93,15 +94,18 @@ public final class Tls {
         : trust(files.trustedCa().orElse(null));
   }
 
-  private static @Nullable KeyManager keyOf(TlsFiles files)
+  private static @Nullable KeyManager keyOf(TlsFiles files, OwnCertificate own)
       throws IOException, GeneralSecurityException {
     Path certificate = files.certificate().orElse(null);
     Path key = files.key().orElse(null);
     if (certificate == null || key == null) {
-      return files.keyManager().map(own -> new ReloadingKey(logged("key", own))).orElse(null);
+      return files
+          .keyManager()
+          .map(keys -> new ReloadingKey(logged("key", keys), own))
+          .orElse(null);
     }
     return new ReloadingKey(
-        reloaded(List.of(certificate, key), () -> TlsManagers.key(certificate, key))::get);
+        reloaded(List.of(certificate, key), () -> TlsManagers.key(certificate, key))::get, own);
   }
 
   /** Handshakes are repeated without a word, so this logs the first failure of each series. */

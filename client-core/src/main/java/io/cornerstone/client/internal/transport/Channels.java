@@ -2,6 +2,7 @@ package io.cornerstone.client.internal.transport;
 
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.internal.address.Address;
+import io.cornerstone.client.internal.tls.OwnCertificate;
 import io.cornerstone.client.internal.tls.Tls;
 import io.cornerstone.internal.input.HostAddresses;
 import io.cornerstone.internal.input.HostChannels;
@@ -48,12 +49,13 @@ final class Channels {
       Address address,
       NetworkThreads threads,
       ClientConfig config,
-      @Nullable ChannelCredentials tls) {
+      @Nullable ChannelCredentials tls,
+      OwnCertificate own) {
     ConnectDeadline deadline = new ConnectDeadline(config.connectTimeout());
     HostAddresses addresses = new HostAddresses();
     NettyChannelBuilder builder =
         address instanceof Address.Tcp tcp
-            ? tcp(tcp, threads, config, tls, deadline, addresses)
+            ? tcp(tcp, threads, config, tls, own, deadline, addresses)
             : unixSocket((Address.UnixSocket) address, deadline);
     builder
         .eventLoopGroup(threads.loops())
@@ -80,11 +82,12 @@ final class Channels {
       NetworkThreads threads,
       ClientConfig config,
       @Nullable ChannelCredentials tls,
+      OwnCertificate own,
       ConnectDeadline deadline,
       HostAddresses addresses) {
     ChannelCredentials credentials =
         address.isTls()
-            ? Objects.requireNonNullElseGet(tls, () -> Tls.credentials(config.tls()))
+            ? Objects.requireNonNullElseGet(tls, () -> Tls.credentials(config.tls(), own))
             : InsecureChannelCredentials.create();
     NettyChannelBuilder builder =
         HostChannels.builder(

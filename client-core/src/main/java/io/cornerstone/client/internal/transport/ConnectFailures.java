@@ -58,6 +58,14 @@ final class ConnectFailures {
     return isTls ? overTls(all, causes) : withoutTls(address, all);
   }
 
+  /** Whether a connection has ended as it does when the server refuses the client's certificate. */
+  static boolean mayBeRefusedCertificate(Status status) {
+    Throwable cause = status.getCause();
+    List<Throwable> causes = cause == null ? List.of() : Throwables.getCausalChain(cause);
+    return !has(causes, CertificateException.class)
+        && (has(causes, SSLException.class) || isClosed(status.getDescription() + " " + causes));
+  }
+
   private static Optional<String> overTls(String all, List<Throwable> causes) {
     if (all.contains("not an SSL/TLS record") || all.contains("WRONG_VERSION_NUMBER")) {
       return Optional.of("the server does not answer with TLS; " + USE_HTTP);

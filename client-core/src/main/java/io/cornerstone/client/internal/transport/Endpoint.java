@@ -4,6 +4,7 @@ import io.cornerstone.client.Diagnosis;
 import io.cornerstone.client.internal.address.Address;
 import io.cornerstone.client.internal.env.ClientClock;
 import io.cornerstone.client.internal.retry.Failure;
+import io.cornerstone.client.internal.tls.OwnCertificate;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import java.net.SocketAddress;
@@ -29,6 +30,7 @@ public final class Endpoint {
   private final Address address;
   private final boolean isInstance;
   private final Dialer dialer;
+  private final OwnCertificate ownCertificate;
   private final ClientClock clock;
   private final OutageLog outages;
   private final AtomicLong lastWake = new AtomicLong();
@@ -50,10 +52,16 @@ public final class Endpoint {
    */
   private record Trouble(int failures, long since, long retryAt, long askAt, String last) {}
 
-  Endpoint(Address address, boolean isInstance, Dialer dialer, ClientClock clock) {
+  Endpoint(
+      Address address,
+      boolean isInstance,
+      Dialer dialer,
+      OwnCertificate ownCertificate,
+      ClientClock clock) {
     this.address = address;
     this.isInstance = isInstance;
     this.dialer = dialer;
+    this.ownCertificate = ownCertificate;
     this.clock = clock;
     this.outages = new OutageLog(address);
     this.connection = dial(null);
@@ -88,6 +96,10 @@ public final class Endpoint {
   /** Whether this is the peer port of an instance, which serves clients while its member runs. */
   boolean isInstance() {
     return isInstance;
+  }
+
+  OwnCertificate ownCertificate() {
+    return ownCertificate;
   }
 
   ManagedChannel channel() {

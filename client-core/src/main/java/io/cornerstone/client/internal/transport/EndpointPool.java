@@ -9,6 +9,7 @@ import io.cornerstone.client.internal.env.ClientClock;
 import io.cornerstone.client.internal.env.Network;
 import io.cornerstone.client.internal.retry.Failure;
 import io.cornerstone.client.internal.retry.FailureKind;
+import io.cornerstone.client.internal.tls.OwnCertificate;
 import io.cornerstone.internal.environment.BackoffPolicy;
 import io.cornerstone.protocol.StatusCode;
 import io.grpc.ChannelCredentials;
@@ -207,22 +208,24 @@ final class EndpointPool {
 
   @GuardedBy("lock")
   private Endpoint newEndpoint(Address address) {
-    Dialer dialer = dialerOf(address);
+    OwnCertificate own = new OwnCertificate();
+    Dialer dialer = dialerOf(address, own);
     return new Endpoint(
         address,
         peerTls.containsKey(address),
         failed -> wrapper.wrap(address.toString(), dialer.dial(failed)),
+        own,
         clock);
   }
 
   @GuardedBy("lock")
-  private Dialer dialerOf(Address address) {
+  private Dialer dialerOf(Address address, OwnCertificate own) {
     if (address instanceof Address.Local) {
       return failed -> Objects.requireNonNull(local, "local");
     }
     Network simulated = network;
     return simulated == null
-        ? Channels.dialer(address, threads(), config, peerTls.get(address))
+        ? Channels.dialer(address, threads(), config, peerTls.get(address), own)
         : failed -> simulated.connect(address.toString());
   }
 

@@ -5,6 +5,8 @@ import io.cornerstone.client.internal.retry.Failure;
 import io.cornerstone.protocol.StatusCode;
 import io.grpc.Status;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.Optional;
 
 /** Converts gRPC statuses to failures. */
 final class Statuses {
@@ -35,6 +37,12 @@ final class Statuses {
 
   /** An instance whose member does not run is in an outage, and is no wrong address. */
   static Failure failure(Endpoint endpoint, boolean sent, Status status) {
+    Optional<Instant> expiredAt = endpoint.ownCertificate().expiredAt();
+    if (!sent && expiredAt.isPresent() && ConnectFailures.mayBeRefusedCertificate(status)) {
+      String why = "the client's own certificate expired at " + expiredAt.get();
+      return Failure.of(
+          false, code(status), why + "; renew it, and in Spring set reload-on-update");
+    }
     return endpoint.isInstance() && lacksService(status)
         ? Failure.of(false, StatusCode.UNAVAILABLE, "the member of this instance does not serve")
         : failure(endpoint.address(), sent, status);

@@ -41,7 +41,7 @@ public final class Holders {
   static String describe(Context context, List<String> names, NameUse use)
       throws InterruptedException {
     if (context.sessions().current().isEmpty()) {
-      return "there is no session with the cluster";
+      return "there is no session with the cluster" + NoSession.cause(context.sessions());
     }
     Optional<Holder> oldest;
     try {

@@ -201,7 +201,9 @@ public final class Waits {
       watch.requireNoOutage();
       if (deadline.leftNanos() == 0) {
         throw new TimeoutException(
-            "no session with the cluster within " + Durations.text(deadline.timeout()));
+            "no session with the cluster within "
+                + Durations.text(deadline.timeout())
+                + NoSession.cause(sessions));
       }
       Blocking.get(client, client.diagnose()); // Fails if the client is closed.
       CompletableFuture<Boolean> opened = new CompletableFuture<>();
