@@ -3,7 +3,7 @@ package io.cornerstone.recipes.discovery;
 import static java.util.Objects.requireNonNull;
 
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
 
@@ -22,10 +22,16 @@ public interface Balancer<T> {
    */
   int choose(List<? extends T> instances);
 
-  /** Chooses the instances in turn. */
+  /**
+   * Chooses the instances in turn. Among those of a {@link ServiceView} it starts at a random one,
+   * so that new balancers do not all choose the same. In other lists it starts at the first.
+   */
   static <T> Balancer<T> roundRobin() {
-    AtomicInteger calls = new AtomicInteger();
-    return instances -> Math.floorMod(calls.getAndIncrement(), instances.size());
+    AtomicLong turn = new AtomicLong(-1);
+    return instances ->
+        Math.floorMod(
+            turn.updateAndGet(last -> last < 0 ? Instances.firstTurn(instances) : last + 1),
+            instances.size());
   }
 
   /** Chooses a random instance. */

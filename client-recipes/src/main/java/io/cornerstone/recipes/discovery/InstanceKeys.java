@@ -37,7 +37,8 @@ import org.slf4j.LoggerFactory;
  * <p>Most of those show in their {@linkplain ServiceKeys names and values}. A candidate or the
  * holder of a lock with the same name looks like an instance, and only its {@linkplain Note note}
  * tells. So the notes of new keys are read before the keys are passed on. A key without a note is
- * an instance, and so is one whose note cannot be read at the moment.
+ * an instance, and so is one whose note cannot be read at the moment. A key that replaces an
+ * instance counts at once, until its note is read, so that a new session leaves no gap.
  */
 final class InstanceKeys {
   private static final Logger LOG = LoggerFactory.getLogger(Service.class);
@@ -87,17 +88,22 @@ final class InstanceKeys {
     this.steps = new SerialExecutor(Environment.of(client));
   }
 
-  /** Takes all keys under the prefix, as they are at a revision. */
-  void update(Collection<KeyValue> all, long revision) {
+  /**
+   * Takes all keys under the prefix, as they are at a revision.
+   *
+   * @param deletions the revisions since the last call that are known to have deleted a key
+   */
+  void update(Collection<KeyValue> all, long revision, Set<Long> deletions) {
     List<KeyValue> copy = List.copyOf(all);
-    steps.execute(() -> changed(copy, revision));
+    steps.execute(() -> changed(copy, revision, deletions));
   }
 
-  private void changed(List<KeyValue> next, long nextRevision) {
+  private void changed(List<KeyValue> next, long nextRevision, Set<Long> deletions) {
     revision = nextRevision;
     completeRevision = Math.min(completeRevision, revision); // It falls after a restore.
-    keys = next;
     Set<Version> present = next.stream().map(Version::new).collect(Collectors.toSet());
+    admitSuccessors(next, present, deletions);
+    keys = next;
     boolean hasLostKeys = isInstance.keySet().retainAll(present);
     hasLostKeys |= unread.retainAll(present);
     Map<Bytes, Note> notes = notesAmong(next); // Of recipes with longer names.
@@ -110,6 +116,27 @@ final class InstanceKeys {
     if (!readUnknown() || (hasReported && hasLostKeys)) {
       report();
     }
+  }
+
+  /**
+   * A successor was created by the transaction that deleted an instance. After a gap in the events
+   * that revision is unknown, and only an equal description shows the successor.
+   */
+  private void admitSuccessors(List<KeyValue> next, Set<Version> present, Set<Long> deletions) {
+    Set<Bytes> gone =
+        keys.stream()
+            .filter(kv -> !present.contains(new Version(kv)) && counts(kv))
+            .map(KeyValue::value)
+            .collect(Collectors.toSet());
+    if (!gone.isEmpty()) {
+      next.stream()
+          .filter(kv -> deletions.contains(kv.createRevision()) || gone.contains(kv.value()))
+          .forEach(kv -> unread.add(new Version(kv)));
+    }
+  }
+
+  private boolean counts(KeyValue kv) {
+    return isInstance.getOrDefault(new Version(kv), unread.contains(new Version(kv)));
   }
 
   /** Returns whether a read is under way. */
@@ -176,12 +203,7 @@ final class InstanceKeys {
         .allMatch(key -> isInstance.containsKey(key) || unread.contains(key))) {
       completeRevision = revision;
     }
-    listener.accept(
-        keys.stream()
-            .filter(
-                kv -> isInstance.getOrDefault(new Version(kv), unread.contains(new Version(kv))))
-            .toList(),
-        completeRevision);
+    listener.accept(keys.stream().filter(this::counts).toList(), completeRevision);
   }
 
   private boolean judge(KeyValue kv, Map<Bytes, Note> notes) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class KnownInstances<T> implements OwnWrites.Listener {
   private final BiFunction<Bytes, Bytes, Optional<T>> decoder;
+  private final RandomGenerator random;
 
   /** Null when it must be merged again. */
   private volatile @Nullable List<T> shown = List.of();
@@ -36,7 +38,8 @@ final class KnownInstances<T> implements OwnWrites.Listener {
   /**
    * @param decoder gets a key and its value
    */
-  KnownInstances(BiFunction<Bytes, Bytes, Optional<T>> decoder) {
+  KnownInstances(BiFunction<Bytes, Bytes, Optional<T>> decoder, RandomGenerator random) {
+    this.random = random;
     this.decoder = decoder;
   }
 
@@ -87,7 +90,7 @@ final class KnownInstances<T> implements OwnWrites.Listener {
                 .value()
                 .flatMap(value -> decoder.apply(key, value))
                 .ifPresentOrElse(instance -> merged.put(key, instance), () -> merged.remove(key)));
-    List<T> result = new Instances<>(merged);
+    List<T> result = new Instances<>(merged, random);
     keep(result, base, writes);
     return result;
   }

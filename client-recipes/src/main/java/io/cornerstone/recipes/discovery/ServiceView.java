@@ -9,17 +9,21 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.internal.plumbing.ChangeListeners;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.watch.OwnWrites;
 import io.cornerstone.recipes.internal.watch.RangeFollower;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,12 +42,15 @@ public final class ServiceView<T> implements AutoCloseable {
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private final Slot follower = new Slot();
   private final ChangeListeners<List<T>> listeners;
-  private final KnownInstances<T> instances = new KnownInstances<>(this::decode);
+  private final KnownInstances<T> instances;
+  private final RandomGenerator random;
 
   private ServiceView(Client client, Codec<T> codec) {
     this.listeners =
         new ChangeListeners<>(client.callbackExecutor(), LOG, "the instances of a service");
     this.codec = codec;
+    this.random = Environment.of(client).random();
+    this.instances = new KnownInstances<>(this::decode, random);
   }
 
   static <T> ServiceView<T> start(Client client, Bytes prefix, Codec<T> codec, OwnWrites own) {
@@ -119,11 +126,17 @@ public final class ServiceView<T> implements AutoCloseable {
     private Map<Bytes, Decoded<T>> known = Map.of(); // Calls come one after the other.
     private List<T> reported = List.of();
     private long revision;
+    private final Set<Long> deletions = new HashSet<>(); // Since the last call of onKeys.
 
     private final InstanceKeys filter;
 
     Keys(Client client, Bytes prefix) {
       this.filter = new InstanceKeys(client, prefix, this::onInstances, ended::isDone);
+    }
+
+    @Override
+    public void onDeleted(long deletedAt) {
+      deletions.add(deletedAt);
     }
 
     @Override
@@ -133,7 +146,8 @@ public final class ServiceView<T> implements AutoCloseable {
 
     @Override
     public void onKeys(Map<Bytes, KeyValue> keys) {
-      filter.update(keys.values(), revision);
+      filter.update(keys.values(), revision, Set.copyOf(deletions));
+      deletions.clear();
     }
 
     private void onInstances(List<KeyValue> keys, long completeRevision) {
@@ -149,7 +163,7 @@ public final class ServiceView<T> implements AutoCloseable {
       List<T> before = reported;
       Map<Bytes, T> valid = new LinkedHashMap<>();
       now.forEach((key, decoded) -> decoded.instance().ifPresent(one -> valid.put(key, one)));
-      reported = new Instances<>(valid);
+      reported = new Instances<>(valid, random);
       instances.watched(valid, reported, completeRevision);
       if (!reported.equals(before)) {
         listeners.report(reported);

@@ -2,6 +2,7 @@ package io.cornerstone.recipes.grpc;
 
 import io.cornerstone.recipes.discovery.Service;
 import io.cornerstone.recipes.discovery.ServiceView;
+import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
@@ -9,6 +10,7 @@ import io.grpc.Status;
 import io.grpc.SynchronizationContext;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -23,7 +25,7 @@ final class ServiceNameResolver extends NameResolver {
   private final Slot view = new Slot();
   private final AtomicLong lookupsStarted = new AtomicLong();
   private long lastReported; // The number of a lookup. Used in the channel's context only.
-  private volatile Runnable lookup = () -> {}; // Until the instances are known.
+  private volatile Runnable onRefresh = () -> {};
 
   ServiceNameResolver(
       Service<Endpoint> service, String name, SynchronizationContext channel, Executor lookups) {
@@ -41,16 +43,20 @@ final class ServiceNameResolver extends NameResolver {
 
   @Override
   public void start(Listener2 listener) {
+    onRefresh = () -> {}; // Until the instances are known.
     ServiceView<Endpoint> instances = service.discover();
     view.put(instances::close);
+    AtomicBoolean hasEnded = new AtomicBoolean();
     var unusedReady =
         instances
             .ready()
             .thenRun(
                 () -> {
-                  lookup = () -> lookups.execute(() -> report(instances, listener));
-                  instances.listen(changed -> refresh());
-                  refresh();
+                  Runnable lookup =
+                      () -> lookups.execute(() -> report(instances, hasEnded, listener));
+                  onRefresh = lookup;
+                  instances.listen(changed -> lookup.run());
+                  lookup.run();
                 });
     var unusedEnd =
         instances
@@ -58,18 +64,28 @@ final class ServiceNameResolver extends NameResolver {
             .exceptionally(
                 cause -> {
                   Status failure = Status.UNAVAILABLE.withCause(cause).withDescription(name);
-                  channel.execute(() -> listener.onError(failure));
+                  channel.execute(
+                      () -> {
+                        hasEnded.set(true);
+                        // After an error, the channel calls refresh with growing pauses.
+                        onRefresh =
+                            Failures.isClientClosed(cause) ? () -> {} : () -> start(listener);
+                        listener.onError(failure);
+                      });
                   return null;
                 });
   }
 
-  /** Looks up the hosts again: a host may have another address now. */
+  /**
+   * Looks up the hosts again: a host may have another address now. After a refusal, follows the
+   * service again.
+   */
   @Override
   public void refresh() {
-    lookup.run();
+    onRefresh.run();
   }
 
-  private void report(ServiceView<Endpoint> view, Listener2 listener) {
+  private void report(ServiceView<Endpoint> view, AtomicBoolean hasEnded, Listener2 listener) {
     long number =
         lookupsStarted.incrementAndGet(); // A later lookup sees the same instances or newer.
     List<EquivalentAddressGroup> addresses =
@@ -78,8 +94,9 @@ final class ServiceNameResolver extends NameResolver {
             .toList();
     channel.execute(
         () -> {
-          if (number < lastReported) {
-            return; // A lookup that began later was faster.
+          if (number < lastReported || hasEnded.get()) {
+            return; // A later lookup was faster, or a result would cancel the refresh after the
+                    // end.
           }
           lastReported = number;
           if (addresses.isEmpty()) {

@@ -5,7 +5,12 @@ import io.cornerstone.client.lease.KeepAlive;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.Slot;
+import io.cornerstone.recipes.internal.plumbing.Timeouts;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Revokes a lease whose guaranteed lifetime has passed, so that its keys block nobody. In a
@@ -13,15 +18,27 @@ import java.util.concurrent.CompletableFuture;
  * noticed the restore yet.
  */
 final class LostLease {
+  private static final Duration HANDOVER_MAX = Duration.ofSeconds(1);
+
   private final Client client;
   private final KeepAlive keepAlive;
   private final Slot historyCheck = new Slot();
   private final CompletableFuture<Void> settled = new CompletableFuture<>();
+  private final AtomicReference<@Nullable Consumer<CompletableFuture<Void>>> handover =
+      new AtomicReference<>();
   private volatile boolean isLeft;
 
   LostLease(Client client, KeepAlive keepAlive) {
     this.client = client;
     this.keepAlive = keepAlive;
+  }
+
+  /**
+   * Sets an action that runs once, when the cluster responds again and the revocation is next. The
+   * revocation waits until the action completes its argument, but at most for a second.
+   */
+  void beforeRevocation(Consumer<CompletableFuture<Void>> action) {
+    handover.set(action);
   }
 
   /**
@@ -45,13 +62,31 @@ final class LostLease {
     return check.thenCompose(
         isSameHistory ->
             isSameHistory && !isLeft
-                ? client.leases().revoke(keepAlive.id()).thenApply(header -> true)
+                ? handOver().thenCompose(done -> sendRevocation())
                 : CompletableFuture.completedFuture(false));
+  }
+
+  private CompletableFuture<Void> handOver() {
+    Consumer<CompletableFuture<Void>> action = handover.getAndSet(null);
+    if (action == null) {
+      return CompletableFuture.completedFuture(null);
+    }
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    Timeouts.complete(client, done, null, HANDOVER_MAX);
+    action.accept(done);
+    return done;
+  }
+
+  private CompletableFuture<Boolean> sendRevocation() {
+    return isLeft
+        ? CompletableFuture.completedFuture(false)
+        : client.leases().revoke(keepAlive.id()).thenApply(header -> true);
   }
 
   /** Leaves the lease as it is from now on. */
   void leave() {
     isLeft = true;
+    handover.set(null);
     historyCheck.close();
     settled.complete(null);
   }

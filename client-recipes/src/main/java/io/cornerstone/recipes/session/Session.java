@@ -345,9 +345,9 @@ public final class Session implements AutoCloseable {
     return states.add(next -> listener.accept(next.isFinal() ? state() : next));
   }
 
-  /** Completes after the end of the session, when it no longer tries to revoke a lost lease. */
-  CompletableFuture<Void> settled() {
-    return lostLease.settled();
+  /** What revokes the lease if this session is lost. */
+  LostLease lostLease() {
+    return lostLease;
   }
 
   /** The number of listeners for the end of the session. */

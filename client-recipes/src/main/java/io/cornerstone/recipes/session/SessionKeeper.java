@@ -14,6 +14,7 @@ import io.cornerstone.recipes.internal.plumbing.Listeners;
 import io.cornerstone.recipes.internal.plumbing.OpeningFailure;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.plumbing.Timeouts;
+import io.cornerstone.recipes.internal.watch.Handover;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,6 +56,7 @@ public final class SessionKeeper implements AutoCloseable {
   private final OpeningFailure lastFailure =
       attachments.get(OpeningFailure.class, OpeningFailure::new);
   private final List<Consumer<? super Session>> listeners = new ArrayList<>();
+  private final List<Handover<? super Session>> handovers = new ArrayList<>();
 
   /**
    * The states of the keeper.
@@ -62,7 +64,7 @@ public final class SessionKeeper implements AutoCloseable {
    * <pre>
    * OPENING   a session                              OPEN; after a loss: REVOKING
    *           a failure                              PAUSING; the client is closed: ENDED
-   * PAUSING   the pause is over                      OPENING
+   * PAUSING   the pause is over, or a handover       OPENING
    * REVOKING  the lost lease is gone, or it is late  OPEN
    * OPEN      the session ends                       OPENING
    * any       close or detach                        ENDED
@@ -80,6 +82,10 @@ public final class SessionKeeper implements AutoCloseable {
   private boolean hasWarned; // Since the last session was opened.
   private CompletableFuture<Session> lastOpening = new CompletableFuture<>();
   private @Nullable Session previous; // The last session that was lost.
+  private Registration pause = () -> {};
+
+  /** The revocation of the lost lease waits for this, while it is not complete. */
+  private CompletableFuture<Void> handedOver = CompletableFuture.completedFuture(null);
 
   private volatile @Nullable Session current; // Only steps write it.
 
@@ -129,12 +135,20 @@ public final class SessionKeeper implements AutoCloseable {
         () -> {
           if (state != State.ENDED) {
             listeners.add(added);
+            if (listener instanceof Handover<? super Session> handover) {
+              handovers.add(handover);
+            }
           }
           if (current != null) {
             inform(added, current);
           }
         });
-    return () -> steps.execute(() -> listeners.remove(added));
+    return () ->
+        steps.execute(
+            () -> {
+              listeners.remove(added);
+              handovers.remove(listener);
+            });
   }
 
   /**
@@ -162,12 +176,20 @@ public final class SessionKeeper implements AutoCloseable {
   private void open() {
     if (state != State.ENDED) {
       state = State.OPENING;
-      lastOpening = Session.open(client, ttl, new Attachments(attachments));
-      steps.whenDone(lastOpening, this::granted, this::failed);
+      CompletableFuture<Session> opening = Session.open(client, ttl, new Attachments(attachments));
+      lastOpening = opening;
+      steps.whenDone(opening, this::granted, failure -> {
+        if (opening.equals(lastOpening)) { // Otherwise a handover has replaced it.
+          failed(failure);
+        }
+      });
     }
   }
 
-  /** The keys of the lost session go first, so that a process is never in a group twice. */
+  /**
+   * The keys of the lost session go first, so that a process is never in a group twice. Only a
+   * {@link Handover} gets the session earlier.
+   */
   private void granted(Session session) {
     lastFailure.set(null);
     if (state == State.ENDED || previous == null) {
@@ -175,10 +197,41 @@ public final class SessionKeeper implements AutoCloseable {
       return;
     }
     state = State.REVOKING;
-    CompletableFuture<Void> settled = previous.settled();
+    handOver(session);
+    CompletableFuture<Void> settled = previous.lostLease().settled();
     Timeouts.complete(client, settled, null, REVOCATION_WAIT);
     var unused =
         settled.thenRunAsync(() -> steps.execute(() -> opened(session)), client.callbackExecutor());
+  }
+
+  /** The cluster responds again, and the lease of a lost session is about to be revoked. */
+  private void beforeRevocation(Session lost, CompletableFuture<Void> done) {
+    // The keeper may not have seen the loss yet, or may have stopped waiting for this revocation.
+    if (handovers.isEmpty() || !lost.equals(current != null ? current : previous)) {
+      done.complete(null);
+      return;
+    }
+    handedOver = done;
+    failures.reset();
+    // A grant from the outage may be in a pause of the client, which can take the whole second.
+    if (state == State.PAUSING || (state == State.OPENING && lastOpening.cancel(false))) {
+      pause.close();
+      open();
+    } else if (state == State.REVOKING) {
+      handOver(lastOpening.join());
+    }
+  }
+
+  private void handOver(Session next) {
+    CompletableFuture<Void> done = handedOver;
+    if (!done.isDone()) {
+      steps.whenDone(
+          CompletableFuture.allOf(
+              handovers.stream()
+                  .map(handover -> handover.handOver(next))
+                  .toArray(CompletableFuture<?>[]::new)),
+          () -> done.complete(null));
+    }
   }
 
   private void opened(Session session) {
@@ -193,6 +246,9 @@ public final class SessionKeeper implements AutoCloseable {
     }
     hasWarned = false;
     failures.reset();
+    session
+        .lostLease()
+        .beforeRevocation(done -> steps.execute(() -> beforeRevocation(session, done)));
     var unused = session.onEnded(last -> steps.execute(this::reopen));
     listeners.forEach(listener -> inform(listener, session));
   }
@@ -227,13 +283,15 @@ public final class SessionKeeper implements AutoCloseable {
       }
       lastFailure.set(failure);
       state = State.PAUSING;
-      steps.schedule(failures.next(), this::open);
+      pause = steps.schedule(failures.next(), this::open);
     }
   }
 
   private void end() {
     state = State.ENDED;
     listeners.clear();
+    handovers.clear();
+    handedOver.complete(null);
 
     steps.deliver(() -> endListeners.notifyListeners(true));
   }

@@ -7,8 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.EtcdException;
 import io.cornerstone.protocol.KVGrpc;
 import io.cornerstone.protocol.RangeRequest;
+import io.cornerstone.protocol.StatusCode;
+import io.cornerstone.recipes.TappedClient;
 import io.cornerstone.recipes.discovery.Service;
 import io.cornerstone.recipes.discovery.ServiceRegistration;
 import io.cornerstone.recipes.session.SessionKeeper;
@@ -58,6 +61,33 @@ class ServiceNameResolverIT {
           .as("the cluster answers that the request has no key")
           .isEqualTo(Status.Code.INVALID_ARGUMENT);
       instance.close();
+    } finally {
+      channel.shutdownNow();
+      NameResolverRegistry.getDefaultRegistry().deregister(provider);
+    }
+  }
+
+  @Test
+  void aChannelRecoversFromARefusal(TestCluster cluster, Client client) {
+    String address = URI.create(cluster.endpoints().get(0)).getAuthority();
+    client
+        .kv()
+        .put(Bytes.of("services/refused/1"), Endpoint.CODEC.encode(Endpoint.of(address)))
+        .join();
+    TappedClient tapped = new TappedClient(client);
+    tapped.failNext("get", new EtcdException(StatusCode.PERMISSION_DENIED, null, "denied"));
+    ServiceNameResolverProvider provider = new ServiceNameResolverProvider(tapped.client());
+    NameResolverRegistry.getDefaultRegistry().register(provider);
+    ManagedChannel channel =
+        Grpc.newChannelBuilder("etcd:///services/refused", InsecureChannelCredentials.create())
+            .build();
+    try {
+      KVGrpc.KVBlockingStub kv =
+          KVGrpc.newBlockingStub(channel).withWaitForReady().withDeadlineAfter(30, SECONDS);
+      assertThatThrownBy(() -> kv.range(RangeRequest.getDefaultInstance()))
+          .extracting(failure -> Status.fromThrowable(failure).getCode())
+          .as("the cluster answers that the request has no key")
+          .isEqualTo(Status.Code.INVALID_ARGUMENT);
     } finally {
       channel.shutdownNow();
       NameResolverRegistry.getDefaultRegistry().deregister(provider);

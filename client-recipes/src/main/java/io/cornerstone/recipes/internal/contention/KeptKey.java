@@ -3,7 +3,6 @@ package io.cornerstone.recipes.internal.contention;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
-import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.PutOptions;
@@ -22,6 +21,7 @@ import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.shared.Describer;
+import io.cornerstone.recipes.internal.watch.Handover;
 import io.cornerstone.recipes.internal.watch.KeyWatch;
 import io.cornerstone.recipes.internal.watch.OwnWrites;
 import io.cornerstone.recipes.session.Session;
@@ -73,7 +73,7 @@ public final class KeptKey implements AutoCloseable {
   private final CompletableFuture<RuntimeException> stopped = new CompletableFuture<>();
 
   private final List<Registration> keeperListeners = new ArrayList<>(2);
-  private final List<CompletableFuture<Void>> updates = new ArrayList<>(); // Not stored yet.
+  private final PendingUpdates updates;
   private Bytes value;
   private boolean wasCreated;
   private @Nullable Incarnation current;
@@ -93,6 +93,7 @@ public final class KeptKey implements AutoCloseable {
     this.subject = subject;
     this.value = value;
     this.serial = new SerialExecutor(Environment.of(client));
+    this.updates = new PendingUpdates(serial);
   }
 
   /**
@@ -114,15 +115,20 @@ public final class KeptKey implements AutoCloseable {
     return sessions.attachment(OwnWrites.class, OwnWrites::new);
   }
 
+  private boolean isInstance() {
+    return subject.isPresent() && subject.get().kind() == RecipeKind.SERVICE;
+  }
+
   private List<OwnWrites.Listener> ownViews() {
-    boolean isInstance = subject.isPresent() && subject.get().kind() == RecipeKind.SERVICE;
-    return isInstance ? ownWrites.listenersOf(name) : List.of();
+    return isInstance() ? ownWrites.listenersOf(name) : List.of();
   }
 
   private KeptKey follow(SessionKeeper sessions) {
+    Consumer<Session> listener = next -> serial.execute(() -> opened(next));
     serial.execute(
         () -> {
-          keeperListeners.add(sessions.onSession(next -> serial.execute(() -> opened(next))));
+          keeperListeners.add(
+              sessions.onSession(isInstance() ? Handover.of(listener, this::handOver) : listener));
           keeperListeners.add(sessions.onEnded(() -> serial.execute(this::keeperEnded)));
         });
     return this;
@@ -148,7 +154,7 @@ public final class KeptKey implements AutoCloseable {
           value = newValue;
           updates.add(stored);
           if (stopped.isDone()) {
-            finishUpdates(updates.size(), stopped.join());
+            updates.finish(updates.size(), stopped.join());
           } else if (current != null && current.state == State.OWNED) {
             current.write();
           }
@@ -177,15 +183,32 @@ public final class KeptKey implements AutoCloseable {
     Blocking.awaitEnd(client, closeAsync());
   }
 
+  private CompletableFuture<?> handOver(Session next) {
+    CompletableFuture<Void> tried = new CompletableFuture<>();
+    serial.execute(
+        () -> {
+          opened(next);
+          serial.whenDone(current == null ? stopped : current.tried, () -> tried.complete(null));
+        });
+    return tried;
+  }
+
   private void opened(Session session) {
     if (stopped.isDone() || session.state().isFinal()) {
       return;
     }
-    if (current != null) {
-      current.abandon();
+    Incarnation earlier = current;
+    if (earlier == null || !earlier.session.equals(session)) {
+      current = new Incarnation(session);
+      if (earlier != null) {
+        earlier.abandon();
+        Op deletion = Op.when(earlier.hasOurLease()).then(Op.delete(earlier.key));
+        current.replacement = isInstance() ? List.of(deletion) : List.of();
+      }
+      current.create();
+    } else if (earlier.state == State.WAITING) { // The cluster has refused the handover.
+      earlier.create();
     }
-    current = new Incarnation(session);
-    current.create();
   }
 
   /** The key stays: it is deleted with the lease, or belongs to a detached session. */
@@ -203,17 +226,11 @@ public final class KeptKey implements AutoCloseable {
   private void stop(RuntimeException reason) {
     if (stopped.complete(reason)) {
       keeperListeners.forEach(Registration::close);
-      finishUpdates(updates.size(), reason);
+      updates.finish(updates.size(), reason);
       if (!wasCreated) {
         serial.deliver(() -> created.completeExceptionally(reason));
       }
     }
-  }
-
-  private void finishUpdates(int count, @Nullable Throwable failure) {
-    List<CompletableFuture<Void>> finished = updates.subList(0, Math.min(count, updates.size()));
-    finished.forEach(update -> finish(update, failure));
-    finished.clear();
   }
 
   private void finish(CompletableFuture<Void> future, @Nullable Throwable failure) {
@@ -228,6 +245,8 @@ public final class KeptKey implements AutoCloseable {
     private final Session session;
     private final String suffix;
     private final Bytes key;
+    private final CompletableFuture<Void> tried = new CompletableFuture<>(); // For the first time.
+    private List<Op> replacement = List.of(); // Deletes the key of the previous session.
     private Optional<Describer.Draft> note;
     private State state = State.WAITING;
     private Registration wait = () -> {}; // The watch or the timer of the state.
@@ -245,7 +264,7 @@ public final class KeptKey implements AutoCloseable {
     }
 
     void create() {
-      put(client.txn().when(Compare.missing(key)), true);
+      put(client.txn().when(Compare.missing(key)).then(replacement), true);
     }
 
     /** The condition prevents that a delayed duplicate overwrites a later value. */
@@ -294,7 +313,7 @@ public final class KeptKey implements AutoCloseable {
         modRevision = result.revision();
         createRevision = isCreation ? modRevision : createRevision;
         publish(Optional.of(sent), modRevision);
-        finishUpdates(covered, null);
+        updates.finish(covered, null);
         owned(result.revision());
       } else if (stopped.isDone()) {
         remove();
@@ -318,7 +337,7 @@ public final class KeptKey implements AutoCloseable {
       modRevision = found.modRevision();
       publish(Optional.of(found.value()), modRevision);
       if (found.value().equals(value)) {
-        finishUpdates(updates.size(), null);
+        updates.finish(updates.size(), null);
         owned(revision);
       } else if (isKnown) {
         owned(revision);
@@ -337,7 +356,7 @@ public final class KeptKey implements AutoCloseable {
         wasCreated = true;
         finish(created, null);
       }
-      if (updates.isEmpty()) {
+      if (updates.size() == 0) {
         watch(State.OWNED, revision);
       } else {
         write();
@@ -346,9 +365,7 @@ public final class KeptKey implements AutoCloseable {
 
     private void watch(State next, long revision) {
       moveTo(next);
-      Changes changes = new Changes();
-      wait = changes.watch;
-      changes.watch.start(key, revision + 1);
+      wait = KeyWatch.inSteps(client, serial, key, revision + 1, this::create, e -> failed(e, 0));
     }
 
     private void failed(Throwable failure, int covered) {
@@ -361,7 +378,7 @@ public final class KeptKey implements AutoCloseable {
       }
       if (!session.state().isFinal() && !Failures.isClientClosed(failure)) {
         LOG.warn("the cluster refuses key {}: {}; trying again", key, failure.getMessage());
-        finishUpdates(covered, failure);
+        updates.finish(covered, failure);
         if (covered > 0) {
           create(); // The key is probably still there, and takes further updates.
           return;
@@ -398,9 +415,13 @@ public final class KeptKey implements AutoCloseable {
           },
           failure -> {
             abandon();
-            finish(
-                removed,
-                session.state().isFinal() || Failures.isClientClosed(failure) ? null : failure);
+            boolean isOver = session.state().isFinal() || Failures.isClientClosed(failure);
+            if (!isOver) {
+              Txn unchanged =
+                  deletion().when(Compare.modRevision(key, Relation.EQUAL, modRevision));
+              RefusedDeletion.repeat(session, key, unchanged::commit);
+            }
+            finish(removed, isOver ? null : failure);
           });
     }
 
@@ -453,28 +474,8 @@ public final class KeptKey implements AutoCloseable {
       wait.close();
       wait = () -> {};
       state = next;
-    }
-
-    private final class Changes implements KeyWatch.Listener {
-      final KeyWatch watch = new KeyWatch(client, this);
-
-      @Override
-      public void onChange(boolean isDeleted) {
-        ifCurrent(Incarnation.this::create);
-      }
-
-      @Override
-      public void onRefused(EtcdException reason) {
-        ifCurrent(() -> failed(reason, 0));
-      }
-
-      private void ifCurrent(Runnable step) {
-        serial.execute(
-            () -> {
-              if (watch.equals(wait)) {
-                step.run();
-              }
-            });
+      if (next != State.SENDING) {
+        tried.complete(null);
       }
     }
   }

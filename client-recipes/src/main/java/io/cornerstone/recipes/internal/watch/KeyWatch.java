@@ -13,10 +13,12 @@ import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.internal.plumbing.Retry;
+import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
 /**
  * Waits for the first change of an existing key, and then closes itself.
@@ -68,6 +70,47 @@ public final class KeyWatch implements Registration {
                     recheck(key, from);
                   }
                 });
+  }
+
+  /**
+   * Starts a watch whose outcome is a step of a recipe. If another step closes the result, neither
+   * action runs.
+   */
+  public static Registration inSteps(
+      Client client,
+      SerialExecutor steps,
+      Bytes key,
+      long from,
+      Runnable onChange,
+      Consumer<EtcdException> onRefused) {
+    AtomicBoolean isClosed = new AtomicBoolean();
+    Listener listener =
+        new Listener() {
+          @Override
+          public void onChange(boolean isDeleted) {
+            run(onChange);
+          }
+
+          @Override
+          public void onRefused(EtcdException reason) {
+            run(() -> onRefused.accept(reason));
+          }
+
+          private void run(Runnable step) {
+            steps.execute(
+                () -> {
+                  if (!isClosed.get()) {
+                    step.run();
+                  }
+                });
+          }
+        };
+    KeyWatch watch = new KeyWatch(client, listener);
+    watch.start(key, from);
+    return () -> {
+      isClosed.set(true);
+      watch.close();
+    };
   }
 
   /** The failure that the end of a watcher means; empty if a new read and watcher can follow. */

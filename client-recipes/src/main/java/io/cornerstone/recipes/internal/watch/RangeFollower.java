@@ -72,6 +72,9 @@ public final class RangeFollower implements Registration {
     /** Names each key that may differ in the next call of {@link #onKeys}. */
     default void onChanged(Bytes key) {}
 
+    /** Precedes {@link #onKeys} for each deletion that the watcher has reported. */
+    default void onDeleted(long revision) {}
+
     /** Precedes each {@link #onKeys}, with the revision that the copy is complete for. */
     default void onRevision(long revision) {}
 
@@ -268,6 +271,7 @@ public final class RangeFollower implements Registration {
           keys.put(put.key(), put.kv());
         } else {
           keys.remove(event.key());
+          listener.onDeleted(revision);
         }
       }
       report(revision);
