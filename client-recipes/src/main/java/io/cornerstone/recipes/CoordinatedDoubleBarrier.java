@@ -6,6 +6,7 @@ import com.google.common.collect.Multiset;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.lease.LeaseState;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.NameUse;
@@ -228,7 +229,7 @@ public final class CoordinatedDoubleBarrier {
             .leases()
             .timeToLive(session.leaseId())
             .handle((lease, failure) -> failure == null && lease.remaining().isEmpty());
-    return (deadline.await(isGone) && isGone.join()) || isLost(session);
+    return (deadline.await(isGone) && Waiting.join(isGone)) || isLost(session);
   }
 
   private HoldLostException lost() {

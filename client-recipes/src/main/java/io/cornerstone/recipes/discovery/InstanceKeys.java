@@ -9,6 +9,7 @@ import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.Kv;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.keys.KeyOrder;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.layout.Note;
@@ -167,7 +168,7 @@ final class InstanceKeys {
             failure ->
                 Failures.is(failure, EtcdError.COMPACTED)
                     ? kv.get(notes)
-                    : CompletableFuture.failedFuture(failure));
+                    : ParkingFuture.failedFuture(failure));
   }
 
   private void answered(List<KeyValue> asked, List<KeyValue> found) {

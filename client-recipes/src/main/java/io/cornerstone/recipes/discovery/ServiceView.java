@@ -10,6 +10,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.plumbing.ChangeListeners;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Slot;
@@ -38,8 +39,8 @@ public final class ServiceView<T> implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ServiceView.class);
 
   private final Codec<T> codec;
-  private final CompletableFuture<ServiceView<T>> ready = new CompletableFuture<>();
-  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private final CompletableFuture<ServiceView<T>> ready = new ParkingFuture<>();
+  private final CompletableFuture<Void> ended = new ParkingFuture<>();
   private final Slot follower = new Slot();
   private final ChangeListeners<List<T>> listeners;
   private final KnownInstances<T> instances;

@@ -96,7 +96,7 @@ final class ServiceNameResolver extends NameResolver {
         () -> {
           if (number < lastReported || hasEnded.get()) {
             return; // A later lookup was faster, or a result would cancel the refresh after the
-                    // end.
+            // end.
           }
           lastReported = number;
           if (addresses.isEmpty()) {

@@ -3,6 +3,7 @@ package io.cornerstone.recipes.session;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.lease.KeepAlive;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.plumbing.Timeouts;
@@ -23,7 +24,7 @@ final class LostLease {
   private final Client client;
   private final KeepAlive keepAlive;
   private final Slot historyCheck = new Slot();
-  private final CompletableFuture<Void> settled = new CompletableFuture<>();
+  private final CompletableFuture<Void> settled = new ParkingFuture<>();
   private final AtomicReference<@Nullable Consumer<CompletableFuture<Void>>> handover =
       new AtomicReference<>();
   private volatile boolean isLeft;
@@ -63,15 +64,15 @@ final class LostLease {
         isSameHistory ->
             isSameHistory && !isLeft
                 ? handOver().thenCompose(done -> sendRevocation())
-                : CompletableFuture.completedFuture(false));
+                : ParkingFuture.completedFuture(false));
   }
 
   private CompletableFuture<Void> handOver() {
     Consumer<CompletableFuture<Void>> action = handover.getAndSet(null);
     if (action == null) {
-      return CompletableFuture.completedFuture(null);
+      return ParkingFuture.completedFuture(null);
     }
-    CompletableFuture<Void> done = new CompletableFuture<>();
+    CompletableFuture<Void> done = new ParkingFuture<>();
     Timeouts.complete(client, done, null, HANDOVER_MAX);
     action.accept(done);
     return done;
@@ -79,7 +80,7 @@ final class LostLease {
 
   private CompletableFuture<Boolean> sendRevocation() {
     return isLeft
-        ? CompletableFuture.completedFuture(false)
+        ? ParkingFuture.completedFuture(false)
         : client.leases().revoke(keepAlive.id()).thenApply(header -> true);
   }
 

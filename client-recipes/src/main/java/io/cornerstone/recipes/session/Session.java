@@ -11,6 +11,7 @@ import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.lease.KeepAlive;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.lease.LeaseState;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
@@ -67,9 +68,9 @@ public final class Session implements AutoCloseable {
   private final ChangeListeners<LeaseState> states;
   private final SessionLog log;
   private final Listeners<LeaseState> endListeners;
-  private final CompletableFuture<LeaseState> endReport = new CompletableFuture<>();
-  private final CompletableFuture<Void> lost = new CompletableFuture<>();
-  private final CompletableFuture<Void> revoked = new CompletableFuture<>();
+  private final CompletableFuture<LeaseState> endReport = new ParkingFuture<>();
+  private final CompletableFuture<Void> lost = new ParkingFuture<>();
+  private final CompletableFuture<Void> revoked = new ParkingFuture<>();
   private final LostLease lostLease;
 
   private Session(
@@ -125,7 +126,7 @@ public final class Session implements AutoCloseable {
   }
 
   static CompletableFuture<Session> open(Client client, Duration ttl, Attachments attachments) {
-    CompletableFuture<Session> result = new CompletableFuture<>();
+    CompletableFuture<Session> result = new ParkingFuture<>();
     grant(client, ttl, attachments, result, true);
     return result;
   }
@@ -189,7 +190,7 @@ public final class Session implements AutoCloseable {
   public static CompletableFuture<Session> resume(Client client, LeaseId lease) {
     requireNonNull(client, "client");
     requireNonNull(lease, "lease");
-    CompletableFuture<Session> result = new CompletableFuture<>();
+    CompletableFuture<Session> result = new ParkingFuture<>();
     // The keys that the former process left were named when the store had fewer revisions.
     var unused =
         currentRevision(client)
@@ -217,7 +218,7 @@ public final class Session implements AutoCloseable {
                         .leases()
                         .grant(Duration.ofSeconds(1))
                         .thenApply(granted -> granted.header().revision())
-                    : CompletableFuture.failedFuture(failure));
+                    : ParkingFuture.failedFuture(failure));
   }
 
   private static void resume(
@@ -317,7 +318,7 @@ public final class Session implements AutoCloseable {
   /** Completes when the session is lost or closed. Uses memory as {@link #lost} does. */
   public CompletableFuture<LeaseState> ended() {
     LeaseState last = finalState.get();
-    return last == null ? endReport.copy() : CompletableFuture.completedFuture(last);
+    return last == null ? endReport.copy() : ParkingFuture.completedFuture(last);
   }
 
   /**

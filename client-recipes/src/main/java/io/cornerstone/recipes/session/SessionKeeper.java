@@ -6,6 +6,8 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Backoff;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
@@ -80,12 +82,12 @@ public final class SessionKeeper implements AutoCloseable {
 
   private State state = State.OPENING;
   private boolean hasWarned; // Since the last session was opened.
-  private CompletableFuture<Session> lastOpening = new CompletableFuture<>();
+  private CompletableFuture<Session> lastOpening = new ParkingFuture<>();
   private @Nullable Session previous; // The last session that was lost.
   private Registration pause = () -> {};
 
   /** The revocation of the lost lease waits for this, while it is not complete. */
-  private CompletableFuture<Void> handedOver = CompletableFuture.completedFuture(null);
+  private CompletableFuture<Void> handedOver = ParkingFuture.completedFuture(null);
 
   private volatile @Nullable Session current; // Only steps write it.
 
@@ -178,11 +180,14 @@ public final class SessionKeeper implements AutoCloseable {
       state = State.OPENING;
       CompletableFuture<Session> opening = Session.open(client, ttl, new Attachments(attachments));
       lastOpening = opening;
-      steps.whenDone(opening, this::granted, failure -> {
-        if (opening.equals(lastOpening)) { // Otherwise a handover has replaced it.
-          failed(failure);
-        }
-      });
+      steps.whenDone(
+          opening,
+          this::granted,
+          failure -> {
+            if (opening.equals(lastOpening)) { // Otherwise a handover has replaced it.
+              failed(failure);
+            }
+          });
     }
   }
 
@@ -218,7 +223,7 @@ public final class SessionKeeper implements AutoCloseable {
       pause.close();
       open();
     } else if (state == State.REVOKING) {
-      handOver(lastOpening.join());
+      handOver(Waiting.join(lastOpening));
     }
   }
 
@@ -226,7 +231,7 @@ public final class SessionKeeper implements AutoCloseable {
     CompletableFuture<Void> done = handedOver;
     if (!done.isDone()) {
       steps.whenDone(
-          CompletableFuture.allOf(
+          ParkingFuture.allOf(
               handovers.stream()
                   .map(handover -> handover.handOver(next))
                   .toArray(CompletableFuture<?>[]::new)),
@@ -315,7 +320,7 @@ public final class SessionKeeper implements AutoCloseable {
   /** Closes the current session, as {@link Session#closeAsync} does, and opens no other. */
   @CanIgnoreReturnValue
   public CompletableFuture<Void> closeAsync() {
-    CompletableFuture<Void> closed = new CompletableFuture<>();
+    CompletableFuture<Void> closed = new ParkingFuture<>();
     steps.execute(
         () -> {
           end();
@@ -329,7 +334,7 @@ public final class SessionKeeper implements AutoCloseable {
   }
 
   private static CompletableFuture<Void> closeIfPresent(@Nullable Session session) {
-    return session == null ? CompletableFuture.completedFuture(null) : session.closeAsync();
+    return session == null ? ParkingFuture.completedFuture(null) : session.closeAsync();
   }
 
   /** Closes the current session, as {@link Session#close} does, and opens no other. */

@@ -12,6 +12,7 @@ import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.Contenders;
 import io.cornerstone.recipes.internal.contention.RefusedDeletion;
@@ -58,11 +59,11 @@ final class Round {
   private final int members;
   private final ContenderKey place;
   private final SerialExecutor steps;
-  private final CompletableFuture<Void> entered = new CompletableFuture<>();
-  private final CompletableFuture<Void> left = new CompletableFuture<>();
+  private final CompletableFuture<Void> entered = new ParkingFuture<>();
+  private final CompletableFuture<Void> left = new ParkingFuture<>();
 
   /** Completes once the key of an entry that failed is gone: a member counts once. */
-  private final CompletableFuture<Void> reverted = new CompletableFuture<>();
+  private final CompletableFuture<Void> reverted = new ParkingFuture<>();
 
   private State state = State.ENTERING;
   private boolean mustLeave; // Once no request can create the key any longer.

@@ -12,6 +12,8 @@ import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.layout.Subject;
@@ -66,11 +68,11 @@ public final class KeptKey implements AutoCloseable {
   private final Optional<Subject> subject; // Of a key under a prefix.
   private final OwnWrites ownWrites;
   private final SerialExecutor serial;
-  private final CompletableFuture<Void> created = new CompletableFuture<>();
-  private final CompletableFuture<Void> removed = new CompletableFuture<>();
+  private final CompletableFuture<Void> created = new ParkingFuture<>();
+  private final CompletableFuture<Void> removed = new ParkingFuture<>();
 
   /** Completes with the failure of later updates. Also read outside of steps, to end retries. */
-  private final CompletableFuture<RuntimeException> stopped = new CompletableFuture<>();
+  private final CompletableFuture<RuntimeException> stopped = new ParkingFuture<>();
 
   private final List<Registration> keeperListeners = new ArrayList<>(2);
   private final PendingUpdates updates;
@@ -148,13 +150,13 @@ public final class KeptKey implements AutoCloseable {
    */
   @CanIgnoreReturnValue
   public CompletableFuture<Void> update(Bytes newValue) {
-    CompletableFuture<Void> stored = new CompletableFuture<>();
+    CompletableFuture<Void> stored = new ParkingFuture<>();
     serial.execute(
         () -> {
           value = newValue;
           updates.add(stored);
           if (stopped.isDone()) {
-            updates.finish(updates.size(), stopped.join());
+            updates.finish(updates.size(), Waiting.join(stopped));
           } else if (current != null && current.state == State.OWNED) {
             current.write();
           }
@@ -184,7 +186,7 @@ public final class KeptKey implements AutoCloseable {
   }
 
   private CompletableFuture<?> handOver(Session next) {
-    CompletableFuture<Void> tried = new CompletableFuture<>();
+    CompletableFuture<Void> tried = new ParkingFuture<>();
     serial.execute(
         () -> {
           opened(next);
@@ -245,7 +247,7 @@ public final class KeptKey implements AutoCloseable {
     private final Session session;
     private final String suffix;
     private final Bytes key;
-    private final CompletableFuture<Void> tried = new CompletableFuture<>(); // For the first time.
+    private final CompletableFuture<Void> tried = new ParkingFuture<>(); // For the first time.
     private List<Op> replacement = List.of(); // Deletes the key of the previous session.
     private Optional<Describer.Draft> note;
     private State state = State.WAITING;

@@ -3,6 +3,7 @@ package io.cornerstone.recipes.internal.contention;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.plumbing.Backoff;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
@@ -28,7 +29,7 @@ public final class RefusedDeletion {
   }
 
   private static void schedule(Session session, Supplier<CompletableFuture<?>> delete) {
-    CompletableFuture<Void> due = new CompletableFuture<>();
+    CompletableFuture<Void> due = new ParkingFuture<>();
     Registration timer =
         Environment.of(session.client())
             .after(Backoff.about(PAUSE, session.client()), () -> due.complete(null));

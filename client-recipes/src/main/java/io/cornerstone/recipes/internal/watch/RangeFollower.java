@@ -13,6 +13,7 @@ import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.internal.plumbing.Backoff;
 import io.cornerstone.recipes.internal.plumbing.Failures;
@@ -110,7 +111,7 @@ public final class RangeFollower implements Registration {
    */
   public static CompletableFuture<Void> await(
       Client client, KeyRange range, Predicate<? super Map<Bytes, KeyValue>> condition) {
-    CompletableFuture<Void> result = new CompletableFuture<>();
+    CompletableFuture<Void> result = new ParkingFuture<>();
     Listener waiting =
         new Listener() {
           @Override
@@ -163,7 +164,7 @@ public final class RangeFollower implements Registration {
             .thenCompose(
                 isOver ->
                     isOver
-                        ? CompletableFuture.<GetResult>failedFuture(new CancellationException())
+                        ? ParkingFuture.<GetResult>failedFuture(new CancellationException())
                         : Retry.untilAnswered(client, () -> client.kv().get(range), e -> isClosed))
             .whenCompleteAsync(
                 (found, failure) -> {
@@ -212,7 +213,7 @@ public final class RangeFollower implements Registration {
   }
 
   private final class Events implements WatchListener {
-    private final CompletableFuture<Void> listed = new CompletableFuture<>();
+    private final CompletableFuture<Void> listed = new ParkingFuture<>();
     private CompletableFuture<Void> lastCall = listed; // Only the calls of the watcher use it.
     private final Registration own;
     private long listedAt;
