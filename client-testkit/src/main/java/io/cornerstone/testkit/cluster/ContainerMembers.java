@@ -15,7 +15,7 @@ final class ContainerMembers implements MemberGroup {
 
   private final ContainerEngine engine;
   private final String image;
-  private final List<String> flags;
+  private final TestClusterConfig config;
   private final String network;
   private final List<ContainerMember> members = new ArrayList<>(); // All that were ever created.
 
@@ -23,7 +23,7 @@ final class ContainerMembers implements MemberGroup {
   private ContainerMembers(TestClusterConfig config, Backend.Container backend) {
     this.engine = ContainerEngine.ofMachine();
     this.image = backend.image();
-    this.flags = config.programFlags();
+    this.config = config;
     if (backend.mayPull()) {
       engine.pull(image);
     }
@@ -65,14 +65,15 @@ final class ContainerMembers implements MemberGroup {
 
   @Override
   public ContainerMember create() {
-    int port = Ports.free();
+    String newName = "m" + (members.size() + 1);
+    int port = config.clientPortOf(newName).orElseGet(Ports::free);
     ContainerMember member =
         new ContainerMember(
-            "m" + (members.size() + 1),
+            newName,
             "http://" + engine.host() + ":" + port,
             (name, arguments) -> {
               List<String> all = new ArrayList<>(arguments);
-              all.addAll(flags);
+              all.addAll(config.programFlags());
               return engine.create(
                   new ContainerEngine.Request(
                       image, network, name, ContainerMember.CLIENT_PORT, port, all));

@@ -2,6 +2,7 @@ package io.cornerstone.testkit.cluster;
 
 import io.cornerstone.server.AccessConfig;
 import io.cornerstone.server.ClusterConfig;
+import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.testkit.host.Directories;
@@ -11,6 +12,7 @@ import io.cornerstone.testkit.host.MemberAddress;
 import io.cornerstone.testkit.seam.MemberFaults;
 import io.cornerstone.testkit.seam.MemberFaults.World;
 import io.cornerstone.testkit.seam.RunningTime;
+import io.cornerstone.testkit.tap.Warnings;
 import io.cornerstone.testkit.wire.Lanes;
 import java.net.URI;
 import java.nio.file.Path;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /** The members of a cluster in this JVM. */
 final class JvmMembers implements MemberGroup {
@@ -60,12 +63,18 @@ final class JvmMembers implements MemberGroup {
   private MemberAddress nextAddress() {
     named++;
     MemberAddress address = MemberAddress.free("m" + named);
-    return cluster.linkFaults() ? fronts.beforeClientPort(address) : address;
+    OptionalInt port = cluster.clientPortOf(address.name());
+    return cluster.linkFaults()
+        ? fronts.beforeClientPort(address, port.orElse(0))
+        : address.withClientPort(port.orElse(address.clientPort()));
   }
 
   private JvmMember add(MemberAddress address, Map<String, List<URI>> founders) {
     ServerConfig config =
-        withBudget(cluster.server().apply(JvmFlags.apply(cluster.flags(), DEFAULTS)));
+        withBudget(cluster.server().apply(JvmFlags.apply(cluster.memberFlags(), DEFAULTS)));
+    if (members.isEmpty()) {
+      warnOfReplacedUrls(config.listeners());
+    }
     List<URI> peerUrls = List.of(URI.create(address.peerUrl()));
     ServerConfig plain =
         config
@@ -89,6 +98,17 @@ final class JvmMembers implements MemberGroup {
     RunningTime.shareWithClientsOf(member.endpoint());
     RunningTime.shareWithClientsOf(member.ownEndpoint());
     return member;
+  }
+
+  private static void warnOfReplacedUrls(ListenerConfig wanted) {
+    ListenerConfig usual = DEFAULTS.listeners();
+    if (!wanted.clientUrls().equals(usual.clientUrls())
+        || !wanted.advertisedClientUrls().equals(usual.advertisedClientUrls())) {
+      Warnings.log(
+          "the test cluster replaces the client URLs in its ServerConfig. For a fixed port, use"
+              + " TestClusterConfig.withClientPort, or clientPort at @WithCluster",
+          null);
+    }
   }
 
   /** The members share the default budget of one. A member that joins later counts as one more. */

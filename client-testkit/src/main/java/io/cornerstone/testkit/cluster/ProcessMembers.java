@@ -1,9 +1,10 @@
 package io.cornerstone.testkit.cluster;
 
 import io.cornerstone.testkit.host.Fronts;
+import io.cornerstone.testkit.host.MemberAddress;
 import io.cornerstone.testkit.wire.Lanes;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.OptionalInt;
 
 /** The members of a cluster that are child processes. */
 final class ProcessMembers implements MemberGroup {
@@ -17,15 +18,19 @@ final class ProcessMembers implements MemberGroup {
     try {
       this.cluster =
           ProcessCluster.start(
-              binary,
-              config.members(),
-              config.programFlags(),
-              config.linkFaults() ? fronts::beforeBothPorts : UnaryOperator.identity());
+              binary, config.members(), config.programFlags(), address -> settled(address, config));
     } catch (RuntimeException e) {
       fronts.close();
       throw e;
     }
     this.members = cluster.members().stream().map(ProcessMember::new).toList();
+  }
+
+  private MemberAddress settled(MemberAddress address, TestClusterConfig config) {
+    OptionalInt port = config.clientPortOf(address.name());
+    return config.linkFaults()
+        ? fronts.beforeBothPorts(address, port.orElse(0))
+        : address.withClientPort(port.orElse(address.clientPort()));
   }
 
   @Override

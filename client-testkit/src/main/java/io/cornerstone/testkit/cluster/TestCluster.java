@@ -8,6 +8,7 @@ import io.cornerstone.client.maintenance.StatusResult;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;
 import io.cornerstone.testkit.event.EventLog;
+import io.cornerstone.testkit.host.Ports;
 import io.cornerstone.testkit.tap.ClientTap;
 import io.cornerstone.testkit.wire.Lanes;
 import java.io.UncheckedIOException;
@@ -105,13 +106,15 @@ public final class TestCluster implements AutoCloseable {
    *
    * @throws UnsupportedOperationException if the backend cannot run such a cluster; the message has
    *     the reason
-   * @throws IllegalStateException if the cluster is not ready in time
+   * @throws IllegalStateException if the cluster is not ready in time, or if its fixed client port
+   *     is taken
    */
   public static TestCluster start(TestClusterConfig config) {
     Optional<String> obstacle = requireNonNull(config, "config").obstacle(Set.of());
     if (obstacle.isPresent()) {
       throw new UnsupportedOperationException(obstacle.get());
     }
+    config.clientPort().ifPresent(Ports::requireFree);
     ClientTap.install();
     TestCluster cluster = started(config.withBackend(config.backend()));
     try {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
@@ -29,7 +30,7 @@ import java.util.function.UnaryOperator;
  *
  * @param members number of members; a cluster that is already running may have more
  * @param requestedBackend where the members run; empty for {@link Backend#chosen()}
- * @param flags flags of etcd for all members
+ * @param flags flags of etcd for all members, and an entry for the {@link #clientPort}
  * @param server settings that have no flag, for members in this JVM
  * @param client settings of the clients
  * @param linkFaults whether proxies carry the connections, so that faults can affect them
@@ -47,6 +48,11 @@ public record TestClusterConfig(
     boolean accessControl) {
   /** The administrator of clusters with access control. */
   public static final Credentials ROOT = new Credentials("root", "root");
+
+  /**
+   * Begins the entry of {@code flags} that no member gets. A public record cannot gain a component.
+   */
+  private static final String CLIENT_PORT = "--testkit-client-port=";
 
   private static final UnaryOperator<ServerConfig> SERVER_DEFAULTS = UnaryOperator.identity();
   private static final UnaryOperator<ClientConfig> CLIENT_DEFAULTS = UnaryOperator.identity();
@@ -89,13 +95,51 @@ public record TestClusterConfig(
    * --quota-backend-bytes}, {@code --max-txn-ops} and {@code --max-request-bytes}.
    */
   public TestClusterConfig withFlags(String... flags) {
+    return withFlags(List.of(flags), clientPort());
+  }
+
+  /**
+   * Lets the first member serve clients on this port of 127.0.0.1, for tests that have an address
+   * written into them. The other members keep their free ports. Faults and restarts work as usual.
+   * Only one cluster at a time can have the port, so such tests cannot run in parallel.
+   *
+   * @throws IllegalArgumentException if the port is not from 1 to 65535
+   */
+  public TestClusterConfig withClientPort(int port) {
+    if (port < 1 || port > 65_535) {
+      throw new IllegalArgumentException("the client port must be from 1 to 65535, not " + port);
+    }
+    return withFlags(memberFlags(), OptionalInt.of(port));
+  }
+
+  private TestClusterConfig withFlags(List<String> memberFlags, OptionalInt clientPort) {
+    List<String> all = new ArrayList<>(memberFlags);
+    clientPort.ifPresent(port -> all.add(CLIENT_PORT + port));
     return new TestClusterConfig(
-        members, requestedBackend, List.of(flags), server, client, linkFaults, tls, accessControl);
+        members, requestedBackend, all, server, client, linkFaults, tls, accessControl);
+  }
+
+  /** Returns the port of {@link #withClientPort}; empty if the cluster chooses all ports. */
+  public OptionalInt clientPort() {
+    return flags.stream()
+        .filter(flag -> flag.startsWith(CLIENT_PORT))
+        .mapToInt(flag -> Integer.parseInt(flag.substring(CLIENT_PORT.length())))
+        .findFirst();
+  }
+
+  /** Returns the fixed client port of the member with this name. */
+  OptionalInt clientPortOf(String member) {
+    return member.equals("m1") ? clientPort() : OptionalInt.empty();
+  }
+
+  List<String> memberFlags() {
+    return flags.stream().filter(flag -> !flag.startsWith(CLIENT_PORT)).toList();
   }
 
   /**
    * Sets the configuration of members in this JVM. Names, URLs, directories and the list of members
-   * are always set by the cluster. Other backends cannot run such a cluster.
+   * are always set by the cluster; see {@link #withClientPort}. Other backends cannot run such a
+   * cluster.
    */
   public TestClusterConfig withServer(UnaryOperator<ServerConfig> server) {
     return new TestClusterConfig(
@@ -168,7 +212,7 @@ public record TestClusterConfig(
     if (accessControl) {
       all.add("--bcrypt-cost=4"); // A login takes 1 ms instead of 50.
     }
-    all.addAll(flags);
+    all.addAll(memberFlags());
     return all;
   }
 
@@ -187,7 +231,7 @@ public record TestClusterConfig(
       }
     }
     if (backend instanceof Backend.InJvm) {
-      return JvmFlags.firstUnknown(flags)
+      return JvmFlags.firstUnknown(memberFlags())
           .map(flag -> "the backend " + backend + " does not support the flag " + flag);
     }
     if (!server.equals(SERVER_DEFAULTS)) {
@@ -202,6 +246,9 @@ public record TestClusterConfig(
   }
 
   private Optional<String> obstacleOf(Backend.Endpoints running) {
+    if (clientPort().isPresent()) {
+      return Optional.of("the members of " + running + " are running and have their own ports");
+    }
     if (!flags.isEmpty()) {
       return Optional.of("the members of " + running + " are running and take no flags");
     }

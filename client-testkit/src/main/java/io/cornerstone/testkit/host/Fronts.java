@@ -17,20 +17,25 @@ public final class Fronts implements AutoCloseable {
     this.lanes = lanes;
   }
 
-  /** Puts a proxy between clients and a member. */
-  public synchronized MemberAddress beforeClientPort(MemberAddress member) {
+  /**
+   * Puts a proxy between clients and a member.
+   *
+   * @param port the port of the proxy; 0 for a free one
+   */
+  public synchronized MemberAddress beforeClientPort(MemberAddress member, int port) {
     Route route =
         new Route(
             lanes.lane(Lanes.CLIENTS, member.name()), lanes.lane(member.name(), Lanes.CLIENTS));
-    int front = start(member.clientUrl(), client -> route);
+    int front = start(port, member.clientUrl(), client -> route);
     return new MemberAddress(
         member.name(), member.clientPort(), member.peerPort(), front, member.peerFront());
   }
 
   /** Puts proxies between clients and a member, and between the other members and this one. */
-  public synchronized MemberAddress beforeBothPorts(MemberAddress member) {
+  public synchronized MemberAddress beforeBothPorts(MemberAddress member, int clientFront) {
     int front =
         start(
+            0,
             member.peerUrl(),
             caller -> {
               String other = SocketOwners.memberOf(caller);
@@ -39,11 +44,12 @@ public final class Fronts implements AutoCloseable {
             });
     return beforeClientPort(
         new MemberAddress(
-            member.name(), member.clientPort(), member.peerPort(), member.clientFront(), front));
+            member.name(), member.clientPort(), member.peerPort(), member.clientFront(), front),
+        clientFront);
   }
 
-  private int start(String url, TcpProxy.Router router) {
-    TcpProxy proxy = TcpProxy.before(url, router);
+  private int start(int port, String url, TcpProxy.Router router) {
+    TcpProxy proxy = TcpProxy.before(url, port, router);
     proxies.add(proxy);
     return URI.create(proxy.endpoint()).getPort();
   }

@@ -16,6 +16,11 @@ public record MemberAddress(
     return new MemberAddress(name, clientPort, peerPort, clientPort, peerPort);
   }
 
+  /** Returns the address of a member without proxies that listens for clients on this port. */
+  public MemberAddress withClientPort(int port) {
+    return new MemberAddress(name, port, peerPort, port, peerFront);
+  }
+
   /** Returns the URL at which the member listens for clients. */
   public String clientUrl() {
     return url(clientPort);

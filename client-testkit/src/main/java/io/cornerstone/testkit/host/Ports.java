@@ -37,6 +37,23 @@ public final class Ports {
     throw new IllegalStateException("no free port after " + MARK.getLocalPort());
   }
 
+  /**
+   * Checks a port that a test has chosen.
+   *
+   * @throws IllegalStateException if it is taken, or if this user may not listen on it
+   */
+  public static void requireFree(int port) {
+    try {
+      bind(port).close();
+    } catch (IOException e) {
+      throw new IllegalStateException(
+          ("the test cluster cannot listen on its client port %d (%s): stop the program that uses"
+                  + " the port, such as a local etcd, and run tests with this port one at a time")
+              .formatted(port, e.getMessage()),
+          e);
+    }
+  }
+
   private static ServerSocket takeBlock() {
     for (int block = 0; block < BLOCKS; block++) {
       try {

@@ -189,11 +189,17 @@ public final class ClusterExtension
     }
   }
 
-  /** Restarts the members that the previous test has stopped. */
+  /**
+   * Restarts the members that the previous test has stopped. Starts a cluster with a fixed port,
+   * which tests use without a parameter.
+   */
   private void restartMembers(ExtensionContext context) {
-    TestCluster started = started(context, scope(context), TestCluster.class);
+    Scope scope = scope(context);
+    TestCluster started = started(context, scope, TestCluster.class);
     if (started != null) {
       started.restartAll();
+    } else if (scope.setup().config().clientPort().isPresent()) {
+      var unused = ofOwnCluster(TestCluster.class, context, scope);
     }
   }
 

@@ -13,8 +13,12 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** The cluster that a test asks for. */
 record ClusterSetup(Isolation isolation, TestClusterConfig config, Set<Capability> needs) {
-  /** A test that needs faults of links gets the proxies for them. */
+  /**
+   * A test that needs faults of links gets the proxies for them. A cluster with a fixed port is not
+   * shared, since it would keep the port until the JVM exits.
+   */
   ClusterSetup {
+    isolation = config.clientPort().isPresent() ? Isolation.CLUSTER : isolation;
     config = needs.contains(Capability.LINKS) ? config.withLinkFaults() : config;
   }
 
@@ -28,6 +32,7 @@ record ClusterSetup(Isolation isolation, TestClusterConfig config, Set<Capabilit
   static ClusterSetup of(WithCluster annotation) {
     TestClusterConfig config =
         TestClusterConfig.DEFAULT.withMembers(annotation.members()).withFlags(flags(annotation));
+    config = annotation.clientPort() == 0 ? config : config.withClientPort(annotation.clientPort());
     config = annotation.tls() ? config.withTls() : config;
     config = annotation.accessControl() ? config.withAccessControl() : config;
     return new ClusterSetup(

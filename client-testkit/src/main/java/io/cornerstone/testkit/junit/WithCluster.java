@@ -95,6 +95,13 @@ public @interface WithCluster {
   String[] flags() default {};
 
   /**
+   * The port of 127.0.0.1 on which the first member serves clients; 0 for a free one. With a fixed
+   * port, the tests have {@link Isolation#CLUSTER}, and the cluster runs even if they declare no
+   * parameter. See {@link io.cornerstone.testkit.cluster.TestClusterConfig#withClientPort}.
+   */
+  int clientPort() default 0;
+
+  /**
    * Whether all connections are encrypted; see {@link
    * io.cornerstone.testkit.cluster.TestClusterConfig#withTls}.
    */

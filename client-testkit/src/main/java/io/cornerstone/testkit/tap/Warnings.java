@@ -6,12 +6,12 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.helpers.NOPLogger;
 
 /** Warns of a mistake in a test. Many tests have no provider for SLF4J, and then use the JDK's. */
-final class Warnings {
+public final class Warnings {
   private static final String NAME = "io.cornerstone.testkit";
 
   private Warnings() {}
 
-  static void log(String text, @Nullable Throwable place) {
+  public static void log(String text, @Nullable Throwable place) {
     Logger logger = LoggerFactory.getLogger(NAME);
     if (logger instanceof NOPLogger) {
       System.getLogger(NAME).log(System.Logger.Level.WARNING, text, place);

@@ -66,8 +66,13 @@ public final class TcpProxy implements AutoCloseable {
    * @param endpoint the server behind the proxy, as {@code http://host:port}
    */
   public static TcpProxy before(String endpoint, Router router) {
+    return before(endpoint, 0, router);
+  }
+
+  /** Like {@link #before(String, Router)}, on this loopback port; 0 for a free one. */
+  public static TcpProxy before(String endpoint, int port, Router router) {
     URI uri = URI.create(endpoint);
-    ServerSocket listener = bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    ServerSocket listener = bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
     TcpProxy proxy =
         new TcpProxy(new InetSocketAddress(uri.getHost(), uri.getPort()), listener, router);
     proxy.listen(listener);
