@@ -448,6 +448,18 @@
         <module>benchmarks/baselines</module>
       </modules>
     </profile>
+    <!-- Relocating the libraries takes time, which the inner loop and tools/test do not spend. -->
+    <profile>
+      <id>standalone</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <modules>
+        <module>testkit-standalone</module>
+      </modules>
+    </profile>
     <!-- All that the quick start does without, so that Maven need not download it for that either. -->
     <profile>
       <id>full</id>

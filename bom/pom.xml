@@ -37,6 +37,11 @@
       </dependency>
       <dependency>
         <groupId>io.cornerstone</groupId>
+        <artifactId>cornerstone-testkit-standalone</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.cornerstone</groupId>
         <artifactId>cornerstone-server-embedded</artifactId>
         <version>${project.version}</version>
       </dependency>

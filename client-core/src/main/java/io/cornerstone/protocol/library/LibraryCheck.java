@@ -58,7 +58,17 @@ public final class LibraryCheck {
   }
 
   Optional<String> findProblem() {
-    return protobufProblem().or(this::grpcProblem);
+    return protobufProblem().or(this::grpcProblem).map(this::afterOfferOfKit);
+  }
+
+  /** The test kit's gRPC may be the cause, and a user of another client needs none of it. */
+  private String afterOfferOfKit(String finding) {
+    return has("io.cornerstone.testkit.cluster.TestCluster")
+        ? "The libraries of this project do not fit. If only its tests use Cornerstone, replace"
+            + " cornerstone-client-testkit by cornerstone-testkit-standalone, which changes none of"
+            + " your jars. Otherwise: "
+            + finding
+        : finding;
   }
 
   /** Looks for the classes that the generated messages need, which also works in a merged jar. */
@@ -114,14 +124,15 @@ public final class LibraryCheck {
       return Optional.empty();
     }
     return Optional.of(
-        "found "
-            + other
-            + " beside "
-            + core
-            + ", so libraries that use grpc-netty, such as jetcd, may fail: import io.grpc:grpc-bom:"
-            + (other.isBefore(1, GRPC_MINOR_SUPPORTED)
-                ? "1." + GRPC_MINOR_SUPPORTED + ".0"
-                : other.text()));
+        afterOfferOfKit(
+            "found "
+                + other
+                + " beside "
+                + core
+                + ", so libraries that use grpc-netty, such as jetcd, may fail: import io.grpc:grpc-bom:"
+                + (other.isBefore(1, GRPC_MINOR_SUPPORTED)
+                    ? "1." + GRPC_MINOR_SUPPORTED + ".0"
+                    : other.text())));
   }
 
   private Optional<JarVersion> core() {

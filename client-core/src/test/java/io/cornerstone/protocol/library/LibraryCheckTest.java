@@ -3,6 +3,7 @@ package io.cornerstone.protocol.library;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -98,6 +99,20 @@ class LibraryCheckTest {
     assertThat(check.findProblem()).isEmpty();
     assertThat(check.findWarning().orElseThrow())
         .contains("grpc-netty 1.60.0 beside grpc-core 1.85.1", "grpc-bom:1.63.0");
+  }
+
+  @Test
+  void offersTheStandaloneKitFirstToUsersOfTheKit() {
+    grpc(IN_REPOSITORY, "1.85.1", "1.85.1", "1.47.0");
+    classes.put("io.grpc.netty.NettyChannelBuilder", IN_REPOSITORY.formatted("grpc-netty-1.47.0"));
+    assertThat(check.findProblem().orElseThrow()).doesNotContain("standalone");
+
+    classes.put("io.cornerstone.testkit.cluster.TestCluster", IN_REPOSITORY.formatted("kit"));
+
+    assertThat(List.of(check.findProblem().orElseThrow(), check.findWarning().orElseThrow()))
+        .allSatisfy(
+            text ->
+                assertThat(text).containsSubsequence("cornerstone-testkit-standalone", "grpc-bom"));
   }
 
   private void grpc(String location, String api, String core, String transport) {

@@ -4,6 +4,7 @@ import io.cornerstone.protocol.ClusterGrpc;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.MemberAddRequest;
 import io.cornerstone.testkit.host.MemberAddress;
+import io.cornerstone.testkit.host.StandaloneJar;
 import io.cornerstone.testkit.tap.ClientTap;
 import io.grpc.ChannelCredentials;
 import io.grpc.Grpc;
@@ -42,6 +43,7 @@ public final class ProcessCluster implements AutoCloseable {
 
   ProcessCluster(
       ServerBinary binary, int size, List<String> flags, UnaryOperator<MemberAddress> fronts) {
+    StandaloneJar.requireAlone();
     ClientTap.install();
     this.binary = binary;
     this.flags = flags;

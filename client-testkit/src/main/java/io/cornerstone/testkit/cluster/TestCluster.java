@@ -9,6 +9,7 @@ import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;
 import io.cornerstone.testkit.event.EventLog;
 import io.cornerstone.testkit.host.Ports;
+import io.cornerstone.testkit.host.StandaloneJar;
 import io.cornerstone.testkit.tap.ClientTap;
 import io.cornerstone.testkit.wire.Lanes;
 import java.io.UncheckedIOException;
@@ -110,6 +111,7 @@ public final class TestCluster implements AutoCloseable {
    *     is taken
    */
   public static TestCluster start(TestClusterConfig config) {
+    StandaloneJar.requireAlone();
     Optional<String> obstacle = requireNonNull(config, "config").obstacle(Set.of());
     if (obstacle.isPresent()) {
       throw new UnsupportedOperationException(obstacle.get());

@@ -2,6 +2,7 @@ package io.cornerstone.testkit.simulation;
 
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.testkit.host.StandaloneJar;
 import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
 
 /**
@@ -62,6 +63,7 @@ public final class Simulation {
    */
   public static void run(int seeds, Scenario scenario) {
     requireNonNull(scenario, "scenario");
+    StandaloneJar.requireAlone();
     for (long seed : SimSeeds.chosenOr(seeds)) {
       new SeedRun(seed, scenario).run();
     }

@@ -1,0 +1,190 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.cornerstone</groupId>
+    <artifactId>cornerstone-parent</artifactId>
+    <version>0.7.0-SNAPSHOT</version>
+  </parent>
+
+  <artifactId>cornerstone-testkit-standalone</artifactId>
+  <name>Cornerstone standalone testkit</name>
+  <description>The test kit with relocated libraries, for projects that use another etcd client.</description>
+
+  <properties>
+    <relocated>io.cornerstone.shaded</relocated>
+  </properties>
+
+  <!-- Maven chooses one version of a jar for all scopes. So users get nothing from this POM but JUnit, and it is published as it is. -->
+  <dependencies>
+    <dependency>
+      <groupId>io.cornerstone</groupId>
+      <artifactId>cornerstone-client-testkit</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.cornerstone</groupId>
+      <artifactId>cornerstone-testkit-junit</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <exclusions>
+        <exclusion>
+          <groupId>org.jspecify</groupId>
+          <artifactId>jspecify</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.google.errorprone</groupId>
+          <artifactId>error_prone_annotations</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.slf4j</groupId>
+          <artifactId>slf4j-api</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- The parent gives these three to each module. -->
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>../tools/release</directory>
+        <targetPath>META-INF/cornerstone</targetPath>
+        <includes>
+          <include>NOTICE</include>
+          <include>licenses/**</include>
+        </includes>
+      </resource>
+      <resource>
+        <directory>..</directory>
+        <targetPath>META-INF/cornerstone</targetPath>
+        <includes>
+          <include>LICENSE</include>
+        </includes>
+      </resource>
+    </resources>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>relocate</id>
+            <phase>package</phase>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <excludes>
+                  <exclude>org.junit*:*</exclude>
+                  <exclude>org.opentest4j:*</exclude>
+                  <exclude>org.apiguardian:*</exclude>
+                  <exclude>*:*:pom:*</exclude>
+                  <!-- Only annotations. -->
+                  <exclude>com.google.android:*</exclude>
+                  <exclude>com.google.code.findbugs:*</exclude>
+                  <exclude>com.google.j2objc:*</exclude>
+                  <exclude>org.codehaus.mojo:*</exclude>
+                </excludes>
+              </artifactSet>
+              <relocations>
+                <relocation>
+                  <pattern>io.grpc</pattern>
+                  <shadedPattern>${relocated}.io.grpc</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>io.perfmark</pattern>
+                  <shadedPattern>${relocated}.io.perfmark</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>com.google</pattern>
+                  <shadedPattern>${relocated}.com.google</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>io.github.resilience4j</pattern>
+                  <shadedPattern>${relocated}.io.github.resilience4j</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.jose4j</pattern>
+                  <shadedPattern>${relocated}.org.jose4j</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.springframework.security</pattern>
+                  <shadedPattern>${relocated}.org.springframework.security</shadedPattern>
+                </relocation>
+                <!-- Netty derives the names of its native libraries from its package. -->
+                <relocation>
+                  <pattern>(META-INF/native/(lib)?)io_grpc_</pattern>
+                  <shadedPattern>$1io_cornerstone_shaded_io_grpc_</shadedPattern>
+                  <rawString>true</rawString>
+                </relocation>
+              </relocations>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+                  <manifestEntries>
+                    <Automatic-Module-Name>io.cornerstone.testkit.standalone</Automatic-Module-Name>
+                  </manifestEntries>
+                </transformer>
+              </transformers>
+              <!-- No file may hide one of the user's own libraries. -->
+              <filters>
+                <filter>
+                  <artifact>*:*</artifact>
+                  <excludes>
+                    <exclude>**/module-info.class</exclude>
+                    <exclude>**/*.proto</exclude>
+                    <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>META-INF/INDEX.LIST</exclude>
+                    <exclude>META-INF/*.properties</exclude>
+                    <exclude>META-INF/native-image/**</exclude>
+                    <exclude>META-INF/proguard/**</exclude>
+                    <exclude>META-INF/services/reactor.*</exclude>
+                    <exclude>META-INF/versions/**</exclude>
+                    <!-- This adapter would take the relocated Resilience4j. -->
+                    <exclude>io/cornerstone/client/resilience4j/**</exclude>
+                  </excludes>
+                </filter>
+                <!-- Copies of the Apache License, which META-INF/cornerstone has. -->
+                <filter>
+                  <artifact>com.google.guava:*</artifact>
+                  <excludes>
+                    <exclude>META-INF/LICENSE</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>org.springframework.security:*</artifact>
+                  <excludes>
+                    <exclude>META-INF/LICENSE.txt</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>
