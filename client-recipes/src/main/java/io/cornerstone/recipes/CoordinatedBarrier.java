@@ -2,6 +2,7 @@ package io.cornerstone.recipes;
 
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.NameUse;
@@ -60,7 +61,7 @@ public final class CoordinatedBarrier {
    */
   public void await(Duration timeout) throws InterruptedException, TimeoutException {
     Deadline deadline = context.deadline(timeout);
-    CompletableFuture<Void> seenRaised = new CompletableFuture<>();
+    CompletableFuture<Void> seenRaised = new ParkingFuture<>();
     CompletableFuture<Void> lowered =
         RangeFollower.await(
             context.client(),

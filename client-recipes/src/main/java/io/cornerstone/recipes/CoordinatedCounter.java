@@ -2,6 +2,7 @@ package io.cornerstone.recipes;
 
 import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.NameUse;
 import io.cornerstone.recipes.internal.shared.SharedStates;
@@ -26,7 +27,7 @@ public final class CoordinatedCounter extends CoordinatedSum {
   private record Claimed(Counter counter, Registration claim) {
     CompletableFuture<?> close() {
       claim.close();
-      return CompletableFuture.completedFuture(null);
+      return ParkingFuture.completedFuture(null);
     }
   }
 

@@ -9,6 +9,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.internal.context.WorkContext;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
@@ -68,7 +69,7 @@ public sealed class CoordinatedHold implements Hold permits PartitionHold {
     private static final Ending REFUSED =
         new Ending(
             () ->
-                CompletableFuture.failedFuture(
+                ParkingFuture.failedFuture(
                     new IllegalStateException("this hold is released when its work returns")),
             () -> {});
 

@@ -5,6 +5,7 @@ import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.queue.Delivery;
 import java.time.Duration;
@@ -27,7 +28,7 @@ record StandInDelivery<T>(StandInHold hold, T payload, int deliveries) implement
     try {
       var unused = hold.complete(List.copyOf(results), OWN_OPS);
     } catch (HoldLostException | EtcdException e) {
-      return CompletableFuture.failedFuture(e);
+      return ParkingFuture.failedFuture(e);
     }
     return release().thenAccept(outcome -> {});
   }

@@ -13,6 +13,7 @@ import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.OpResult;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.coordinator.internal.partitions.Checkpoint;
 import io.cornerstone.recipes.internal.contention.HeldWork;
@@ -176,7 +177,7 @@ final class StandInHold implements Hold {
 
   @Override
   public CompletableFuture<LossCause> lost() {
-    CompletableFuture<LossCause> lost = new CompletableFuture<>();
+    CompletableFuture<LossCause> lost = new ParkingFuture<>();
     Registration unused = onLost(lost::complete);
     return lost;
   }
@@ -194,7 +195,7 @@ final class StandInHold implements Hold {
 
   @Override
   public CompletableFuture<ReleaseOutcome> release() {
-    return CompletableFuture.completedFuture(
+    return ParkingFuture.completedFuture(
         end(State.RELEASED) == State.LOST ? ReleaseOutcome.ALREADY_LOST : ReleaseOutcome.RELEASED);
   }
 

@@ -15,6 +15,7 @@ import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.keys.KeyOrder;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
@@ -236,7 +237,7 @@ final class Feed {
   }
 
   private final class Events implements WatchListener {
-    private final CompletableFuture<Watcher> own = new CompletableFuture<>();
+    private final CompletableFuture<Watcher> own = new ParkingFuture<>();
     private volatile @Nullable Throwable abandoned;
 
     /**

@@ -5,12 +5,13 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Keyspace;
+import io.cornerstone.client.Registration;
 import io.cornerstone.client.internal.callback.ClientFuture;
+import io.cornerstone.client.internal.callback.Delays;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.protocol.StatusCode;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -125,16 +126,12 @@ final class FreshReads<V> {
   private <R> CompletableFuture<R> limited(ClientFuture<R> result) {
     String late =
         "the cache did not reach the requested freshness within " + Durations.text(timeout);
-    CompletableFuture<Boolean> timer = result.newIncompleteFuture();
-    timer
-        .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
-        .whenComplete(
-            (inTime, expired) -> {
-              if (expired != null) {
-                result.fail(new EtcdException(StatusCode.DEADLINE_EXCEEDED, null, late));
-              }
-            });
-    result.whenComplete((answer, failure) -> timer.complete(true));
+    Registration timer =
+        Delays.timer(
+            timeout,
+            result.defaultExecutor(),
+            () -> result.fail(new EtcdException(StatusCode.DEADLINE_EXCEEDED, null, late)));
+    result.whenComplete((answer, failure) -> timer.close());
     return result;
   }
 }

@@ -45,6 +45,7 @@ import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.view.Namespace;
 import io.cornerstone.client.watch.Watch;
 import io.cornerstone.internal.environment.LastingData;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.protocol.library.LibraryCheck;
 import java.time.Duration;
@@ -187,7 +188,7 @@ public final class GrpcClient implements Client, LastingData.Source {
 
   /** The leases that this client keeps alive. For the test kit. */
   public CompletableFuture<Set<LeaseId>> keptLeases() {
-    CompletableFuture<Set<LeaseId>> kept = new CompletableFuture<>();
+    CompletableFuture<Set<LeaseId>> kept = new ParkingFuture<>();
     env.loop().execute(() -> kept.complete(keeper.kept()));
     return kept;
   }
@@ -199,7 +200,7 @@ public final class GrpcClient implements Client, LastingData.Source {
    * @return completes when the handles have the new state
    */
   public CompletableFuture<Void> expire(Collection<LeaseId> leases) {
-    return CompletableFuture.runAsync(() -> keeper.expire(leases), env.loop());
+    return ParkingFuture.runAsync(() -> keeper.expire(leases), env.loop());
   }
 
   @Override

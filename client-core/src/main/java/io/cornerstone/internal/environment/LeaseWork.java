@@ -45,7 +45,7 @@ public final class LeaseWork {
   /** Completes when the work under a lease has ended, or after its {@link #margin}. */
   public CompletableFuture<Void> stopped(long lease) {
     CompletableFuture<Void> stopped =
-        CompletableFuture.allOf(
+        ParkingFuture.allOf(
             of(lease).stream().map(Piece::ended).toArray(CompletableFuture<?>[]::new));
     if (!stopped.isDone()) {
       Registration limit = environment.after(margin(lease), () -> stopped.complete(null));

@@ -7,7 +7,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import org.jspecify.annotations.NullUnmarked;
 
 /**
  * The future that the libraries create. A wait for it, or for one of its stages, runs no other task
@@ -17,17 +17,17 @@ import org.jspecify.annotations.Nullable;
  * would be plain futures. A subclass that overrides {@link #newIncompleteFuture} must return a
  * future of this class.
  */
-public class ParkingFuture<T extends @Nullable Object> extends CompletableFuture<T> {
+@NullUnmarked // Like its superclass.
+public class ParkingFuture<T> extends CompletableFuture<T> {
   public ParkingFuture() {}
 
-  public static <U extends @Nullable Object> CompletableFuture<U> completedFuture(
-      @Nullable U value) {
+  public static <U> CompletableFuture<U> completedFuture(U value) {
     CompletableFuture<U> future = new ParkingFuture<>();
     future.complete(value);
     return future;
   }
 
-  public static <U extends @Nullable Object> CompletableFuture<U> failedFuture(Throwable failure) {
+  public static <U> CompletableFuture<U> failedFuture(Throwable failure) {
     CompletableFuture<U> future = new ParkingFuture<>();
     future.completeExceptionally(failure);
     return future;
@@ -41,8 +41,7 @@ public class ParkingFuture<T extends @Nullable Object> extends CompletableFuture
     return following(CompletableFuture.anyOf(futures));
   }
 
-  public static <U extends @Nullable Object> CompletableFuture<U> supplyAsync(
-      Supplier<U> supplier, Executor executor) {
+  public static <U> CompletableFuture<U> supplyAsync(Supplier<U> supplier, Executor executor) {
     return new ParkingFuture<U>().completeAsync(supplier, executor);
   }
 
@@ -51,8 +50,7 @@ public class ParkingFuture<T extends @Nullable Object> extends CompletableFuture
   }
 
   /** As {@link #copy}, for a future of any class. Cancelling the result does not reach it. */
-  public static <U extends @Nullable Object> CompletableFuture<U> following(
-      CompletionStage<U> source) {
+  public static <U> CompletableFuture<U> following(CompletionStage<U> source) {
     return completedFuture(true).thenCompose(any -> source);
   }
 
@@ -93,7 +91,7 @@ public class ParkingFuture<T extends @Nullable Object> extends CompletableFuture
   }
 
   @Override
-  public <U extends @Nullable Object> CompletableFuture<U> newIncompleteFuture() {
+  public <U> CompletableFuture<U> newIncompleteFuture() {
     return new ParkingFuture<>();
   }
 

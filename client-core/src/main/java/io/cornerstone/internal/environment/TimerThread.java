@@ -28,7 +28,7 @@ public final class TimerThread {
   private static final Logger LOG = LoggerFactory.getLogger(TimerThread.class);
   private static final long RELAY_IDLE_SECONDS = 1;
   private static final long END_WAIT_MILLIS = 1000;
-  private static final Duration RELAY_RETRY = Duration.ofMillis(50);
+
   private static final Object LOCK = new Object();
 
   @GuardedBy("LOCK")
@@ -123,7 +123,8 @@ public final class TimerThread {
 
   /**
    * Runs a task that may block or reach code of the user. The thread of the timers passes it to a
-   * relay thread. Any other thread, and so a simulation, runs it at once.
+   * relay thread, if the process can start one. Any other thread, and so a simulation, runs it at
+   * once.
    */
   public static void runOutside(Runnable task) {
     TimerThread current = CURRENT.get();
@@ -134,7 +135,7 @@ public final class TimerThread {
     try {
       current.relays.execute(() -> runLogged(task));
     } catch (OutOfMemoryError noThread) {
-      schedule(RELAY_RETRY, () -> runOutside(task));
+      runLogged(task); // Otherwise no timeout would fire until the process has a thread again.
     }
   }
 

@@ -72,7 +72,7 @@ public class WaiterFuture<T> extends ParkingFuture<T> {
       Waiter waiting = beginWaiting();
       try {
         do {
-          waiting.next.join().run();
+          Waiting.join(waiting.next).run();
         } while (waiting.continues());
       } catch (RuntimeException | Error e) {
         waiting.leave();
@@ -88,7 +88,7 @@ public class WaiterFuture<T> extends ParkingFuture<T> {
       Waiter waiting = beginWaiting();
       try {
         do {
-          waiting.next.get().run();
+          Waiting.get(waiting.next).run();
         } while (waiting.continues());
       } catch (InterruptedException e) {
         waiting.leave();
@@ -112,7 +112,7 @@ public class WaiterFuture<T> extends ParkingFuture<T> {
     Waiter waiting = beginWaiting();
     try {
       do {
-        waiting.next.get(nanos - (System.nanoTime() - start), TimeUnit.NANOSECONDS).run();
+        Waiting.get(waiting.next, nanos - (System.nanoTime() - start), TimeUnit.NANOSECONDS).run();
       } while (waiting.continues());
     } catch (InterruptedException e) {
       waiting.leave();
@@ -165,7 +165,7 @@ public class WaiterFuture<T> extends ParkingFuture<T> {
     /** Runs a task that has arrived together with a timeout, an interrupt or an error. */
     void leave() {
       next.complete(NOTHING);
-      next.join().run();
+      Waiting.join(next).run();
     }
   }
 }

@@ -15,6 +15,7 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.ChangeListeners;
 import io.cornerstone.recipes.internal.plumbing.Slot;
@@ -63,7 +64,7 @@ public final class LiveConfig<T> implements AutoCloseable {
   private final @Nullable Path lastGood;
   private final @Nullable T defaultValue;
   private final ChangeListeners<T> listeners;
-  private final CompletableFuture<LiveConfig<T>> ready = new CompletableFuture<>();
+  private final CompletableFuture<LiveConfig<T>> ready = new ParkingFuture<>();
   private final Slot follower = new Slot();
   private volatile @Nullable T value; // Null before the first valid value.
   private @Nullable KeyValue version; // The last one that was received.

@@ -6,6 +6,8 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.internal.plumbing.Backoff;
@@ -73,7 +75,7 @@ public final class Candidate implements AutoCloseable {
 
   private State state = State.IDLE;
   private @Nullable Session session; // The newest.
-  private CompletableFuture<LeaderKey> candidacy = new CompletableFuture<>(); // Or the last one.
+  private CompletableFuture<LeaderKey> candidacy = new ParkingFuture<>(); // Or the last one.
   private boolean isRefused; // Since the last election.
 
   /** The current or the last leadership. Steps publish it for the threads of the user. */
@@ -164,7 +166,7 @@ public final class Candidate implements AutoCloseable {
       return;
     }
     state = State.CAMPAIGNING;
-    CompletableFuture<LeaderKey> next = new CompletableFuture<>();
+    CompletableFuture<LeaderKey> next = new ParkingFuture<>();
     candidacy = next;
     steps.whenDone(
         next,
@@ -277,20 +279,22 @@ public final class Candidate implements AutoCloseable {
     LeaderKey current = leader;
     // On this thread, since work that closes its own candidate must not be interrupted.
     CompletableFuture<?> released =
-        current == null ? CompletableFuture.completedFuture(null) : current.release();
-    CompletableFuture<Void> withdrawn = new CompletableFuture<>();
+        current == null ? ParkingFuture.completedFuture(null) : current.release();
+    CompletableFuture<Void> withdrawn = new ParkingFuture<>();
     steps.execute(() -> withdraw(current, withdrawn));
-    return CompletableFuture.allOf(released, withdrawn);
+    return ParkingFuture.allOf(released, withdrawn);
   }
 
   /** Ends the last candidacy, which may have been won since the close looked at the leader. */
   private void withdraw(@Nullable LeaderKey released, CompletableFuture<Void> withdrawn) {
     CompletableFuture<LeaderKey> last = candidacy;
-    if (last.cancel(true) || last.isCompletedExceptionally() || last.join().equals(released)) {
+    if (last.cancel(true)
+        || last.isCompletedExceptionally()
+        || Waiting.join(last).equals(released)) {
       steps.deliver(() -> withdrawn.complete(null));
     } else {
       steps.whenDone(
-          last.join().release(),
+          Waiting.join(last).release(),
           outcome -> steps.deliver(() -> withdrawn.complete(null)),
           refusal -> steps.deliver(() -> withdrawn.completeExceptionally(refusal)));
     }

@@ -8,6 +8,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.observe.RecipeObserver;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.internal.contention.Acquirer;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
@@ -174,7 +175,7 @@ public final class Election {
   }
 
   private CompletableFuture<Boolean> pause() {
-    CompletableFuture<Boolean> over = new CompletableFuture<>();
+    CompletableFuture<Boolean> over = new ParkingFuture<>();
     Environment.of(client).after(PAUSE, () -> over.complete(true));
     return over;
   }

@@ -5,6 +5,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.layout.ContenderNames;
 import io.cornerstone.recipes.internal.plumbing.Listeners;
 import io.cornerstone.recipes.internal.plumbing.Slot;
@@ -24,7 +25,7 @@ public final class LeaderObservation implements Registration {
 
   private final Bytes prefix;
   private final Consumer<? super Optional<Leader>> listener;
-  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private final CompletableFuture<Void> ended = new ParkingFuture<>();
   private final Slot follower = new Slot();
   private @Nullable Optional<Leader> reported; // Null before the first call of the listener.
 

@@ -2,6 +2,7 @@ package io.cornerstone.recipes.lock;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.JointAcquirer;
@@ -35,7 +36,7 @@ abstract class AfterHold implements JointAcquirer.Entry {
     return new AfterHold(session, rule) {
       @Override
       CompletableFuture<Duration> ttl(Client client) {
-        return CompletableFuture.completedFuture(minimum);
+        return ParkingFuture.completedFuture(minimum);
       }
 
       @Override
@@ -83,8 +84,7 @@ abstract class AfterHold implements JointAcquirer.Entry {
             failure -> session.state().isFinal())
         .exceptionallyCompose(
             failure ->
-                CompletableFuture.failedFuture(
-                    session.state().isFinal() ? session.expired() : failure))
+                ParkingFuture.failedFuture(session.state().isFinal() ? session.expired() : failure))
         .thenApply(
             opened -> {
               second = Optional.of(opened);

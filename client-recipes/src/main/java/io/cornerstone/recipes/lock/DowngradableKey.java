@@ -1,6 +1,7 @@
 package io.cornerstone.recipes.lock;
 
 import io.cornerstone.client.Bytes;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.WritableKey;
 import io.cornerstone.recipes.internal.layout.KeyParts;
@@ -12,7 +13,7 @@ final class DowngradableKey extends WritableKey implements WriteHold {
   static final Bytes DOWNGRADED = KeyParts.DOWNGRADED;
 
   private final AtomicBoolean isDowngrading = new AtomicBoolean();
-  private final CompletableFuture<Void> writersStopped = new CompletableFuture<>();
+  private final CompletableFuture<Void> writersStopped = new ParkingFuture<>();
 
   DowngradableKey(ContenderKey place, long fencingToken) {
     super(place, fencingToken);

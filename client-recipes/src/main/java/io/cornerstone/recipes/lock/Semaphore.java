@@ -2,6 +2,7 @@ package io.cornerstone.recipes.lock;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.contention.Acquirer;
 import io.cornerstone.recipes.internal.contention.Contention;
@@ -117,7 +118,7 @@ public final class Semaphore {
       return contention.tryAcquire();
     }
     CompletableFuture<Hold> acquired = contention.acquire(timeout);
-    CompletableFuture<Optional<Hold>> result = new CompletableFuture<>();
+    CompletableFuture<Optional<Hold>> result = new ParkingFuture<>();
     var unusedOutcome =
         acquired.whenComplete(
             (hold, failure) -> {

@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.lock;
 
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.JointAcquirer;
@@ -26,7 +27,7 @@ record SessionEntry(Session session, List<QueueRule> rules) implements JointAcqu
               : new ContenderKey(session, rule.ownPrefix(), rule.value());
       parts.add(new JointAcquirer.Part(rule, place));
     }
-    return CompletableFuture.completedFuture(parts);
+    return ParkingFuture.completedFuture(parts);
   }
 
   @Override

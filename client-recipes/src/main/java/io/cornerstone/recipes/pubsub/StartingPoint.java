@@ -4,6 +4,7 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import java.time.Duration;
@@ -20,7 +21,7 @@ final class StartingPoint {
   private final Client client;
   private final Bytes key;
   private final SerialExecutor serial;
-  private final CompletableFuture<Position> found = new CompletableFuture<>();
+  private final CompletableFuture<Position> found = new ParkingFuture<>();
   private @Nullable GetResult read;
   private int publishing; // Messages that were sent before the read was answered.
   private long firstPublished = Long.MAX_VALUE;

@@ -13,6 +13,7 @@ import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Listeners;
@@ -95,7 +96,7 @@ final class Subscription<T> implements Registration {
 
   /** Continues after a compaction if the key shows that no message is lost. */
   private void recover(Position position, WatchEnd.Compacted compacted, boolean wasLive) {
-    CompletableFuture<Void> abandoned = new CompletableFuture<>();
+    CompletableFuture<Void> abandoned = new ParkingFuture<>();
     CompletableFuture<GetResult> reading =
         Retry.untilAnswered(client, () -> client.kv().get(key), failure -> abandoned.isDone());
     var unused = reading.whenComplete((read, failure) -> abandoned.complete(null));

@@ -8,6 +8,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.PutResult;
 import io.cornerstone.client.watch.WatchEnd;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -82,7 +83,7 @@ public final class Topic<T> {
    */
   public CompletableFuture<Long> publish(T message) {
     Bytes encoded = codec.encode(message);
-    CompletableFuture<Long> published = new CompletableFuture<>();
+    CompletableFuture<Long> published = new ParkingFuture<>();
     starting.forEach(start -> start.include(published));
     CompletableFuture<PutResult> put = client.kv().put(key, encoded);
     var unused =

@@ -4,6 +4,8 @@ import com.google.common.collect.Lists;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
@@ -27,7 +29,7 @@ final class AckBatches {
     List<CompletableFuture<Optional<Ending>>> begun = new ArrayList<>();
     for (Delivery<?> delivery : deliveries) {
       if (delivery instanceof TakenItem<?> item) {
-        CompletableFuture<ReleaseOutcome> done = new CompletableFuture<>();
+        CompletableFuture<ReleaseOutcome> done = new ParkingFuture<>();
         begun.add(item.beginAck(done));
         outcomes.add(done);
       } else {
@@ -35,9 +37,10 @@ final class AckBatches {
       }
     }
     var unused =
-        CompletableFuture.allOf(begun.toArray(CompletableFuture<?>[]::new))
-            .thenRun(() -> sendAll(begun.stream().flatMap(one -> one.join().stream()).toList()));
-    return CompletableFuture.allOf(outcomes.toArray(CompletableFuture<?>[]::new));
+        ParkingFuture.allOf(begun.toArray(CompletableFuture<?>[]::new))
+            .thenRun(
+                () -> sendAll(begun.stream().flatMap(one -> Waiting.join(one).stream()).toList()));
+    return ParkingFuture.allOf(outcomes.toArray(CompletableFuture<?>[]::new));
   }
 
   private static void sendAll(List<Ending> endings) {

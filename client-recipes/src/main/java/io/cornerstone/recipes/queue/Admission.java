@@ -8,6 +8,7 @@ import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.plumbing.Retry;
@@ -105,7 +106,7 @@ record Admission(
   private CompletableFuture<Admission> withoutRemovedItems(
       Function<List<Op>, CompletableFuture<TxnResult>> commit, QueueKeys layout) {
     if (originals.isEmpty()) {
-      return CompletableFuture.completedFuture(this);
+      return ParkingFuture.completedFuture(this);
     }
     List<Map.Entry<String, String>> named = List.copyOf(originals.entrySet());
     List<Op> reads = named.stream().map(e -> Op.get(layout.body(e.getValue()), COUNT)).toList();

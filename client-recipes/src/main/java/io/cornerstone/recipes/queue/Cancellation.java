@@ -11,6 +11,7 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.keys.KeyOrder;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.layout.ItemIds;
@@ -59,10 +60,10 @@ final class Cancellation {
   private CompletableFuture<Boolean> located(TxnResult found) {
     boolean isGone = found.get(0).count() == 0;
     if (isGone && doubt != null) { // A worker may have acknowledged it just as well.
-      return CompletableFuture.failedFuture(doubt);
+      return ParkingFuture.failedFuture(doubt);
     }
     if (isGone || found.get(1).count() > 0) {
-      return CompletableFuture.completedFuture(false);
+      return ParkingFuture.completedFuture(false);
     }
     Optional<KeyValue> ready = found.get(2).first();
     if (ready.isPresent()) {
@@ -84,7 +85,7 @@ final class Cancellation {
         .thenCompose(
             taken ->
                 taken.get(0).kvs().stream().anyMatch(kv -> kv.value().equals(name))
-                    ? CompletableFuture.completedFuture(false)
+                    ? ParkingFuture.completedFuture(false)
                     : delete(ready));
   }
 
@@ -103,13 +104,13 @@ final class Cancellation {
               }
               return found.more()
                   ? search(KeyOrder.afterLast(found.kvs()), revision)
-                  : CompletableFuture.completedFuture(false);
+                  : ParkingFuture.completedFuture(false);
             })
         .exceptionallyCompose(
             failure ->
                 Failures.is(failure, EtcdError.COMPACTED)
                     ? run()
-                    : CompletableFuture.failedFuture(failure));
+                    : ParkingFuture.failedFuture(failure));
   }
 
   private CompletableFuture<Boolean> delete(KeyValue entry) {
@@ -125,7 +126,7 @@ final class Cancellation {
               doubt = outcome.doubt() == null ? doubt : outcome.doubt();
               return outcome.toFuture();
             })
-        .thenCompose(done -> done.succeeded() ? CompletableFuture.completedFuture(true) : run());
+        .thenCompose(done -> done.succeeded() ? ParkingFuture.completedFuture(true) : run());
   }
 
   private CompletableFuture<TxnResult> commit(Txn read) {

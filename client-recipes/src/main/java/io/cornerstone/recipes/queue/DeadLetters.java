@@ -13,6 +13,7 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.keys.KeyOrder;
 import io.cornerstone.recipes.internal.layout.FailureFormat;
 import io.cornerstone.recipes.internal.layout.ItemIds;
@@ -84,7 +85,7 @@ public final class DeadLetters<T> {
                         List<DeadLetter<T>> all = new ArrayList<>(before);
                         all.addAll(letters);
                         return all.size() == count || !(isCut || found.more())
-                            ? CompletableFuture.completedFuture(List.copyOf(all))
+                            ? ParkingFuture.completedFuture(List.copyOf(all))
                             : page(KeyOrder.afterLast(isCut ? entries : found.kvs()), count, all);
                       });
             });
@@ -101,7 +102,7 @@ public final class DeadLetters<T> {
 
   private CompletableFuture<List<DeadLetter<T>>> withPayloads(List<KeyValue> entries) {
     if (entries.isEmpty()) {
-      return CompletableFuture.completedFuture(List.of());
+      return ParkingFuture.completedFuture(List.of());
     }
     return readEach(entries, spec.layout()::body)
         .thenCombine(

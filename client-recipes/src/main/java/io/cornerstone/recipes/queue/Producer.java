@@ -7,6 +7,7 @@ import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
@@ -78,7 +79,7 @@ final class Producer {
   private final QueueSpec<?> spec;
   private final SerialExecutor owner;
   private final ItemCounts items;
-  private final CompletableFuture<Void> closed = new CompletableFuture<>();
+  private final CompletableFuture<Void> closed = new ParkingFuture<>();
 
   /** In the order of the calls, including those that are being written. */
   private final Set<PendingPut> pending = new LinkedHashSet<>();
@@ -131,7 +132,7 @@ final class Producer {
       return;
     }
     Client client = sessions.client();
-    CompletableFuture<Void> foundFull = new CompletableFuture<>();
+    CompletableFuture<Void> foundFull = new ParkingFuture<>();
     timed.put(put, foundFull);
     if (state == State.AWAITING_ROOM) {
       foundFull.complete(null);
@@ -416,7 +417,7 @@ final class Producer {
 
   /** Cancels what was not sent, and deletes the key of this producer after the last response. */
   CompletableFuture<Void> close() {
-    CompletableFuture<Void> cancelled = new CompletableFuture<>();
+    CompletableFuture<Void> cancelled = new ParkingFuture<>();
     owner.execute(
         () -> {
           isClosing = true;
@@ -426,7 +427,7 @@ final class Producer {
             next();
           }
         });
-    return CompletableFuture.allOf(cancelled, closed);
+    return ParkingFuture.allOf(cancelled, closed);
   }
 
   private void cancelUnsent(Runnable then) {
@@ -443,7 +444,7 @@ final class Producer {
     state = State.CLOSED;
     leaveLine();
     CompletableFuture<Void> removed =
-        writer == null ? CompletableFuture.completedFuture(null) : writer.key().abandon();
+        writer == null ? ParkingFuture.completedFuture(null) : writer.key().abandon();
     writer = null;
     owner.whenDone(
         removed,

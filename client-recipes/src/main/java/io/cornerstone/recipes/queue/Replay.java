@@ -9,6 +9,7 @@ import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.keys.KeyOrder;
 import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
@@ -32,7 +33,7 @@ final class Replay {
   private final ItemCounts items;
   private final long capacity;
   private final long countMax;
-  private final CompletableFuture<Long> result = new CompletableFuture<>();
+  private final CompletableFuture<Long> result = new ParkingFuture<>();
   private long firstRevision = Long.MAX_VALUE;
   private long count;
 
@@ -93,7 +94,7 @@ final class Replay {
     if (letters.isEmpty()) {
       return page.more() && count < countMax
           ? readFrom(KeyOrder.afterLast(page.kvs()))
-          : CompletableFuture.completedFuture(count);
+          : ParkingFuture.completedFuture(count);
     }
     return capacity == 0
         ? write(letters, transaction(client, layout, letters))
@@ -108,7 +109,7 @@ final class Replay {
           "the queue {} is full after a replay of {} dead letters; the others stay",
           layout.subject().name(),
           count);
-      return CompletableFuture.completedFuture(count);
+      return ParkingFuture.completedFuture(count);
     }
     List<KeyValue> fitting = letters.stream().limit(seen.room()).toList();
     return write(

@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.queue;
 
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.ReleaseOutcome;
 import java.util.concurrent.CompletableFuture;
 
@@ -12,6 +13,6 @@ record Settlement(Kind kind, CompletableFuture<ReleaseOutcome> done) {
   }
 
   Settlement(Kind kind) {
-    this(kind, new CompletableFuture<>());
+    this(kind, new ParkingFuture<>());
   }
 }

@@ -7,6 +7,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.internal.environment.JobClock;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.internal.commit.CallerTransactions;
 import io.cornerstone.recipes.internal.layout.ItemIds;
@@ -122,7 +123,7 @@ public final class WorkQueue<T> implements AutoCloseable {
         states.handle(
             new Object(),
             () -> new ItemCounts(sessions.client(), spec.layout()),
-            idle -> CompletableFuture.runAsync(idle::close, Runnable::run));
+            idle -> ParkingFuture.runAsync(idle::close, Runnable::run));
     this.sampler = DepthSampler.shared(sessions.client(), states);
   }
 
@@ -188,8 +189,8 @@ public final class WorkQueue<T> implements AutoCloseable {
       @Nullable Duration timeout,
       Function<Optional<String>, R> toResult) {
     beginUse();
-    CompletableFuture<Optional<String>> stored = new CompletableFuture<>();
-    CompletableFuture<R> result = new CompletableFuture<>();
+    CompletableFuture<Optional<String>> stored = new ParkingFuture<>();
+    CompletableFuture<R> result = new ParkingFuture<>();
     var unusedCancel = result.whenComplete((done, failure) -> stored.cancel(false));
     var unused =
         stored.whenComplete(
@@ -257,7 +258,7 @@ public final class WorkQueue<T> implements AutoCloseable {
       return takeFor(worker.get());
     }
     beginUse();
-    return takers.during(open -> open.take(new CompletableFuture<>()));
+    return takers.during(open -> open.take(new ParkingFuture<>()));
   }
 
   CompletableFuture<Delivery<T>> takeFor(WorkerTakes worker) {
@@ -284,7 +285,7 @@ public final class WorkQueue<T> implements AutoCloseable {
   public CompletableFuture<Delivery<T>> take(Duration timeout) {
     Arguments.requireTimeout(timeout);
     beginUse();
-    CompletableFuture<Void> foundNone = new CompletableFuture<>();
+    CompletableFuture<Void> foundNone = new ParkingFuture<>();
     CompletableFuture<Delivery<T>> taken = takers.during(open -> open.take(foundNone));
     Timeouts.limitWait(client(), taken, timeout, foundNone, () -> giveUp(taken, timeout));
     return taken;
@@ -349,7 +350,7 @@ public final class WorkQueue<T> implements AutoCloseable {
     return takers
         .ifOpen()
         .map(Takers::settled)
-        .orElseGet(() -> CompletableFuture.completedFuture(null));
+        .orElseGet(() -> ParkingFuture.completedFuture(null));
   }
 
   SessionKeeper sessions() {
@@ -381,7 +382,7 @@ public final class WorkQueue<T> implements AutoCloseable {
   @CanIgnoreReturnValue
   public CompletableFuture<Void> closeAsync() {
     isClosed = true;
-    return CompletableFuture.allOf(producer.close(), takers.close(), counts.close());
+    return ParkingFuture.allOf(producer.close(), takers.close(), counts.close());
   }
 
   /** As {@link #closeAsync}, and waits for it, at most as long as the client's call timeout. */

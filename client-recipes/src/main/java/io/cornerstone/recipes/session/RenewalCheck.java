@@ -4,6 +4,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Header;
 import io.cornerstone.client.lease.LeaseId;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -21,15 +22,14 @@ final class RenewalCheck {
   static CompletableFuture<?> run(Client client, LeaseId lease, Duration ttl) {
     ClientConfig config = client.config();
     if (config.credentials().isEmpty() && config.tokenSupplier().isEmpty()) {
-      return CompletableFuture.completedFuture(null);
+      return ParkingFuture.completedFuture(null);
     }
     return client
         .cluster()
         .memberList()
         .handle((list, failure) -> failure == null && list.header().equals(Header.NONE))
         .thenCompose(
-            isProxy ->
-                isProxy ? renew(client, lease, ttl) : CompletableFuture.completedFuture(null));
+            isProxy -> isProxy ? renew(client, lease, ttl) : ParkingFuture.completedFuture(null));
   }
 
   private static CompletableFuture<Void> renew(Client client, LeaseId lease, Duration ttl) {

@@ -13,6 +13,7 @@ import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import java.util.ArrayList;
@@ -75,7 +76,7 @@ final class Additions {
   }
 
   CompletableFuture<Long> add(long delta) {
-    Addition addition = new Addition(delta, new CompletableFuture<>());
+    Addition addition = new Addition(delta, new ParkingFuture<>());
     serial.execute(
         () -> {
           waiting.add(addition);

@@ -3,6 +3,7 @@ package io.cornerstone.recipes.sync;
 import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.session.Session;
 import java.util.concurrent.CompletableFuture;
@@ -75,7 +76,7 @@ public final class DoubleBarrier {
       last.cancelEntry();
     }
     if (last == null || last.hasFailed() || !round.compareAndSet(last, null)) {
-      return CompletableFuture.completedFuture(null);
+      return ParkingFuture.completedFuture(null);
     }
     return last.leave();
   }

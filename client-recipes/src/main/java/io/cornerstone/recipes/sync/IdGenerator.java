@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.IndeterminateException;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import java.util.ArrayDeque;
@@ -47,10 +48,10 @@ public final class IdGenerator {
 
   /** The next number, 1 or more. */
   public CompletableFuture<Long> next() {
-    CompletableFuture<Long> number = new CompletableFuture<>();
+    CompletableFuture<Long> number = new ParkingFuture<>();
     synchronized (lock) {
       if (next <= last) {
-        return CompletableFuture.completedFuture(next++);
+        return ParkingFuture.completedFuture(next++);
       }
       waiting.add(number);
       if (waiting.size() > 1) {

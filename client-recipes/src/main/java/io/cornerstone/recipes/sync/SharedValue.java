@@ -10,6 +10,7 @@ import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -85,7 +86,7 @@ public final class SharedValue<T> {
       GetResult read, UnaryOperator<Optional<T>> change) {
     Optional<T> next = change.apply(decode(read));
     if (next.isEmpty()) {
-      return CompletableFuture.completedFuture(next);
+      return ParkingFuture.completedFuture(next);
     }
     long modRevision = read.first().map(KeyValue::modRevision).orElse(0L);
     return client
@@ -97,7 +98,7 @@ public final class SharedValue<T> {
         .thenCompose(
             done ->
                 done.succeeded()
-                    ? CompletableFuture.completedFuture(next)
+                    ? ParkingFuture.completedFuture(next)
                     : replace(done.get(0), change));
   }
 

@@ -7,6 +7,7 @@ import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.layout.ContenderNames;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
@@ -33,7 +34,7 @@ final class Stragglers {
   private final Bytes mark;
   private final long markedAt;
   private final SerialExecutor serial;
-  private final CompletableFuture<Void> gone = new CompletableFuture<>();
+  private final CompletableFuture<Void> gone = new ParkingFuture<>();
   private @Nullable CompletableFuture<Void> markChange;
   private @Nullable CompletableFuture<Void> departure;
   private boolean hasMarkChanged;
@@ -52,7 +53,7 @@ final class Stragglers {
   /** Completes when all have left. Cancelling the future ends the wait. Call it once. */
   CompletableFuture<Void> await() {
     if (markedAt == 0) { // The mark was deleted from outside.
-      return CompletableFuture.completedFuture(null);
+      return ParkingFuture.completedFuture(null);
     }
     serial.whenDone(gone, () -> stop());
     serial.execute(() -> find(PAGE_FIRST));

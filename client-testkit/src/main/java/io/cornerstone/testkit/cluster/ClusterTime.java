@@ -3,6 +3,8 @@ package io.cornerstone.testkit.cluster;
 import io.cornerstone.client.internal.GrpcClient;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.internal.environment.JobClock;
+import io.cornerstone.internal.environment.TimerThread;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.member.RunningMember;
@@ -22,7 +24,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -76,10 +77,10 @@ public final class ClusterTime {
     Set<Long> kept = renewed(leader);
     // If another member takes over, it starts all lifetimes again, as in etcd.
     var unused =
-        leader
-            .renewDuring(() -> time.advance(by), kept)
-            .handle((done, failure) -> failure == null)
-            .join();
+        Waiting.join(
+            leader
+                .renewDuring(() -> time.advance(by), kept)
+                .handle((done, failure) -> failure == null));
     time.runDue();
     cluster.await("expired leases to be revoked", () -> !hasExpired(leader()));
     TestMember leading = cluster.awaitLeader();
@@ -122,7 +123,7 @@ public final class ClusterTime {
     Map<GrpcClient, Map<LeaseId, CompletableFuture<Boolean>>> answers = new HashMap<>();
     for (GrpcClient client : GrpcClient.running()) {
       Map<LeaseId, CompletableFuture<Boolean>> ofClient = new HashMap<>();
-      for (LeaseId lease : client.keptLeases().join()) {
+      for (LeaseId lease : Waiting.join(client.keptLeases())) {
         if (existing.contains(lease.value())) { // Otherwise it belongs to another cluster.
           ofClient.put(lease, renew(client, lease));
         }
@@ -135,25 +136,26 @@ public final class ClusterTime {
           List<LeaseId> lost = new ArrayList<>();
           ofClient.forEach(
               (lease, answer) -> {
-                if (answer.join()) {
+                if (Waiting.join(answer)) {
                   renewed.add(lease.value());
                 } else {
                   lost.add(lease);
                 }
               });
-          client.expire(lost).join(); // Before the cluster ends them.
+          Waiting.join(client.expire(lost)); // Before the cluster ends them.
         });
     return renewed;
   }
 
   private static CompletableFuture<Boolean> renew(GrpcClient client, LeaseId lease) {
-    return client
-        .leases()
-        .withTimeout(RENEWAL_MAX)
-        .keepAliveOnce(lease)
-        .handle((answer, failure) -> failure == null)
-        // The test may not run the callbacks of its client.
-        .completeOnTimeout(false, 2 * RENEWAL_MAX.toMillis(), TimeUnit.MILLISECONDS);
+    CompletableFuture<Boolean> renewed =
+        client
+            .leases()
+            .withTimeout(RENEWAL_MAX)
+            .keepAliveOnce(lease)
+            .handle((answer, failure) -> failure == null);
+    // The test may not run the callbacks of its client.
+    return TimerThread.completeOnTimeout(renewed, false, RENEWAL_MAX.multipliedBy(2));
   }
 
   private static boolean hasExpired(RunningMember leader) {
@@ -179,7 +181,7 @@ public final class ClusterTime {
    * starts the clocks of leases that were just granted.
    */
   private static Set<Long> leases(RunningMember leader, Predicate<Long> ttl) {
-    Collection<Long> all = leader.leases(Identity.SERVER).join();
+    Collection<Long> all = Waiting.join(leader.leases(Identity.SERVER));
     List<CompletableFuture<Long>> found =
         all.stream()
             .map(
@@ -190,7 +192,7 @@ public final class ClusterTime {
             .toList();
     Set<Long> leases = new HashSet<>();
     for (CompletableFuture<Long> lease : found) {
-      Long matching = lease.join();
+      Long matching = Waiting.join(lease);
       if (matching != null) {
         leases.add(matching);
       }

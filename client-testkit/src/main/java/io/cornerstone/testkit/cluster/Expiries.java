@@ -11,6 +11,7 @@ import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.lease.Leases;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.LeaseWork;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.testkit.cluster.Holds.Place;
 import io.cornerstone.testkit.fault.Fault;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -52,7 +52,7 @@ final class Expiries {
     awaitStop(lease);
     if (!revoke(lease) && !isKept) {
       // Throws the cluster's own refusal: the test has named a lease that did not exist.
-      leases().revoke(lease).join();
+      Waiting.join(leases().revoke(lease));
     }
   }
 
@@ -84,7 +84,7 @@ final class Expiries {
             .flatMap(ClientTap::of)
             .orElseThrow(() -> outOfReach(name))
             .replies();
-    Duration ttl = leases().timeToLive(lease).join().granted();
+    Duration ttl = Waiting.join(leases().timeToLive(lease)).granted();
     Secret secret = new Secret(lease, ttl, name, holder.keys());
     if (survey.holds().rivalsOf(holder).stream()
         .anyMatch(rival -> survey.keepers().get(rival) == client)) {
@@ -152,19 +152,19 @@ final class Expiries {
   /** Reads whole keys, because etcd 3.7 omits the lease otherwise. */
   private List<KeyValue> keys(GetOptions options) {
     var kv = cluster.admin().kv().withTimeout(TestCluster.PATIENCE);
-    return kv.get(KeyRange.all(), options).join().kvs();
+    return Waiting.join(kv.get(KeyRange.all(), options)).kvs();
   }
 
   private static Map<LeaseId, GrpcClient> keepers() {
     Map<LeaseId, GrpcClient> keepers = new HashMap<>();
     for (GrpcClient client : GrpcClient.running()) {
-      client.keptLeases().join().forEach(lease -> keepers.put(lease, client));
+      Waiting.join(client.keptLeases()).forEach(lease -> keepers.put(lease, client));
     }
     return keepers;
   }
 
   private static void tellClients(LeaseId lease) {
-    GrpcClient.running().forEach(client -> client.expire(List.of(lease)).join());
+    GrpcClient.running().forEach(client -> Waiting.join(client.expire(List.of(lease))));
   }
 
   /** Gives the holder's work the time that it would have in an outage. */
@@ -172,9 +172,8 @@ final class Expiries {
     for (GrpcClient client : GrpcClient.running()) {
       LeaseWork work = Environment.of(client).leaseWork();
       // The client's own timer does not fire if the client is closed meanwhile.
-      work.stopped(lease.value())
-          .completeOnTimeout(null, work.margin(lease.value()).toNanos(), TimeUnit.NANOSECONDS)
-          .join();
+      Waiting.awaitUninterruptibly(
+          work.stopped(lease.value()), work.margin(lease.value()).toNanos());
     }
   }
 
@@ -193,7 +192,7 @@ final class Expiries {
         () -> {
           boolean isFirst = attempts.incrementAndGet() == 1;
           try {
-            leases().revoke(lease).join();
+            Waiting.join(leases().revoke(lease));
             return true;
           } catch (CompletionException e) {
             if (!(e.getCause() instanceof EtcdException failure)) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.client.CompactedException;
 import io.cornerstone.client.Credentials;
 import io.cornerstone.client.lease.LeaseId;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.testkit.cluster.ActiveFaults.Phase;
 import io.cornerstone.testkit.event.EventLog;
@@ -370,16 +371,16 @@ public final class Faults implements Timeline.Source {
   public void expireTokens(Credentials user) {
     note("the tokens of " + user.user() + " expire");
     var auth = cluster.admin().auth().withTimeout(TestCluster.PATIENCE);
-    auth.userChangePassword(user.user(), user.password()).join();
+    Waiting.join(auth.userChangePassword(user.user(), user.password()));
   }
 
   /** Compacts the store at the current revision. Older revisions are gone. */
   public void compact() {
     var kv = cluster.admin().kv().withTimeout(TestCluster.PATIENCE);
-    long revision = kv.get("a").join().header().revision();
+    long revision = Waiting.join(kv.get("a")).header().revision();
     note("the store is compacted at revision " + revision);
     try {
-      var unused = kv.compact(revision).join();
+      var unused = Waiting.join(kv.compact(revision));
     } catch (CompletionException e) {
       if (!(e.getCause() instanceof CompactedException)) { // Nothing was written since the last.
         throw e;

@@ -1,5 +1,6 @@
 package io.cornerstone.testkit.cluster;
 
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.SnapshotRestore;
@@ -209,8 +210,7 @@ final class JvmMember extends TestMember {
       return;
     }
     try {
-      var unused =
-          current.run().ready().get(TestCluster.PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+      Waiting.get(current.run().ready(), TestCluster.PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while " + name() + " was starting", e);

@@ -3,6 +3,8 @@ package io.cornerstone.testkit.cluster;
 import io.cornerstone.client.cluster.Cluster;
 import io.cornerstone.client.cluster.Member;
 import io.cornerstone.client.maintenance.Maintenance;
+import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.testkit.wire.Lanes;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +25,7 @@ final class Membership {
   private static final Duration ATTEMPT_MAX = Duration.ofSeconds(5);
 
   private static final Duration CHANGE_MAX = Duration.ofSeconds(60);
-  private static final CompletableFuture<Boolean> DONE = CompletableFuture.completedFuture(true);
+  private static final CompletableFuture<Boolean> DONE = ParkingFuture.completedFuture(true);
 
   private final TestCluster cluster;
   private final Lanes lanes;
@@ -132,14 +134,14 @@ final class Membership {
           CHANGE_MAX,
           what,
           () ->
-              attempt
-                  .get()
-                  .exceptionally(
-                      failure -> {
-                        last.set(failure);
-                        return false;
-                      })
-                  .join());
+              Waiting.join(
+                  attempt
+                      .get()
+                      .exceptionally(
+                          failure -> {
+                            last.set(failure);
+                            return false;
+                          })));
     } catch (IllegalStateException e) {
       Throwable reason = last.get();
       if (reason != null) {

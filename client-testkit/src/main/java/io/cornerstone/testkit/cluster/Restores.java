@@ -2,6 +2,7 @@ package io.cornerstone.testkit.cluster;
 
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.testkit.host.Directories;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,7 +35,7 @@ final class Restores {
       String leader = cluster.awaitLeader().ownEndpoint();
       cluster.awaitApplied(member -> member.ownEndpoint().equals(leader));
       var maintenance = cluster.admin().maintenance().withTimeout(TestCluster.PATIENCE);
-      var unused = maintenance.snapshot(leader, backup.directory().resolve(SNAPSHOT)).join();
+      var unused = Waiting.join(maintenance.snapshot(leader, backup.directory().resolve(SNAPSHOT)));
     } else {
       whileDown(member -> Directories.copy(member.dataDir(), copyOf(member, backup)));
     }

@@ -3,6 +3,8 @@ package io.cornerstone.testkit.cluster;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
+import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.Waiting;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -29,12 +31,12 @@ final class StatusProbe implements AutoCloseable {
   List<MemberStatus> ask(List<TestMember> members, Duration timeout) {
     List<CompletableFuture<MemberStatus>> asked =
         members.stream().map(member -> ask(member, timeout)).toList();
-    return asked.stream().map(CompletableFuture::join).toList();
+    return asked.stream().map(Waiting::join).toList();
   }
 
   private CompletableFuture<MemberStatus> ask(TestMember member, Duration timeout) {
     if (!member.isRunning()) {
-      return CompletableFuture.completedFuture(MemberStatus.missing(member, member.absence()));
+      return ParkingFuture.completedFuture(MemberStatus.missing(member, member.absence()));
     }
     return client()
         .maintenance()

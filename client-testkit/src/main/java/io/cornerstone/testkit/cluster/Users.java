@@ -4,6 +4,7 @@ import io.cornerstone.client.Credentials;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.auth.Auth;
 import io.cornerstone.client.auth.Permission;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.protocol.EtcdError;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -20,9 +21,9 @@ record Users(Auth auth) {
   /** Switches access control on in a cluster without users. */
   void enable() {
     Credentials root = TestClusterConfig.ROOT;
-    auth.userAdd(root.user(), root.password()).join();
-    auth.userGrantRole(root.user(), ROOT_ROLE).join();
-    auth.enable().join();
+    Waiting.join(auth.userAdd(root.user(), root.password()));
+    Waiting.join(auth.userGrantRole(root.user(), ROOT_ROLE));
+    Waiting.join(auth.enable());
   }
 
   /**
@@ -32,19 +33,19 @@ record Users(Auth auth) {
   Credentials replace(String name, Permission... permissions) {
     unlessMissing(auth.userDelete(name), EtcdError.USER_NOT_FOUND);
     unlessMissing(auth.roleDelete(name), EtcdError.ROLE_NOT_FOUND);
-    auth.roleAdd(name).join();
+    Waiting.join(auth.roleAdd(name));
     for (Permission permission : permissions) {
-      auth.roleGrant(name, permission).join();
+      Waiting.join(auth.roleGrant(name, permission));
     }
     Credentials user = new Credentials(name, name);
-    auth.userAdd(user.user(), user.password()).join();
-    auth.userGrantRole(name, name).join();
+    Waiting.join(auth.userAdd(user.user(), user.password()));
+    Waiting.join(auth.userGrantRole(name, name));
     return user;
   }
 
   private static void unlessMissing(CompletableFuture<?> deletion, EtcdError missing) {
     try {
-      var unused = deletion.join();
+      var unused = Waiting.join(deletion);
     } catch (CompletionException e) {
       if (!(e.getCause() instanceof EtcdException refused)
           || !refused.error().equals(Optional.of(missing))) {

@@ -4,6 +4,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.lease.LeaseId;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.testkit.cluster.Capability;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestClusterConfig;
@@ -127,8 +128,8 @@ final class SharedCluster {
    * tests wait.
    */
   private void warmUp() {
-    LeaseId lease = cleaner.leases().grant(Duration.ofMinutes(1)).join().id();
-    cleaner.leases().revoke(lease).join();
+    LeaseId lease = Waiting.join(cleaner.leases().grant(Duration.ofMinutes(1))).id();
+    Waiting.join(cleaner.leases().revoke(lease));
   }
 
   List<String> endpoints() {
@@ -172,7 +173,7 @@ final class SharedCluster {
               (one, other) -> other);
     }
     if (!isOurs) {
-      cleaned.join();
+      Waiting.join(cleaned);
     }
   }
 
@@ -187,12 +188,12 @@ final class SharedCluster {
   /** Deletes the keys of tests that the exit interrupts, unless they end with the cluster. */
   private void exit() {
     if (!isOurs) {
-      cleaner
-          .kv()
-          .withTimeout(EXIT_PATIENCE)
-          .delete(KeyRange.prefix(TestNamespace.RUN))
-          .handle((deleted, failure) -> failure == null)
-          .join();
+      Waiting.join(
+          cleaner
+              .kv()
+              .withTimeout(EXIT_PATIENCE)
+              .delete(KeyRange.prefix(TestNamespace.RUN))
+              .handle((deleted, failure) -> failure == null));
     }
     stop();
   }

@@ -2,6 +2,8 @@ package io.cornerstone.testkit.namespace;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Client;
+import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.Waiting;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -34,7 +36,7 @@ final class SpareClient implements AutoCloseable {
   }
 
   private CompletableFuture<Client> prepare() {
-    return CompletableFuture.supplyAsync(this::connected, thread);
+    return ParkingFuture.supplyAsync(this::connected, thread);
   }
 
   private Client connected() {
@@ -51,7 +53,7 @@ final class SpareClient implements AutoCloseable {
     }
     CompletableFuture<Client> taken = next;
     next = prepare();
-    return taken.join();
+    return Waiting.join(taken);
   }
 
   @Override
@@ -60,14 +62,14 @@ final class SpareClient implements AutoCloseable {
       isClosed = true;
       thread.shutdown();
       var unused =
-          next.handle(
+          Waiting.join(
+              next.handle(
                   (client, failure) -> {
                     if (failure == null) {
                       client.close();
                     }
                     return failure == null;
-                  })
-              .join();
+                  }));
     }
   }
 }

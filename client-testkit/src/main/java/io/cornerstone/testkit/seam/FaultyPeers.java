@@ -1,5 +1,7 @@
 package io.cornerstone.testkit.seam;
 
+import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.TimerThread;
 import io.cornerstone.protocol.LeaseTimeToLiveResponse;
 import io.cornerstone.protocol.MemberPromoteResponse;
 import io.cornerstone.server.auth.Identity;
@@ -20,7 +22,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -97,7 +98,7 @@ final class FaultyPeers implements PeerNetwork {
   }
 
   private static void later(long nanos, Runnable task) {
-    CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, Runnable::run).execute(task);
+    TimerThread.schedule(Duration.ofNanos(nanos), task);
   }
 
   @Override
@@ -105,7 +106,7 @@ final class FaultyPeers implements PeerNetwork {
     Pair pair = lanes.apply(to);
     if (pair.isCut() || pair.there().has(Effect.Kind.DROP)) {
       snapshot.close();
-      return CompletableFuture.failedFuture(new IOException("the connection is cut"));
+      return ParkingFuture.failedFuture(new IOException("the connection is cut"));
     }
     return network.sendSnapshot(to, term, snapshot);
   }
@@ -157,10 +158,10 @@ final class FaultyPeers implements PeerNetwork {
       return call.get();
     }
     if (pair.isCut()) {
-      return CompletableFuture.failedFuture(new IOException("the connection is cut"));
+      return ParkingFuture.failedFuture(new IOException("the connection is cut"));
     }
-    CompletableFuture<T> result = new CompletableFuture<>();
-    var unused = result.orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    CompletableFuture<T> result = new ParkingFuture<>();
+    TimerThread.orTimeout(result, timeout);
     pass(
         pair.there(),
         () ->

@@ -1,6 +1,8 @@
 package io.cornerstone.testkit.seam;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.server.env.Scheduler;
 import io.cornerstone.server.env.SerialExecutor;
 import java.time.Duration;
@@ -68,7 +70,7 @@ final class MemberThreads implements Scheduler {
     List<CompletableFuture<Void>> reached = new ArrayList<>();
     Supplier<Runnable> blocking =
         () -> {
-          CompletableFuture<Void> begin = new CompletableFuture<>();
+          CompletableFuture<Void> begin = new ParkingFuture<>();
           reached.add(begin);
           return () -> {
             begin.complete(null);
@@ -78,10 +80,9 @@ final class MemberThreads implements Scheduler {
     sockets.accept(blocking);
     executors.removeIf(SerialExecutor::hasEnded);
     executors.forEach(executor -> executor.execute(blocking.get()));
-    var unused =
-        CompletableFuture.allOf(reached.toArray(CompletableFuture<?>[]::new))
-            .completeOnTimeout(null, SUSPEND_SECONDS_MAX, TimeUnit.SECONDS)
-            .join();
+    Waiting.awaitUninterruptibly(
+        ParkingFuture.allOf(reached.toArray(CompletableFuture<?>[]::new)),
+        TimeUnit.SECONDS.toNanos(SUSPEND_SECONDS_MAX));
   }
 
   synchronized void resume() {

@@ -3,6 +3,7 @@ package io.cornerstone.testkit.simulation;
 import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.FormatMethod;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.testkit.history.History;
 import io.cornerstone.testkit.history.Model;
@@ -109,7 +110,7 @@ public final class World {
   public <T extends @Nullable Object> T await(CompletionStage<T> stage) {
     final CompletableFuture<T> future = stage.toCompletableFuture();
     await("a future", future::isDone);
-    return future.join();
+    return Waiting.join(future);
   }
 
   /**

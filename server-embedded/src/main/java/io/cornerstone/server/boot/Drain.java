@@ -1,5 +1,6 @@
 package io.cornerstone.server.boot;
 
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.env.ClientMemory;
 import io.cornerstone.server.env.ServerLog;
@@ -43,7 +44,7 @@ final class Drain {
 
   private static boolean await(CompletableFuture<?> step, Duration timeout) {
     try {
-      var unused = step.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      Waiting.get(step, timeout.toMillis(), TimeUnit.MILLISECONDS);
       return true;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

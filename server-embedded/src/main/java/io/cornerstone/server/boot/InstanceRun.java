@@ -3,6 +3,8 @@ package io.cornerstone.server.boot;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.internal.environment.LastingData;
+import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.library.LibraryCheck;
@@ -149,12 +151,12 @@ public final class InstanceRun {
 
   /** Completes when the instance is ready for the first time. */
   public CompletableFuture<Void> ready() {
-    return ready.copy();
+    return ParkingFuture.following(ready);
   }
 
   /** Completes when the instance has stopped; exceptionally if it cannot go on. */
   public CompletableFuture<Void> stopped() {
-    return stopped.copy();
+    return ParkingFuture.following(stopped);
   }
 
   /** Returns why the instance is not ready; empty if it is. */
@@ -216,7 +218,7 @@ public final class InstanceRun {
 
   private void leave() {
     try {
-      parts.leave().get(timing.leave() + timing.answer(), TimeUnit.NANOSECONDS);
+      Waiting.get(parts.leave(), timing.leave() + timing.answer(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
@@ -232,10 +234,7 @@ public final class InstanceRun {
   /** Ends the instance, or waits for the end if another thread has begun it. */
   private void end(Runnable stopParts) {
     if (!isEnding.compareAndSet(false, true) || !supervisor.dismiss()) {
-      stopped()
-          .exceptionally(failure -> null)
-          .completeOnTimeout(null, END_WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)
-          .join();
+      Waiting.awaitUninterruptibly(stopped(), END_WAIT_MAX.toNanos());
       return;
     }
     try {

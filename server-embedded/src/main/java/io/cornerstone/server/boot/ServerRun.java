@@ -1,6 +1,9 @@
 package io.cornerstone.server.boot;
 
 import io.cornerstone.client.internal.local.LocalPort;
+import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.TimerThread;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.library.LibraryCheck;
@@ -39,7 +42,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -208,12 +210,12 @@ public final class ServerRun {
 
   /** Completes when the member has caught up with a leader and serves clients. */
   public CompletableFuture<Void> ready() {
-    return ready.copy();
+    return ParkingFuture.following(ready);
   }
 
   /** Completes when the server has stopped; exceptionally if the member failed. */
   public CompletableFuture<Void> stopped() {
-    return stopped.copy();
+    return ParkingFuture.following(stopped);
   }
 
   /** Transfers the leadership, completes the calls in progress, and stops. Idempotent. */
@@ -267,10 +269,7 @@ public final class ServerRun {
   }
 
   private CompletableFuture<Void> readyOrLate() {
-    return member
-        .ready()
-        .copy()
-        .completeOnTimeout(null, READY_WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS);
+    return TimerThread.completeOnTimeout(member.ready().copy(), null, READY_WAIT_MAX);
   }
 
   private void reportReady() {
@@ -334,7 +333,7 @@ public final class ServerRun {
   /** Unlike {@link #kill}, this stop goes on after a lack of heap. Idempotent. */
   void failAndAwaitStop(Throwable cause) {
     stopThread.failed(cause);
-    stopped.handle((done, failure) -> done).join();
+    Waiting.join(stopped.handle((done, failure) -> done));
   }
 
   private void socketThreadEnded(Throwable cause) {
@@ -387,7 +386,7 @@ public final class ServerRun {
             () -> finish(() -> {}),
             () -> stopped.complete(null));
     if (!isEnding.compareAndSet(false, true)) {
-      stopped.handle((done, failure) -> done).join();
+      Waiting.join(stopped.handle((done, failure) -> done));
       return;
     }
     stopThread.dismiss();

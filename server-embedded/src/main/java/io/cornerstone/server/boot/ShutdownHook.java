@@ -1,6 +1,7 @@
 package io.cornerstone.server.boot;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.server.env.Clock;
 import java.time.Duration;
 import java.util.Collections;
@@ -72,7 +73,7 @@ final class ShutdownHook {
 
   private static boolean keepsLease(Client client) {
     try {
-      return client.diagnose().get(1, TimeUnit.SECONDS).leases().kept() > 0;
+      return Waiting.get(client.diagnose(), 1, TimeUnit.SECONDS).leases().kept() > 0;
     } catch (TimeoutException e) {
       return true;
     } catch (ExecutionException closed) {

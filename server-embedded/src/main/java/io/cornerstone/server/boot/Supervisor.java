@@ -1,10 +1,10 @@
 package io.cornerstone.server.boot;
 
+import io.cornerstone.internal.environment.TimerThread;
 import io.cornerstone.server.env.Clock;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -168,7 +168,7 @@ final class Supervisor {
     if (restart == null || (restart.isDone() && !isFinal)) { // A timeout may have lacked heap.
       final CompletableFuture<Void> done = new CompletableFuture<>();
       var unused = done.exceptionally(late -> hangs());
-      restart = done.orTimeout(restartMax.toMillis(), TimeUnit.MILLISECONDS);
+      restart = TimerThread.orTimeout(done, restartMax);
     }
   }
 

@@ -1,13 +1,13 @@
 package io.cornerstone.server.env;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.cornerstone.internal.environment.TimerThread;
 import io.cornerstone.protocol.batch.Wakeups;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -125,8 +125,7 @@ final class ThreadExecutor implements SerialExecutor {
       try {
         startThread();
       } catch (OutOfMemoryError e) {
-        CompletableFuture.delayedExecutor(START_RETRY_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
-            .execute(() -> startOrRetry(false));
+        TimerThread.schedule(Duration.ofMillis(START_RETRY_MILLIS), () -> startOrRetry(false));
         if (isFirstAttempt) {
           LOG.warn("cannot start a thread, trying again: name={} error={}", name, e.getMessage());
         }

@@ -1,6 +1,7 @@
 package io.cornerstone.server.env;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.cornerstone.internal.environment.TimerThread;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,9 @@ public final class ThreadScheduler implements Scheduler {
 
   private final BiConsumer<String, Throwable> onUncaught;
   private final Object lock = new Object();
+
+  /** An executor that cannot start its thread needs a timer to try again. */
+  private final Runnable releaseTimers = TimerThread.keepAlive()::close;
 
   @GuardedBy("lock")
   private final List<ThreadExecutor> executors = new ArrayList<>();
@@ -86,5 +90,6 @@ public final class ThreadScheduler implements Scheduler {
     }
     all.forEach(ThreadExecutor::stop);
     all.forEach(ThreadExecutor::close);
+    releaseTimers.run();
   }
 }

@@ -1,6 +1,7 @@
 package io.cornerstone.server.http;
 
 import com.google.gson.JsonObject;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.protocol.AlarmType;
 import io.cornerstone.server.metrics.HealthMeter;
 import java.util.LinkedHashMap;
@@ -118,7 +119,7 @@ final class HealthRoutes {
       StringBuilder lines = new StringBuilder();
       for (Map.Entry<String, CompletableFuture<String>> result : results.entrySet()) {
         String name = result.getKey();
-        String wrong = result.getValue().join();
+        String wrong = Waiting.join(result.getValue());
         meter.ran(type, name, wrong.isEmpty());
         isHealthy &= wrong.isEmpty();
         lines.append(wrong.isEmpty() ? "[+]" : "[-]").append(name);

@@ -1,5 +1,6 @@
 package io.cornerstone.server.instance;
 
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.server.autopilot.LogEnd;
 import io.cornerstone.server.autopilot.MemberStatus;
 import io.cornerstone.server.autopilot.Report;
@@ -39,8 +40,8 @@ final class MemberWatch {
     } else if (last != null && last.isDone()) {
       read = null;
       if (!last.isCompletedExceptionally()) {
-        log = new LogEnd(last.join().last().term(), last.join().last().index());
-        ttl = TimeUnit.SECONDS.toNanos(last.join().ttlSecondsMax());
+        log = new LogEnd(Waiting.join(last).last().term(), Waiting.join(last).last().index());
+        ttl = TimeUnit.SECONDS.toNanos(Waiting.join(last).ttlSecondsMax());
       }
     } else if (member.isPresent() && ++ticks % TICKS_PER_READ == 0) {
       read = LogSummary.of(member.get()); // One that a stop has left open is dropped.

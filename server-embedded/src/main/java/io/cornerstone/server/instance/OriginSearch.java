@@ -1,5 +1,6 @@
 package io.cornerstone.server.instance;
 
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.server.autopilot.Origin;
 import io.cornerstone.server.env.Clock;
 import io.cornerstone.server.env.ServerLog;
@@ -44,7 +45,7 @@ final class OriginSearch {
       search = CompletableFuture.supplyAsync(() -> newest(folder.get()), reader);
     } else if (begun.isDone()) {
       search = null;
-      return begun.join().map(name -> new Origin(revision(), name));
+      return Waiting.join(begun).map(name -> new Origin(revision(), name));
     }
     return Optional.empty();
   }

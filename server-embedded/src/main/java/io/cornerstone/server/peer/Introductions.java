@@ -1,5 +1,6 @@
 package io.cornerstone.server.peer;
 
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.server.peer.wire.IntroduceCall;
 import io.cornerstone.server.peer.wire.Introduction;
 import io.cornerstone.server.peer.wire.PeerGrpc;
@@ -15,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 
 /**
  * What the peers of a member that has not started yet say about their cluster.
@@ -46,7 +46,9 @@ public record Introductions(List<ClusterIntroduction> answers, List<String> fail
           CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
               .handle((done, failure) -> true);
       countDown(loop, time, over);
-      over.completeOnTimeout(false, WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS).join();
+      Waiting.awaitUninterruptibly(over, WAIT_MAX.toNanos());
+      over.complete(false); // Ends the countdown.
+
       return collect(urls, calls);
     } finally {
       channels.forEach(ManagedChannel::shutdownNow);
@@ -83,7 +85,7 @@ public record Introductions(List<ClusterIntroduction> answers, List<String> fail
     for (int i = 0; i < urls.size(); i++) {
       calls.get(i).completeExceptionally(Status.DEADLINE_EXCEEDED.asRuntimeException());
       try {
-        answers.add(ClusterIntroduction.decode(calls.get(i).join()));
+        answers.add(ClusterIntroduction.decode(Waiting.join(calls.get(i))));
       } catch (IOException e) {
         failures.add(urls.get(i) + ": " + e.getMessage());
       } catch (CompletionException e) {

@@ -1,5 +1,6 @@
 package io.cornerstone.server.rpc;
 
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.protocol.LeaseKeepAliveRequest;
 import io.cornerstone.protocol.LeaseKeepAliveResponse;
 import io.cornerstone.protocol.RefusedException;
@@ -105,7 +106,7 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
     while (!ended && client.isReady() && !renewals.isEmpty() && renewals.element().ttl.isDone()) {
       Renewal renewal = renewals.remove();
       try {
-        client.onNext(renewal.answer.setTTL(renewal.ttl.join()).build());
+        client.onNext(renewal.answer.setTTL(Waiting.join(renewal.ttl)).build());
         client.request(1);
       } catch (RuntimeException e) {
         fail(e);

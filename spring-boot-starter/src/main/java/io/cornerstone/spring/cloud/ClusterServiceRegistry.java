@@ -1,5 +1,6 @@
 package io.cornerstone.spring.cloud;
 
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.discovery.Service;
 import io.cornerstone.recipes.discovery.ServiceRegistration;
@@ -34,7 +35,7 @@ final class ClusterServiceRegistry implements ServiceRegistry<Registration> {
   /** How long a call waits for the cluster, so that an outage holds up neither start nor stop. */
   private static final Duration WAIT = Duration.ofSeconds(2);
 
-  private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
+  private static final CompletableFuture<Void> DONE = ParkingFuture.completedFuture(null);
 
   private final Supplier<Coordinator> coordinators;
   private final String prefix;
@@ -129,7 +130,7 @@ final class ClusterServiceRegistry implements ServiceRegistry<Registration> {
       entries.clear();
     }
     await(
-        CompletableFuture.allOf(
+        ParkingFuture.allOf(
             removed.stream().map(Entry::remove).toArray(CompletableFuture<?>[]::new)),
         "removal");
   }

@@ -32,7 +32,7 @@ final class ReactiveClusterDiscoveryClient implements ReactiveDiscoveryClient {
     return elements(views::names);
   }
 
-  /** Subscribers leave the threads of the client and of the JDK's timer. */
+  /** Subscribers leave the threads of the client and of its timers. */
   private static <T> Flux<T> elements(Supplier<CompletableFuture<List<T>>> lookup) {
     return Mono.fromFuture(lookup).publishOn(Schedulers.parallel()).flatMapIterable(all -> all);
   }

@@ -7,6 +7,7 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.discovery.Service;
 import io.cornerstone.recipes.discovery.ServiceView;
 import io.cornerstone.recipes.internal.watch.RangeFollower;
@@ -74,7 +75,7 @@ final class ServiceViews implements AutoCloseable {
   /** The last known instances. Fails if the cluster refuses to serve them. */
   CompletableFuture<List<ServiceInstance>> instances(String service) {
     if (service.isEmpty()) {
-      return CompletableFuture.completedFuture(List.of());
+      return ParkingFuture.completedFuture(List.of());
     }
     View view = view(sessions.get(), service);
     return view.firstRead().thenApply(unused -> view.lookUp());
@@ -124,7 +125,7 @@ final class ServiceViews implements AutoCloseable {
     Catalog watched = catalog;
     List<String> known = watched == null ? null : watched.names;
     if (known != null) {
-      return CompletableFuture.completedFuture(known);
+      return ParkingFuture.completedFuture(known);
     }
     return sessions
         .get()

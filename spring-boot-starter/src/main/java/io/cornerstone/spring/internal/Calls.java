@@ -1,10 +1,12 @@
 package io.cornerstone.spring.internal;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.TimerThread;
+import io.cornerstone.internal.environment.Waiting;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 
 /** Waits for the client in methods that cannot throw {@link InterruptedException}. */
 public final class Calls {
@@ -14,7 +16,7 @@ public final class Calls {
   @CanIgnoreReturnValue
   public static <T> T join(CompletableFuture<T> call) {
     try {
-      return call.join();
+      return Waiting.join(call);
     } catch (CompletionException e) {
       throw e.getCause() instanceof RuntimeException cause ? cause : e;
     }
@@ -22,15 +24,14 @@ public final class Calls {
 
   /** Completes with true after the work, or with false after the limit. The work continues. */
   public static CompletableFuture<Boolean> within(Duration limit, CompletableFuture<?> work) {
-    return work.thenApply(result -> true)
-        .completeOnTimeout(false, limit.toNanos(), TimeUnit.NANOSECONDS);
+    return TimerThread.completeOnTimeout(work.thenApply(result -> true), false, limit);
   }
 
   /** Runs an action that does not block after a delay, unless the result is cancelled before. */
   @CanIgnoreReturnValue
   public static CompletableFuture<?> after(Duration delay, Runnable action) {
-    CompletableFuture<Boolean> timer = new CompletableFuture<>();
+    CompletableFuture<Boolean> timer = new ParkingFuture<>();
     var unused = timer.thenRun(action);
-    return timer.completeOnTimeout(true, TimeUnit.NANOSECONDS.convert(delay), TimeUnit.NANOSECONDS);
+    return TimerThread.completeOnTimeout(timer, true, delay);
   }
 }

@@ -2,6 +2,7 @@ package io.cornerstone.spring.internal;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.protocol.StatusCode;
 import java.time.Duration;
 import java.util.Optional;
@@ -14,7 +15,7 @@ public final class ClusterProbe {
   /** Returns why a linearizable read fails; empty if it succeeds, or only lacks a permission. */
   public static Optional<EtcdException> failure(Client client, Duration timeout) {
     try {
-      client.kv().withTimeout(timeout).get("health").join();
+      Waiting.join(client.kv().withTimeout(timeout).get("health"));
       return Optional.empty();
     } catch (CompletionException e) {
       if (e.getCause() instanceof EtcdException failure) {

@@ -5,6 +5,7 @@ import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.observe.CallObserver;
 import io.cornerstone.client.observe.CallOutcome;
 import io.cornerstone.client.observe.ClientObserver;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.protocol.StatusCode;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +24,7 @@ public final class NoServerHint implements Instrumentation {
       "To develop with one instance and no server, add the dependency cornerstone-server-embedded and set cornerstone.embedded.enabled=true.";
 
   private final boolean isEmbedded;
-  private final CompletableFuture<Void> answered = new CompletableFuture<>();
+  private final CompletableFuture<Void> answered = new ParkingFuture<>();
   private final AtomicBoolean isLogged = new AtomicBoolean();
 
   /** False if the application has a client of its own, which the properties do not affect. */

@@ -1,8 +1,8 @@
 package io.cornerstone.spring.internal;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.cornerstone.internal.environment.ParkingFuture;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -38,7 +38,7 @@ public final class ReadyStart {
   private boolean isPending;
 
   @GuardedBy("this")
-  private Future<?> timer = new CompletableFuture<>();
+  private Future<?> timer = new ParkingFuture<>();
 
   private enum Phase {
     NEW,

@@ -35,17 +35,17 @@ public final class Callbacks extends SystemEnvironment {
   @Override
   protected void dispatch(Runnable task) {
     Executor first = supplied;
-    if (first != null) {
-      if (TimerThread.isCurrent()) {
-        TimerThread.runOutside(() -> dispatch(task)); // The executor may block, or run the task.
-        return;
-      }
-      Wakeups.endBatch(); // The executor may run the task on this thread.
-      if (isTakenBy(first, task)) {
-        return;
-      }
+    if (first == null) {
+      executeOwn(task);
+      return;
     }
-    executeOwn(task);
+    Wakeups.endBatch(); // The executor may run the task on this thread.
+    TimerThread.runOutside(
+        () -> {
+          if (!isTakenBy(first, task)) {
+            executeOwn(task);
+          }
+        });
   }
 
   /** Some executors of containers refuse a task with another exception than the usual one. */

@@ -1,5 +1,6 @@
 package io.cornerstone.client.internal.callback;
 
+import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.TimerThread;
 import java.time.Duration;
 import java.util.concurrent.Executor;
@@ -29,6 +30,15 @@ public final class Delays {
     return task ->
         TimerThread.schedule(
             Duration.ofNanos(nanos), () -> TimerThread.runOutside(() -> target.execute(task)));
+  }
+
+  /** Runs a short task of the client after a delay, unless the result is closed before. */
+  public static Registration timer(Duration delay, Executor executor, Runnable task) {
+    if (executor instanceof ScheduledExecutorService timer) {
+      Future<?> scheduled = timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+      return () -> scheduled.cancel(false);
+    }
+    return TimerThread.schedule(delay, () -> TimerThread.runOutside(task));
   }
 
   /** Returns a source of randomness for the length of delays. */

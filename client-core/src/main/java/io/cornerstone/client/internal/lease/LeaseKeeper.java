@@ -13,6 +13,7 @@ import io.cornerstone.client.internal.transport.Transport;
 import io.cornerstone.client.lease.KeepAlive;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.lease.LeaseState;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.protocol.LeaseGrpc;
 import io.cornerstone.protocol.LeaseKeepAliveRequest;
 import io.cornerstone.protocol.LeaseKeepAliveResponse;
@@ -152,7 +153,7 @@ public final class LeaseKeeper {
     History known = transport.history().current();
     long since = known.revision();
     return () -> {
-      CompletableFuture<Boolean> result = new CompletableFuture<>();
+      CompletableFuture<Boolean> result = new ParkingFuture<>();
       Consumer<Boolean> then =
           isSame -> transport.callbacks().execute(() -> result.complete(isSame));
       loop.execute(

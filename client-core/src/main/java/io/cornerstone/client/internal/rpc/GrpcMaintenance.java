@@ -15,6 +15,7 @@ import io.cornerstone.client.maintenance.HashResult;
 import io.cornerstone.client.maintenance.Maintenance;
 import io.cornerstone.client.maintenance.SnapshotResult;
 import io.cornerstone.client.maintenance.StatusResult;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.protocol.AlarmRequest;
 import io.cornerstone.protocol.AlarmResponse;
 import io.cornerstone.protocol.DefragmentRequest;
@@ -120,7 +121,7 @@ public record GrpcMaintenance(Transport transport, Duration timeout) implements 
   private CompletableFuture<String> leader(List<String> endpoints) {
     if (endpoints.isEmpty()) {
       EtcdError none = EtcdError.NOT_LEADER;
-      return CompletableFuture.failedFuture(
+      return ParkingFuture.failedFuture(
           new EtcdException(none.wireCode(), none, none.message() + " (at any endpoint)"));
     }
     String first = endpoints.get(0);
@@ -129,7 +130,7 @@ public record GrpcMaintenance(Transport transport, Duration timeout) implements 
         .thenCompose(
             leads ->
                 leads
-                    ? CompletableFuture.completedFuture(first)
+                    ? ParkingFuture.completedFuture(first)
                     : leader(endpoints.subList(1, endpoints.size())));
   }
 

@@ -8,6 +8,7 @@ import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.OpResult;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import java.util.ArrayList;
@@ -96,7 +97,7 @@ public final class PagedRead<R> {
         () ->
             history.equals(source.history())
                 ? read.each(gets)
-                : CompletableFuture.failedFuture(
+                : ParkingFuture.failedFuture(
                     new EtcdException(
                         StatusCode.ABORTED, null, "the cluster has another history")));
   }
@@ -169,7 +170,7 @@ public final class PagedRead<R> {
 
   private CompletableFuture<List<GetResult>> each(List<Op.Get> gets) {
     List<GetResult> results = new ArrayList<>();
-    CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
+    CompletableFuture<Void> all = ParkingFuture.completedFuture(null);
     for (Op.Get get : gets) {
       PagedRange range = new PagedRange(get.range(), get.options(), 0);
       range.makeLinearizable();
@@ -180,14 +181,14 @@ public final class PagedRead<R> {
 
   private CompletableFuture<GetResult> pages(PagedRange range) {
     if (result.isDone()) {
-      return CompletableFuture.failedFuture(new CancellationException());
+      return ParkingFuture.failedFuture(new CancellationException());
     }
     return source
         .get(range.rest(), range.nextPage())
         .handle((page, failure) -> failure == null ? add(range, page) : recover(range, failure))
         .thenCompose(
             isComplete ->
-                isComplete ? CompletableFuture.completedFuture(range.result()) : pages(range));
+                isComplete ? ParkingFuture.completedFuture(range.result()) : pages(range));
   }
 
   /** Returns whether the page was the last one. */
@@ -236,7 +237,7 @@ public final class PagedRead<R> {
   private CompletableFuture<TxnResult> filled(Op.Nested txn, TxnResult counts, long revision) {
     List<Op> reads = counts.succeeded() ? txn.then() : txn.otherwise();
     List<OpResult> results = new ArrayList<>();
-    CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
+    CompletableFuture<Void> all = ParkingFuture.completedFuture(null);
     for (Op op : reads) {
       all =
           all.thenCompose(done -> filled(op, counts.results().get(results.size()), revision))
@@ -253,7 +254,7 @@ public final class PagedRead<R> {
     }
     GetResult counted = ((OpResult.Get) count).result();
     if (get.options().countOnly() || counted.count() == 0) {
-      return CompletableFuture.completedFuture(count);
+      return ParkingFuture.completedFuture(count);
     }
     return pages(new PagedRange(get.range(), get.options(), revision))
         .thenApply(

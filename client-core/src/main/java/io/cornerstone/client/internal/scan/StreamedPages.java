@@ -8,6 +8,7 @@ import io.cornerstone.client.internal.transport.Transport;
 import io.cornerstone.client.internal.wire.KvWire;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.protocol.KVGrpc;
 import io.cornerstone.protocol.RangeStreamResponse;
 import io.cornerstone.protocol.StatusCode;
@@ -130,7 +131,7 @@ public final class StreamedPages implements Pages {
 
   /** One stream. */
   private final class Parts implements Transport.Receiver<RangeStreamResponse, Boolean> {
-    private final CompletableFuture<ClientFuture<Boolean>> stream = new CompletableFuture<>();
+    private final CompletableFuture<ClientFuture<Boolean>> stream = new ParkingFuture<>();
     private final AtomicReference<@Nullable Wanted> wanted = new AtomicReference<>();
     private volatile @Nullable Runnable requestNext;
     private volatile boolean isAtEnd;

@@ -5,6 +5,7 @@ import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.internal.address.Address;
 import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.client.internal.history.Members;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.protocol.KVGrpc;
 import io.cornerstone.protocol.LeaseGrantRequest;
 import io.cornerstone.protocol.LeaseGrantResponse;
@@ -106,7 +107,7 @@ final class HistoryProbes implements Members {
 
   /** Returns a future whose result goes to the loop; null goes there when the time is over. */
   private <T> CompletableFuture<T> limited(Answer<T> then) {
-    CompletableFuture<T> result = new CompletableFuture<>();
+    CompletableFuture<T> result = new ParkingFuture<>();
     Loop.Timer timer = transport.pauses().begin(timeout().toNanos(), () -> result.cancel(false));
     CompletableFuture<T> unused =
         result.whenComplete(

@@ -15,6 +15,7 @@ import io.cornerstone.client.internal.local.LocalChannel;
 import io.cornerstone.client.internal.local.LocalMember;
 import io.cornerstone.client.internal.observe.Observers;
 import io.cornerstone.internal.environment.BackoffPolicy;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.List;
@@ -170,7 +171,7 @@ public final class Transport {
             failure ->
                 Tokens.demandsUser(failure)
                     ? call(spec, request, Duration.ofNanos(deadline - env.clock().nanos()))
-                    : CompletableFuture.failedFuture(failure));
+                    : ParkingFuture.failedFuture(failure));
   }
 
   /** Calls the member at this endpoint only. */

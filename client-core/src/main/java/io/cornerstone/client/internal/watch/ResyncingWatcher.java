@@ -19,6 +19,7 @@ import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import java.util.List;
@@ -177,7 +178,8 @@ final class ResyncingWatcher implements Watcher {
               } else {
                 list(gap, answer.header());
               }
-            });
+            },
+            source.callbacks());
     if (closed) {
       asked.cancel(false);
     }
@@ -271,7 +273,7 @@ final class ResyncingWatcher implements Watcher {
 
   /** Passes on the events of one plain watcher. */
   private final class Turn implements WatchListener {
-    private final CompletableFuture<Watcher> watcher = new CompletableFuture<>();
+    private final CompletableFuture<Watcher> watcher = new ParkingFuture<>();
 
     @Override
     public void onEvents(WatchBatch batch) {
@@ -316,7 +318,7 @@ final class ResyncingWatcher implements Watcher {
 
   /** Compares the listed keys. Completes with false if there are too many. */
   private static final class Listing implements Flow.Subscriber<KeyValue> {
-    final CompletableFuture<Boolean> isComplete = new CompletableFuture<>();
+    final CompletableFuture<Boolean> isComplete = new ParkingFuture<>();
     private final KnownKeys.Comparison comparison;
     private Flow.@Nullable Subscription subscription;
 

@@ -1,6 +1,8 @@
 package io.cornerstone.recipes.coordinator.internal;
 
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.ReleaseOutcome;
@@ -38,10 +40,7 @@ public final class Acquisition {
               .lifecycle()
               .add(
                   Lifecycle.Phase.RELEASE,
-                  () ->
-                      work.runsElsewhere()
-                          ? CompletableFuture.completedFuture(null)
-                          : hold.release(),
+                  () -> work.runsElsewhere() ? ParkingFuture.completedFuture(null) : hold.release(),
                   isNested);
     } catch (IllegalStateException closed) {
       work.end();
@@ -85,7 +84,7 @@ public final class Acquisition {
     CompletableFuture<Void> stored = ((WriteHold) hold).downgrade();
     try {
       if (wasHeld && Deadline.ofCall(context.client()).awaitUninterruptibly(stored)) {
-        stored.join();
+        Waiting.join(stored);
       }
       return wasHeld;
     } catch (CompletionException e) {
@@ -124,7 +123,7 @@ public final class Acquisition {
       return wasHeld;
     }
     try {
-      return release.join() == ReleaseOutcome.RELEASED && wasHeld;
+      return Waiting.join(release) == ReleaseOutcome.RELEASED && wasHeld;
     } catch (CompletionException e) {
       throw Blocking.unchecked(e);
     }

@@ -2,6 +2,7 @@ package io.cornerstone.recipes.coordinator.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.CoordinatedAccess;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Coordinator;
@@ -96,7 +97,7 @@ public record AsyncAccess(
     }
     if (held.isShared() && !cluster.isShared()) {
       if (timeout == null) {
-        return CompletableFuture.completedFuture(Optional.empty());
+        return ParkingFuture.completedFuture(Optional.empty());
       }
       throw new IllegalStateException(
           "work that holds the read lock would wait forever for " + cluster.title());

@@ -3,6 +3,7 @@ package io.cornerstone.recipes.coordinator.internal;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
@@ -43,16 +44,15 @@ public final class AsyncEntry {
   private final LockedRun run;
 
   private volatile boolean hasLeft;
-  private volatile CompletableFuture<Void> watched = CompletableFuture.completedFuture(null);
+  private volatile CompletableFuture<Void> watched = ParkingFuture.completedFuture(null);
 
-  private final CompletableFuture<Void> unsafe = new CompletableFuture<>();
+  private final CompletableFuture<Void> unsafe = new ParkingFuture<>();
 
   private final CompletableFuture<Void> running = new Running();
   private volatile @Nullable Thread borrower; // See lendToThread.
 
   /** Cancelling it only asks the work to stop, so that the hold waits for the real end. */
-  private final class Running extends CompletableFuture<Void>
-      implements HeldWork.SometimesOnThread {
+  private final class Running extends ParkingFuture<Void> implements HeldWork.SometimesOnThread {
     @Override
     public boolean cancel(boolean mayInterruptIfRunning) {
       if (!isDone()) {
@@ -92,7 +92,7 @@ public final class AsyncEntry {
       Registration turn,
       boolean isOfWork) {
     Context context = access.context();
-    CompletableFuture<Void> left = new CompletableFuture<>();
+    CompletableFuture<Void> left = new ParkingFuture<>();
     context.work().beginWithoutThread(access.cluster().title(), left);
     Lifecycle.Part part;
     try {
@@ -102,7 +102,7 @@ public final class AsyncEntry {
               .lifecycle()
               .add(
                   Lifecycle.Phase.RELEASE,
-                  () -> left.isDone() ? hold.release() : CompletableFuture.completedFuture(null),
+                  () -> left.isDone() ? hold.release() : ParkingFuture.completedFuture(null),
                   isOfWork);
     } catch (IllegalStateException closed) {
       left.complete(null);
@@ -138,7 +138,7 @@ public final class AsyncEntry {
         taken,
         () -> {
           turn.close();
-          return CompletableFuture.completedFuture(null);
+          return ParkingFuture.completedFuture(null);
         });
   }
 

@@ -2,6 +2,7 @@ package io.cornerstone.recipes.coordinator.internal;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Failures;
@@ -32,7 +33,7 @@ final class AsyncWait {
   private final boolean isTry;
   private final boolean isOfWork;
   private final @Nullable AsyncEntry outer;
-  private final CompletableFuture<Optional<AsyncEntry>> result = new CompletableFuture<>();
+  private final CompletableFuture<Optional<AsyncEntry>> result = new ParkingFuture<>();
   private final Slot turn = new Slot();
   private final Slot claim = new Slot();
 
@@ -99,7 +100,7 @@ final class AsyncWait {
       request(current.get());
       return;
     }
-    CompletableFuture<Session> opened = new CompletableFuture<>();
+    CompletableFuture<Session> opened = new ParkingFuture<>();
     Registration listening =
         context
             .sessions()

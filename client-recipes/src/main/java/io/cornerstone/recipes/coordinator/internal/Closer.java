@@ -3,6 +3,7 @@ package io.cornerstone.recipes.coordinator.internal;
 import io.cornerstone.client.Client;
 import io.cornerstone.internal.environment.CleanThreads;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.contention.HeldWork;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
@@ -12,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 public final class Closer {
   private final Context context;
   private final boolean ownsClient;
-  private final CompletableFuture<Void> closed = new CompletableFuture<>();
+  private final CompletableFuture<Void> closed = new ParkingFuture<>();
 
   public Closer(Context context, boolean ownsClient) {
     this.context = context;

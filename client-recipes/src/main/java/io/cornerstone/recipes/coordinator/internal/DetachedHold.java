@@ -2,6 +2,7 @@ package io.cornerstone.recipes.coordinator.internal;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
@@ -17,10 +18,10 @@ public final class DetachedHold {
   private final Hold hold;
 
   /** Completes when the user has released the hold, or the hold is lost. */
-  private final CompletableFuture<Void> workEnded = new CompletableFuture<>();
+  private final CompletableFuture<Void> workEnded = new ParkingFuture<>();
 
   /** Completes when the cluster has answered the release, or the hold is lost. */
-  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private final CompletableFuture<Void> ended = new ParkingFuture<>();
 
   /** Takes over a hold. Releases it and throws if the coordinator is closing. */
   DetachedHold(Context context, String title, Hold hold, Registration claim) {

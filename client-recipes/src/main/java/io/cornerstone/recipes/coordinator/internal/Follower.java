@@ -3,6 +3,7 @@ package io.cornerstone.recipes.coordinator.internal;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.shared.SharedStates;
 import java.time.Duration;
@@ -47,7 +48,7 @@ public final class Follower<V> {
 
     private CompletableFuture<?> close() {
       closer.close();
-      return CompletableFuture.completedFuture(null);
+      return ParkingFuture.completedFuture(null);
     }
   }
 

@@ -6,6 +6,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.ReleaseOutcome;
@@ -54,14 +55,14 @@ public final class LeaderLoop implements Registration {
   private final Slot claim = new Slot();
   private final Slot closing = new Slot();
   private final Slot timer = new Slot();
-  private final CompletableFuture<Void> stopped = new CompletableFuture<>();
-  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private final CompletableFuture<Void> stopped = new ParkingFuture<>();
+  private final CompletableFuture<Void> ended = new ParkingFuture<>();
 
   /**
    * Wakes the threads that wait for the leadership. At each change it is completed and replaced.
    */
   private final AtomicReference<CompletableFuture<Void>> news =
-      new AtomicReference<>(new CompletableFuture<>());
+      new AtomicReference<>(new ParkingFuture<>());
 
   private State state = State.PAUSING;
   private Duration pause = PAUSE;
@@ -127,7 +128,7 @@ public final class LeaderLoop implements Registration {
   }
 
   private void wakeWaiters() {
-    requireNonNull(news.getAndSet(new CompletableFuture<>())).complete(null);
+    requireNonNull(news.getAndSet(new ParkingFuture<>())).complete(null);
   }
 
   /**
@@ -225,8 +226,8 @@ public final class LeaderLoop implements Registration {
     private volatile @Nullable Leadership leadership;
     private volatile boolean hasBegun;
 
-    private final CompletableFuture<Void> mustEnd = new CompletableFuture<>();
-    private final CompletableFuture<Void> resigned = new CompletableFuture<>();
+    private final CompletableFuture<Void> mustEnd = new ParkingFuture<>();
+    private final CompletableFuture<Void> resigned = new ParkingFuture<>();
     private final LeaderWork.Execution execution = work.prepare(tasks, name, this);
 
     private Term() {}

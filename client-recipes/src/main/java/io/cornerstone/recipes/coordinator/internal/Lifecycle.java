@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.shared.SharedStates;
@@ -245,7 +246,7 @@ public final class Lifecycle {
             .map(Part::closeAsync)
             .toArray(CompletableFuture<?>[]::new);
     if (!work.includesCaller()) {
-      Deadline.after(closeTimeout, client).awaitUninterruptibly(CompletableFuture.allOf(ends));
+      Deadline.after(closeTimeout, client).awaitUninterruptibly(ParkingFuture.allOf(ends));
     }
   }
 
@@ -266,7 +267,7 @@ public final class Lifecycle {
         Phase.STOP,
         () -> {
           listener.close();
-          return CompletableFuture.completedFuture(null);
+          return ParkingFuture.completedFuture(null);
         });
   }
 
@@ -277,7 +278,7 @@ public final class Lifecycle {
 
   /** Runs a short action as soon as the closing refuses such a caller. */
   Registration onRefusal(boolean isOfWork, Runnable action) {
-    CompletableFuture<Void> refused = new CompletableFuture<>();
+    CompletableFuture<Void> refused = new ParkingFuture<>();
     var unused = refused.whenComplete((never, cancelled) -> action.run());
     return cancelOnClose(refused, isOfWork);
   }
@@ -326,7 +327,7 @@ public final class Lifecycle {
     awaitCluster(closeAll(Phase.STOP), interrupted);
     interrupted.awaitUninterruptibly(closeAll(Phase.FLUSH));
     awaitCluster(
-        CompletableFuture.allOf(closeAll(Phase.RELEASE), SharedStates.of(sessions).close()), end);
+        ParkingFuture.allOf(closeAll(Phase.RELEASE), SharedStates.of(sessions).close()), end);
     awaitCluster(closeAll(Phase.LEAVE), end);
     work.awaitSpared(end);
     for (RunningWork.Activity lock : work.forgotten()) {
@@ -355,7 +356,7 @@ public final class Lifecycle {
   private void unregister() {
     awaitCluster(closeAll(Phase.UNREGISTER), share(1));
     Duration drain = Collections.min(List.of(DRAIN_MAX, closeTimeout.dividedBy(10)));
-    awaitCluster(new CompletableFuture<>(), Deadline.after(drain, client));
+    awaitCluster(new ParkingFuture<>(), Deadline.after(drain, client));
     state = State.GRACE;
   }
 
@@ -377,7 +378,7 @@ public final class Lifecycle {
   }
 
   private CompletableFuture<?> closeAll(Phase phase) {
-    return CompletableFuture.allOf(
+    return ParkingFuture.allOf(
         partsOf(phase).stream()
             .map(part -> part.closer.get())
             .toArray(CompletableFuture<?>[]::new));

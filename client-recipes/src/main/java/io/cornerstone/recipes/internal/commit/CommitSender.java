@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.IndeterminateException;
+import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Failures;
@@ -45,7 +47,7 @@ public final class CommitSender {
   public CompletableFuture<Void> close() {
     isClosed = true;
     buffer.close();
-    return CompletableFuture.completedFuture(null);
+    return ParkingFuture.completedFuture(null);
   }
 
   /** Waits for a write, unless an outage is known, and returns its failure. */
@@ -115,7 +117,7 @@ public final class CommitSender {
   private Optional<Throwable> failureOf(CompletableFuture<?> write) {
     try {
       Deadline.never(client).awaitUninterruptibly(write);
-      write.join();
+      Waiting.join(write);
       return Optional.empty();
     } catch (RuntimeException e) {
       return Optional.of(Failures.unwrap(e));

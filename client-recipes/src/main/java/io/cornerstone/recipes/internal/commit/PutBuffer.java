@@ -1,6 +1,7 @@
 package io.cornerstone.recipes.internal.commit;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +36,7 @@ final class PutBuffer {
   private final Map<String, Integer> unattended = new TreeMap<>();
 
   @GuardedBy("this")
-  private CompletableFuture<Void> drained = CompletableFuture.completedFuture(null);
+  private CompletableFuture<Void> drained = ParkingFuture.completedFuture(null);
 
   @GuardedBy("this")
   private boolean isClosed;
@@ -53,7 +54,7 @@ final class PutBuffer {
     try {
       put = item.request().get();
     } catch (RuntimeException e) {
-      put = CompletableFuture.failedFuture(e);
+      put = ParkingFuture.failedFuture(e);
     }
     var unused = put.whenComplete((id, failure) -> release(item.bytes()));
     return Optional.of(put);
@@ -82,7 +83,7 @@ final class PutBuffer {
       }
       isFirst = unattended.isEmpty();
       if (isFirst) {
-        drained = new CompletableFuture<>();
+        drained = new ParkingFuture<>();
       }
       unattended.merge(target, 1, Integer::sum);
     }

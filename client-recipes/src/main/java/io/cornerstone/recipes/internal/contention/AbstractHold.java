@@ -3,6 +3,7 @@ package io.cornerstone.recipes.internal.contention;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
@@ -20,7 +21,7 @@ public abstract class AbstractHold implements Hold {
 
   @Override
   public CompletableFuture<LossCause> lost() {
-    CompletableFuture<LossCause> lost = new CompletableFuture<>();
+    CompletableFuture<LossCause> lost = new ParkingFuture<>();
     Registration listener = onLost(lost::complete);
     var unused = lost.whenComplete((cause, failure) -> listener.close());
     return lost;

@@ -3,6 +3,7 @@ package io.cornerstone.recipes.internal.contention;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
@@ -49,7 +50,7 @@ public final class Cohort implements Contention<Hold> {
       Function<Hold, T> whenAdmitted,
       CompletableFuture<Void> blocked) {
     Waiter(Function<Hold, T> whenAdmitted) {
-      this(new CompletableFuture<>(), whenAdmitted, new CompletableFuture<>());
+      this(new ParkingFuture<>(), whenAdmitted, new ParkingFuture<>());
     }
 
     void admit(Hold hold) {
@@ -188,7 +189,7 @@ public final class Cohort implements Contention<Hold> {
     request = null;
     Turn begun = begin(key);
     if (waiters.isEmpty()) {
-      begun.end(new CompletableFuture<>());
+      begun.end(new ParkingFuture<>());
     } else {
       begun.admit(nextWaiter());
       reportBlocked();

@@ -5,6 +5,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Relation;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.ReleaseRequest;
@@ -34,8 +35,8 @@ final class CohortHold extends AbstractHold {
   private final Listeners<LossCause> lossListeners;
   private final Slot keyLoss = new Slot();
   private final AtomicBoolean followsLoss = new AtomicBoolean();
-  private final CompletableFuture<Void> releaseBegun = new CompletableFuture<>();
-  private final CompletableFuture<ReleaseOutcome> released = new CompletableFuture<>();
+  private final CompletableFuture<Void> releaseBegun = new ParkingFuture<>();
+  private final CompletableFuture<ReleaseOutcome> released = new ParkingFuture<>();
 
   CohortHold(Client client, OwnedKey key, Owner owner) {
     this.client = client;

@@ -14,6 +14,7 @@ import io.cornerstone.client.txn.OpResult;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.WaiterFuture;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.layout.Subject;
@@ -250,7 +251,7 @@ public final class ContenderKey {
                                 notes.forEach(Describer.Draft::refused);
                               }
                             })
-                    : CompletableFuture.failedFuture(failure));
+                    : ParkingFuture.failedFuture(failure));
   }
 
   private static CompletableFuture<TxnResult> send(
@@ -262,7 +263,7 @@ public final class ContenderKey {
     List<Session> sessions = sessionsOf(keys);
     Optional<Session> over = firstEnded(sessions);
     if (over.isPresent()) {
-      return CompletableFuture.failedFuture(over.get().expired());
+      return ParkingFuture.failedFuture(over.get().expired());
     }
     return Retry.outcome(keys.get(0).client, () -> completeOn(answers, entry.commit()), shouldAbort)
         .thenCompose(
@@ -304,9 +305,9 @@ public final class ContenderKey {
   private static CompletableFuture<Void> endSessionsWithoutLease(List<Session> sessions) {
     if (sessions.size() == 1) {
       sessions.get(0).leaseIsGone();
-      return CompletableFuture.completedFuture(null);
+      return ParkingFuture.completedFuture(null);
     }
-    return CompletableFuture.allOf(
+    return ParkingFuture.allOf(
         sessions.stream().map(ContenderKey::endIfLeaseIsGone).toArray(CompletableFuture<?>[]::new));
   }
 
@@ -366,7 +367,7 @@ public final class ContenderKey {
    * @param joint null to delete this key alone
    */
   CompletableFuture<Boolean> remove(Executor answers, @Nullable JointDeletion joint) {
-    CompletableFuture<Boolean> removed = new CompletableFuture<>();
+    CompletableFuture<Boolean> removed = new ParkingFuture<>();
     steps.execute(() -> remove(removed, answers, joint));
     return removed;
   }
@@ -424,7 +425,7 @@ public final class ContenderKey {
             failure ->
                 Failures.isDenied(failure)
                     ? client.kv().delete(key)
-                    : CompletableFuture.failedFuture(Failures.unwrap(failure)));
+                    : ParkingFuture.failedFuture(Failures.unwrap(failure)));
   }
 
   private void gone(CompletableFuture<Boolean> removed, boolean hasExisted) {

@@ -10,6 +10,7 @@ import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.layout.ContenderNames;
 import java.util.Comparator;
 import java.util.List;
@@ -41,9 +42,7 @@ public final class Contenders {
         .get(ContenderNames.range(prefix), FIRST_PAGE)
         .thenCompose(
             page ->
-                page.more()
-                    ? readMany(client, prefix)
-                    : CompletableFuture.completedFuture(page.kvs()))
+                page.more() ? readMany(client, prefix) : ParkingFuture.completedFuture(page.kvs()))
         .thenApply(keys -> inOrder(prefix, keys).map(view).toList());
   }
 
@@ -56,7 +55,7 @@ public final class Contenders {
             page ->
                 page.more() && inOrder(prefix, page.kvs()).findAny().isEmpty()
                     ? readMany(client, prefix)
-                    : CompletableFuture.completedFuture(page.kvs()))
+                    : ParkingFuture.completedFuture(page.kvs()))
         .thenApply(keys -> inOrder(prefix, keys).findFirst());
   }
 
@@ -79,7 +78,7 @@ public final class Contenders {
         .thenCompose(
             response ->
                 response.succeeded()
-                    ? CompletableFuture.completedFuture(response.get(0).kvs())
+                    ? ParkingFuture.completedFuture(response.get(0).kvs())
                     : search(
                         client,
                         range,
@@ -92,7 +91,7 @@ public final class Contenders {
       return client.kv().get(range).thenApply(GetResult::kvs);
     }
     if (search.isDone()) {
-      return CompletableFuture.completedFuture(search.found());
+      return ParkingFuture.completedFuture(search.found());
     }
     return client
         .txn()

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.context.Execution;
@@ -57,7 +58,7 @@ public final class HeldWork {
   private final Slot timer = new Slot();
 
   private final List<WorkGroup> groups;
-  private final CompletableFuture<Void> left = new CompletableFuture<>();
+  private final CompletableFuture<Void> left = new ParkingFuture<>();
 
   /** The thread that runs the work; null once asynchronous work has returned its future. */
   private volatile @Nullable Thread thread = Thread.currentThread();
@@ -169,21 +170,21 @@ public final class HeldWork {
       Hold hold,
       List<WorkGroup> groups,
       Supplier<? extends CompletableFuture<T>> work) {
-    CompletableFuture<T> result = new CompletableFuture<>();
-    CompletableFuture<Void> stopped = new CompletableFuture<>();
+    CompletableFuture<T> result = new ParkingFuture<>();
+    CompletableFuture<Void> stopped = new ParkingFuture<>();
     HeldWork watchdog =
         new HeldWork(hold, groups, () -> stopped.complete(null), Environment.around(callbacks));
     watchdog.start();
     if (watchdog.isStopped()) {
       watchdog.end();
-      return CompletableFuture.failedFuture(watchdog.lostBeforeWork());
+      return ParkingFuture.failedFuture(watchdog.lostBeforeWork());
     }
     CompletableFuture<T> running;
     try {
       running = requireNonNull(work.get(), "the work returned no future");
     } catch (Throwable e) {
       watchdog.end();
-      return CompletableFuture.failedFuture(isBeforeNestedWork(e) ? afterWorkBegan(e) : e);
+      return ParkingFuture.failedFuture(isBeforeNestedWork(e) ? afterWorkBegan(e) : e);
     }
     watchdog.thread = null;
     watchdog.future = running instanceof SometimesOnThread lending ? lending : null;

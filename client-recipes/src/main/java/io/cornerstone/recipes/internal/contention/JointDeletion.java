@@ -8,6 +8,7 @@ import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.kv.DeleteResult;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * #skip}. If that write fails, each key goes on alone. Thread-safe.
  */
 final class JointDeletion {
-  private final CompletableFuture<List<Op>> complete = new CompletableFuture<>();
+  private final CompletableFuture<List<Op>> complete = new ParkingFuture<>();
   private final CompletableFuture<TxnResult> response;
 
   @GuardedBy("this")
@@ -44,7 +45,7 @@ final class JointDeletion {
   @CanIgnoreReturnValue
   static CompletableFuture<Void> abandon(List<ContenderKey> keys) {
     JointDeletion joint = of(keys.get(0).session().client(), keys.size());
-    return CompletableFuture.allOf(
+    return ParkingFuture.allOf(
         keys.stream().map(key -> key.abandon(joint)).toArray(CompletableFuture<?>[]::new));
   }
 
@@ -60,8 +61,7 @@ final class JointDeletion {
         response
             .thenApply(all -> all.delete(index))
             .exceptionallyCompose(
-                failure ->
-                    isRefusal(failure) ? alone.get() : CompletableFuture.failedFuture(failure));
+                failure -> isRefusal(failure) ? alone.get() : ParkingFuture.failedFuture(failure));
     AtomicBoolean isRepeated = new AtomicBoolean();
     return () -> isRepeated.getAndSet(true) ? alone.get() : first;
   }

@@ -5,6 +5,8 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Relation;
+import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseOutcome;
@@ -134,11 +136,11 @@ public final class JointHold extends AbstractHold {
     JointDeletion joint = JointDeletion.of(client, keys.size());
     List<CompletableFuture<ReleaseOutcome>> releases =
         keys.stream().map(key -> key.release(joint)).toList();
-    return CompletableFuture.allOf(releases.toArray(CompletableFuture<?>[]::new))
+    return ParkingFuture.allOf(releases.toArray(CompletableFuture<?>[]::new))
         .whenComplete((done, failure) -> afterRelease.run())
         .thenApply(
             done ->
-                releases.stream().allMatch(one -> one.join() == ReleaseOutcome.RELEASED)
+                releases.stream().allMatch(one -> Waiting.join(one) == ReleaseOutcome.RELEASED)
                     ? ReleaseOutcome.RELEASED
                     : ReleaseOutcome.ALREADY_LOST);
   }

@@ -10,6 +10,7 @@ import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.WaiterFuture;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseOutcome;
@@ -86,8 +87,8 @@ public class OwnedKey extends AbstractHold {
 
   // These tell users. No decision reads them.
   private final Listeners<LossCause> lossListeners;
-  private final CompletableFuture<LossCause> lossReport = new CompletableFuture<>();
-  private final CompletableFuture<Void> over = new CompletableFuture<>();
+  private final CompletableFuture<LossCause> lossReport = new ParkingFuture<>();
+  private final CompletableFuture<Void> over = new ParkingFuture<>();
 
   /**
    * @param place the key, which exists
@@ -172,7 +173,7 @@ public class OwnedKey extends AbstractHold {
 
   @Override
   public final CompletableFuture<LossCause> lost() {
-    return loss().map(CompletableFuture::completedFuture).orElseGet(lossReport::copy);
+    return loss().map(ParkingFuture::completedFuture).orElseGet(lossReport::copy);
   }
 
   @Override
@@ -227,13 +228,13 @@ public class OwnedKey extends AbstractHold {
     State before = state();
     if (before instanceof Released released) {
       JointDeletion.skip(joint);
-      return CompletableFuture.completedFuture(released.outcome());
+      return ParkingFuture.completedFuture(released.outcome());
     }
     if (before instanceof Releasing releasing) {
       JointDeletion.skip(joint);
       return releasing.outcome().whenCompleteAsync((outcome, refusal) -> {}, environment);
     }
-    Releasing next = new Releasing(before.loss(), new CompletableFuture<>());
+    Releasing next = new Releasing(before.loss(), new ParkingFuture<>());
     if (!state.compareAndSet(before, next)) {
       return stopAndDelete(joint);
     }

@@ -12,6 +12,7 @@ import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Retry;
@@ -80,7 +81,7 @@ final class ReleaseRequester {
   private State state = State.ASKING;
   private boolean isHolderGone;
   private boolean hasMarked;
-  private CompletableFuture<Long> lastWrite = CompletableFuture.completedFuture(0L); // Revision.
+  private CompletableFuture<Long> lastWrite = ParkingFuture.completedFuture(0L); // Revision.
 
   /**
    * @param result gets whether the holder has released in time; completing it withdraws the request

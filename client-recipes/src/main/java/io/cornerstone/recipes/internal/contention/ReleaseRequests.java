@@ -7,6 +7,7 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.internal.layout.KeyParts;
@@ -113,7 +114,7 @@ public final class ReleaseRequests {
   public static CompletableFuture<Boolean> sendTo(
       Session session, KeyValue holder, ReleaseRequest request) {
     Arguments.requirePositive(request.grace(), "grace");
-    CompletableFuture<Boolean> released = new CompletableFuture<>();
+    CompletableFuture<Boolean> released = new ParkingFuture<>();
     new ReleaseRequester(session, holder, request, released).start();
     return released;
   }
@@ -131,7 +132,7 @@ public final class ReleaseRequests {
   public static CompletableFuture<Boolean> send(
       Session session, Bytes prefix, ReleaseRequest request) {
     Arguments.requirePositive(request.grace(), "grace");
-    CompletableFuture<Boolean> released = new CompletableFuture<>();
+    CompletableFuture<Boolean> released = new ParkingFuture<>();
     var unused =
         Retry.untilAnswered(
                 session.client(),

@@ -2,6 +2,7 @@ package io.cornerstone.recipes.internal.contention;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Client;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.internal.plumbing.Timeouts;
 import io.cornerstone.recipes.session.Session;
@@ -80,11 +81,11 @@ public final class WorkGroup {
     List<HeldWork> others = new ArrayList<>(snapshot());
     others.removeIf(work -> work.isCaller() || work.isThreadGone());
     if (others.isEmpty()) {
-      return CompletableFuture.completedFuture(null);
+      return ParkingFuture.completedFuture(null);
     }
     others.forEach(HeldWork::stop);
     CompletableFuture<Boolean> hasEnded =
-        CompletableFuture.allOf(
+        ParkingFuture.allOf(
                 others.stream().map(HeldWork::left).toArray(CompletableFuture<?>[]::new))
             .thenApply(done -> true);
     Timeouts.complete(client, hasEnded, false, bound);

@@ -11,6 +11,7 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Retry;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** A hold whose key has a value that the holder changes. */
 public class WritableKey extends OwnedKey {
   private final AtomicReference<CompletableFuture<?>> lastWrite =
-      new AtomicReference<>(CompletableFuture.completedFuture(null));
+      new AtomicReference<>(ParkingFuture.completedFuture(null));
   private long modRevision; // Of the key, as far as it is known. Writes follow one another.
 
   /** See {@link OwnedKey#OwnedKey}. */
@@ -36,8 +37,8 @@ public class WritableKey extends OwnedKey {
    * cluster refuses. Writes take effect in the order of the calls.
    */
   protected final CompletableFuture<Void> write(Bytes value) {
-    CompletableFuture<Void> written = new CompletableFuture<>();
-    CompletableFuture<Void> ended = new CompletableFuture<>();
+    CompletableFuture<Void> written = new ParkingFuture<>();
+    CompletableFuture<Void> ended = new ParkingFuture<>();
     var unused =
         requireNonNull(lastWrite.getAndSet(ended))
             .thenCompose(done -> send(value))
@@ -65,22 +66,22 @@ public class WritableKey extends OwnedKey {
             .otherwise(Op.get(key()));
     return Retry.untilAnswered(client(), put::commit, failure -> hasEnded())
         .exceptionallyCompose(
-            failure -> CompletableFuture.failedFuture(hasEnded() ? ended(failure) : failure))
+            failure -> ParkingFuture.failedFuture(hasEnded() ? ended(failure) : failure))
         .thenCompose(result -> answered(value, result));
   }
 
   private CompletableFuture<Void> answered(Bytes value, TxnResult result) {
     if (result.succeeded()) {
       modRevision = result.revision();
-      return CompletableFuture.completedFuture(null);
+      return ParkingFuture.completedFuture(null);
     }
     if (!isOwnKey(result.get(0))) {
-      return CompletableFuture.failedFuture(ended(null));
+      return ParkingFuture.failedFuture(ended(null));
     }
     // An attempt whose response was lost has changed the key, or another client has.
     KeyValue present = result.get(0).kvs().get(0);
     modRevision = present.modRevision();
-    return present.value().equals(value) ? CompletableFuture.completedFuture(null) : send(value);
+    return present.value().equals(value) ? ParkingFuture.completedFuture(null) : send(value);
   }
 
   private HoldLostException ended(@Nullable Throwable cause) {

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.HoldTimeoutException;
 import io.cornerstone.recipes.internal.plumbing.Threads;
@@ -205,7 +206,7 @@ public final class Execution {
       return;
     }
     CompletableFuture<Void> due =
-        CompletableFuture.allOf(
+        ParkingFuture.allOf(
             fired.stream()
                 .map(listener -> listener.ended)
                 .filter(Objects::nonNull)
@@ -301,7 +302,7 @@ public final class Execution {
     }
     String name = Thread.currentThread().getName() + "-stop";
     var threads = innermost.environment.threads(name); // Here, for the context class loader.
-    CompletableFuture<Void> ended = new CompletableFuture<>();
+    CompletableFuture<Void> ended = new ParkingFuture<>();
     return listen(
         new Listener(ofThisThread(), () -> threads.execute(() -> close(resource, ended)), ended));
   }

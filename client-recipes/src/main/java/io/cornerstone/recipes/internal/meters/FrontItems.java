@@ -1,6 +1,6 @@
 package io.cornerstone.recipes.internal.meters;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import static io.cornerstone.internal.environment.ParkingFuture.completedFuture;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;

@@ -7,6 +7,7 @@ import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.layout.QueueKeys.ItemPart;
@@ -87,7 +88,7 @@ public final class ItemCount {
   /** The number of items, from the answer of that transaction. */
   public CompletableFuture<Long> in(TxnResult answer) {
     long at = revision == 0 ? answer.revision() : revision;
-    CompletableFuture<Long> sum = CompletableFuture.completedFuture(answer.get(index).count());
+    CompletableFuture<Long> sum = ParkingFuture.completedFuture(answer.get(index).count());
     for (int i = 0; i < margins.size(); i++) {
       sum =
           sum.thenCombine(
@@ -99,16 +100,16 @@ public final class ItemCount {
   private CompletableFuture<Long> from(GetResult page, KeyRange range, long at, int pagesLeft) {
     long seen = page.kvs().stream().filter(kv -> layout.isItemKey(part, kv.key())).count();
     if (!page.more()) {
-      return CompletableFuture.completedFuture(seen);
+      return ParkingFuture.completedFuture(seen);
     }
     long atMost = seen + page.count() - page.kvs().size();
     Bytes last = page.kvs().get(page.kvs().size() - 1).key();
     if (pagesLeft == 0 || layout.isItemKey(part, last)) {
-      return CompletableFuture.completedFuture(atMost);
+      return ParkingFuture.completedFuture(atMost);
     }
     Bytes next = layout.pastForeign(part, last);
     if (!range.contains(next)) {
-      return CompletableFuture.completedFuture(seen);
+      return ParkingFuture.completedFuture(seen);
     }
     return client
         .kv()
@@ -120,7 +121,7 @@ public final class ItemCount {
         .exceptionallyCompose(
             failure ->
                 Failures.is(failure, EtcdError.COMPACTED)
-                    ? CompletableFuture.completedFuture(atMost)
-                    : CompletableFuture.failedFuture(failure));
+                    ? ParkingFuture.completedFuture(atMost)
+                    : ParkingFuture.failedFuture(failure));
   }
 }

@@ -2,42 +2,66 @@ package io.cornerstone.recipes.internal.plumbing;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.internal.text.Durations;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Waits for asynchronous calls, for the blocking methods of the API. */
 public final class Blocking {
+  private static final Logger LOG = LoggerFactory.getLogger(Blocking.class);
+
   private Blocking() {}
 
-  /** Waits for a call, and throws its failure unwrapped. An interrupt cancels the call. */
+  /** Waits for a call, and throws its failure unwrapped. A wait that fails cancels the call. */
   @CanIgnoreReturnValue
   public static <T> T get(Client client, CompletableFuture<T> call) throws InterruptedException {
     try {
       Deadline.never(client).await(call);
-      return call.join();
     } catch (InterruptedException e) {
       call.cancel(true);
       throw e;
-    } catch (CompletionException e) {
-      throw unchecked(e);
+    } catch (RuntimeException | Error e) {
+      abandon(call, e);
     }
+    return result(call);
   }
 
   /** As {@link #get}, but an interrupt does not end the wait; it stays set. */
   public static <T> T getUninterruptibly(Client client, CompletableFuture<T> call) {
-    Deadline.never(client).awaitUninterruptibly(call);
     try {
-      return call.join();
+      Deadline.never(client).awaitUninterruptibly(call);
+    } catch (RuntimeException | Error e) {
+      abandon(call, e);
+    }
+    return result(call);
+  }
+
+  private static <T> T result(CompletableFuture<T> call) {
+    try {
+      return Waiting.join(call);
     } catch (CompletionException e) {
       throw unchecked(e);
     }
   }
 
   /**
-   * Waits for a call. A timeout and an interrupt cancel it. If the result arrives at the same
-   * moment, it is returned, so that no hold is left without an owner.
+   * Cancels a call whose wait has failed, and throws that failure. Returns if the call already has
+   * a result, because that may be a hold, which needs its owner.
+   */
+  private static void abandon(CompletableFuture<?> call, Throwable failure) {
+    if (call.cancel(true) || call.isCompletedExceptionally()) {
+      throw unchecked(failure);
+    }
+    LOG.warn("a wait has failed after its result had arrived; the call goes on", failure);
+  }
+
+  /**
+   * Waits for a call. A timeout, an interrupt and any other failure of the wait cancel it. If the
+   * result arrives at the same moment, it is returned, so that no hold is left without an owner.
    *
    * @throws TimeoutException also if the call fails with it
    * @throws CompletionException for any other failure
@@ -54,9 +78,11 @@ public final class Blocking {
         throw e;
       }
       Thread.currentThread().interrupt();
+    } catch (RuntimeException | Error e) {
+      abandon(call, e);
     }
     try {
-      return call.join();
+      return Waiting.join(call);
     } catch (CompletionException e) {
       if (e.getCause() instanceof TimeoutException late) {
         throw late;
@@ -89,7 +115,7 @@ public final class Blocking {
    */
   public static void awaitRelease(Client client, CompletableFuture<?> release) {
     if (Deadline.ofCall(client).awaitUninterruptibly(release)) {
-      release.join();
+      Waiting.join(release);
     }
   }
 }

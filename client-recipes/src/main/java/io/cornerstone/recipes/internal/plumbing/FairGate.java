@@ -1,6 +1,7 @@
 package io.cornerstone.recipes.internal.plumbing;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.cornerstone.internal.environment.ParkingFuture;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -34,9 +35,9 @@ public final class FairGate {
   /** Completes when the caller is admitted. Cancelling it ends the wait. */
   public synchronized CompletableFuture<Boolean> enter() {
     if (tryEnter()) {
-      return CompletableFuture.completedFuture(true);
+      return ParkingFuture.completedFuture(true);
     }
-    CompletableFuture<Boolean> turn = new CompletableFuture<>();
+    CompletableFuture<Boolean> turn = new ParkingFuture<>();
     waiting.add(turn);
     var unused = turn.whenComplete((admitted, cancelled) -> remove(turn));
     return turn;

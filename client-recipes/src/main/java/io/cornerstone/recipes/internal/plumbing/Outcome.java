@@ -1,6 +1,7 @@
 package io.cornerstone.recipes.internal.plumbing;
 
 import io.cornerstone.client.IndeterminateException;
+import io.cornerstone.internal.environment.ParkingFuture;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +46,7 @@ public sealed interface Outcome<T> {
 
   /** A future with the response, or with the failure of the last attempt. */
   default CompletableFuture<T> toFuture() {
-    CompletableFuture<T> result = new CompletableFuture<>();
+    CompletableFuture<T> result = new ParkingFuture<>();
     accept(result::complete, result::completeExceptionally);
     return result;
   }

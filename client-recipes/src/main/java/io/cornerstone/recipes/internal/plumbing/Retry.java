@@ -4,6 +4,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.protocol.EtcdError;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -50,7 +51,7 @@ public final class Retry<T> {
    */
   public static <T> CompletableFuture<Outcome<T>> outcome(
       Client client, Supplier<CompletableFuture<T>> request, Predicate<Throwable> shouldAbort) {
-    CompletableFuture<Outcome<T>> result = new CompletableFuture<>();
+    CompletableFuture<Outcome<T>> result = new ParkingFuture<>();
     new Retry<>(client, request, shouldAbort, result::complete).attempt();
     return result;
   }
@@ -58,7 +59,7 @@ public final class Retry<T> {
   /** As {@link #outcome}, for a caller that needs only the response or the last failure. */
   public static <T> CompletableFuture<T> untilAnswered(
       Client client, Supplier<CompletableFuture<T>> request, Predicate<Throwable> shouldAbort) {
-    CompletableFuture<T> result = new CompletableFuture<>();
+    CompletableFuture<T> result = new ParkingFuture<>();
     new Retry<>(
             client,
             request,

@@ -3,6 +3,7 @@ package io.cornerstone.recipes.internal.plumbing;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.TimerThread;
 import io.cornerstone.internal.text.Durations;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -67,10 +68,13 @@ public final class Timeouts {
         });
   }
 
-  /** Completes a future with a value after a delay, on the thread of the timers. */
+  /** Completes a future with a value after a delay, even while all callbacks block. */
   public static <T> void complete(
       Client client, CompletableFuture<T> future, @Nullable T value, Duration delay) {
-    closeWith(future, Environment.of(client).timer(delay, () -> future.complete(value)));
+    closeWith(
+        future,
+        Environment.of(client)
+            .timer(delay, () -> TimerThread.runOutside(() -> future.complete(value))));
   }
 
   private static void closeWith(CompletableFuture<?> result, Registration timer) {

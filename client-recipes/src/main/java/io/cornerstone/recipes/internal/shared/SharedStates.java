@@ -3,6 +3,7 @@ package io.cornerstone.recipes.internal.shared;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.time.Duration;
@@ -71,7 +72,7 @@ public final class SharedStates {
 
   /** As {@link #handle(Object, Supplier, Function)}, for a state that needs no closing. */
   public <V> Handle<V> handle(Object key, Supplier<V> opener) {
-    return handle(key, opener, idle -> CompletableFuture.completedFuture(null));
+    return handle(key, opener, idle -> ParkingFuture.completedFuture(null));
   }
 
   public boolean isClosed() {
@@ -92,8 +93,7 @@ public final class SharedStates {
       isClosed = true;
       all = List.copyOf(open);
     }
-    return CompletableFuture.allOf(
-        all.stream().map(Entry::close).toArray(CompletableFuture<?>[]::new));
+    return ParkingFuture.allOf(all.stream().map(Entry::close).toArray(CompletableFuture<?>[]::new));
   }
 
   /** For the end of the keeper: a timer would keep a closed client in memory. */
@@ -214,7 +214,7 @@ public final class SharedStates {
     @CanIgnoreReturnValue
     public CompletableFuture<?> discard() {
       Entry<V> entry = last;
-      return entry == null ? CompletableFuture.completedFuture(null) : entry.close();
+      return entry == null ? ParkingFuture.completedFuture(null) : entry.close();
     }
 
     /** Closes the state for good. For a handle that shares its key with no other. */
@@ -231,7 +231,7 @@ public final class SharedStates {
     final V state;
     final Function<V, CompletableFuture<?>> closer;
     final Duration idle;
-    final CompletableFuture<Void> closed = new CompletableFuture<>();
+    final CompletableFuture<Void> closed = new ParkingFuture<>();
     final AtomicBoolean isCloserCalled = new AtomicBoolean();
     volatile boolean isOpen = true;
     volatile long usedNanos = environment.nanos();

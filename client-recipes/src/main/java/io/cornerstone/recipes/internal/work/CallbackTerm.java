@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.internal.work;
 
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.contention.HeldWork;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +16,7 @@ public final class CallbackTerm {
   private final Task closing;
   private final Task closingDirectly;
   private final boolean isStrict;
-  private final CompletableFuture<Void> mustEnd = new CompletableFuture<>();
+  private final CompletableFuture<Void> mustEnd = new ParkingFuture<>();
   private final CompletableFuture<WorkEnd> ended = new End();
   private final AtomicBoolean isInterrupted = new AtomicBoolean();
   private volatile boolean isOpen; // The second callback is due, and has not begun.
@@ -24,7 +25,7 @@ public final class CallbackTerm {
    * Cancelling this future only asks the term to end. So a release of the hold waits until the
    * second callback has returned.
    */
-  private final class End extends CompletableFuture<WorkEnd> implements HeldWork.QuickToCancel {
+  private final class End extends ParkingFuture<WorkEnd> implements HeldWork.QuickToCancel {
     @Override
     public boolean cancel(boolean mayInterruptIfRunning) {
       mustEnd.complete(null); // The hold itself interrupts the first callback.
@@ -85,7 +86,7 @@ public final class CallbackTerm {
 
   private CompletableFuture<WorkEnd> close(WorkEnd first, Task.Code onEnd) {
     if (!isOpen) {
-      return CompletableFuture.completedFuture(first);
+      return ParkingFuture.completedFuture(first);
     } else if (first instanceof WorkEnd.Returned) {
       return mustEnd.thenCompose(now -> callOnEnd(onEnd));
     }
@@ -107,7 +108,7 @@ public final class CallbackTerm {
                     ? tasks
                         .startCleanUp(closingDirectly, !isStrict, code)
                         .thenApply(direct -> combine(intercepted, direct))
-                    : CompletableFuture.completedFuture(intercepted));
+                    : ParkingFuture.completedFuture(intercepted));
   }
 
   /** The first failure counts, since it has often caused the second. */

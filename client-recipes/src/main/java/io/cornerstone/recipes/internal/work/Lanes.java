@@ -3,6 +3,7 @@ package io.cornerstone.recipes.internal.work;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.plumbing.Backoff;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.plumbing.Slot;
@@ -128,13 +129,13 @@ public final class Lanes<I> {
   }
 
   private CompletableFuture<Void> allEnded() {
-    return CompletableFuture.allOf(
+    return ParkingFuture.allOf(
         lanes.stream().map(lane -> lane.ended).toArray(CompletableFuture<?>[]::new));
   }
 
   /** Handles one item at a time. */
   private final class Lane {
-    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final CompletableFuture<Void> ended = new ParkingFuture<>();
 
     private State state = State.TAKING;
 

@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.internal.work;
 
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.WorkInterceptor;
 import io.cornerstone.recipes.internal.layout.TraceParent;
 import io.cornerstone.recipes.internal.plumbing.Failures;
@@ -37,7 +38,7 @@ public final class PutTracer {
    * fails.
    */
   public Optional<TraceParent> onPut(String queue, CompletableFuture<?> put) {
-    CompletableFuture<Void> ended = new CompletableFuture<>();
+    CompletableFuture<Void> ended = new ParkingFuture<>();
     var unused =
         put.whenComplete(
             (id, failure) -> {

@@ -8,6 +8,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.contention.HeldWork;
 import io.cornerstone.recipes.internal.context.Execution;
 import io.cornerstone.recipes.internal.context.Execution.Reason;
@@ -117,7 +118,7 @@ public final class RunningWork {
   /** Waits until no other thread works. Work can begin further work meanwhile. */
   public void awaitEnd(Deadline deadline) {
     deadline.awaitUninterruptibly(
-        CompletableFuture.allOf(expected.toArray(CompletableFuture<?>[]::new)));
+        ParkingFuture.allOf(expected.toArray(CompletableFuture<?>[]::new)));
     for (Optional<Activity> next = firstElsewhere();
         next.isPresent() && deadline.leftNanos() > 0;
         next = firstElsewhere()) {
@@ -159,7 +160,7 @@ public final class RunningWork {
   public final class Activity {
     private final String title;
     private final Thread thread = Thread.currentThread();
-    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final CompletableFuture<Void> ended = new ParkingFuture<>();
     private final Execution execution;
 
     private volatile boolean isSpared;

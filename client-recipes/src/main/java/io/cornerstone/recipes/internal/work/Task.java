@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElseGet;
 
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.WorkInterceptor;
@@ -47,7 +48,7 @@ public final class Task {
   private final Role role;
   private final Optional<Duration> timeout;
 
-  private final CompletableFuture<TimeoutException> timedOut = new CompletableFuture<>();
+  private final CompletableFuture<TimeoutException> timedOut = new ParkingFuture<>();
 
   /** This is null until the task has started on its thread. */
   private volatile @Nullable Activity activity;

@@ -1,6 +1,7 @@
 package io.cornerstone.recipes.internal.work;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.Hold;
 import java.time.Duration;
 import java.util.Optional;
@@ -75,7 +76,7 @@ public final class Tasks implements Executor {
         .thenCompose(
             end ->
                 task.hasBegun()
-                    ? CompletableFuture.completedFuture(end)
+                    ? ParkingFuture.completedFuture(end)
                     : submit(runner.environment(), false, task, run));
   }
 
@@ -86,7 +87,7 @@ public final class Tasks implements Executor {
 
   private CompletableFuture<WorkEnd> submit(
       Executor executor, boolean isOwnThread, Task task, Supplier<WorkEnd> run) {
-    CompletableFuture<WorkEnd> ended = new CompletableFuture<>();
+    CompletableFuture<WorkEnd> ended = new ParkingFuture<>();
     try {
       executor.execute(() -> ended.complete(runOnThread(isOwnThread, task, run)));
     } catch (Throwable noThread) {

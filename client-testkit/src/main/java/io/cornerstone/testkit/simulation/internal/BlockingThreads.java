@@ -1,5 +1,6 @@
 package io.cornerstone.testkit.simulation.internal;
 
+import io.cornerstone.internal.environment.ParkingFuture;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +29,7 @@ public final class BlockingThreads {
 
   private static final class Task {
     final Semaphore turn = new Semaphore(0);
-    CompletableFuture<Void> wakeUp = new CompletableFuture<>(); // Of the current or the last wait.
+    CompletableFuture<Void> wakeUp = new ParkingFuture<>(); // Of the current or the last wait.
     @Nullable Throwable failure;
     int unwindings;
   }
@@ -109,7 +110,7 @@ public final class BlockingThreads {
       return;
     }
     if (!hasEnded || ++task.unwindings > UNWINDINGS_MAX) {
-      final CompletableFuture<Void> wakeUp = new CompletableFuture<>();
+      final CompletableFuture<Void> wakeUp = new ParkingFuture<>();
       task.wakeUp = wakeUp;
       var unused = wakeUp.thenRun(() -> process.execute(() -> resume(thread, task)));
       var unusedToo = future.whenComplete((result, failure) -> wakeUp.complete(null));

@@ -1,6 +1,7 @@
 package io.cornerstone.spring.internal.actuator;
 
 import io.cornerstone.client.Diagnosis;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.spring.internal.ClusterProbe;
 import io.cornerstone.spring.internal.NoServerHint;
@@ -30,7 +31,7 @@ final class ClusterHealth {
               });
       details.put(
           "connected",
-          coordinator.client().diagnose().join().endpoints().stream()
+          Waiting.join(coordinator.client().diagnose()).endpoints().stream()
               .filter(Diagnosis.Endpoint::isConnected)
               .map(Diagnosis.Endpoint::address)
               .toList());

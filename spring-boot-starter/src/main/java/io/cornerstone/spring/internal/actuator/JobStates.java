@@ -1,5 +1,6 @@
 package io.cornerstone.spring.internal.actuator;
 
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.coordinator.internal.schedule.JobView;
 import io.cornerstone.recipes.internal.layout.JobKeys;
@@ -20,7 +21,7 @@ record JobStates(Supplier<Coordinator> coordinator)
   @Override
   public List<Map<String, Object>> apply(List<Map<String, Object>> jobs) {
     List<CompletableFuture<Map<String, Object>>> reads = jobs.stream().map(this::read).toList();
-    return reads.stream().map(CompletableFuture::join).toList();
+    return reads.stream().map(Waiting::join).toList();
   }
 
   private CompletableFuture<Map<String, Object>> read(Map<String, Object> job) {

@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNullElseGet;
 
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.CleanThreads;
+import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.spring.QueueListeners;
 import io.cornerstone.spring.internal.Connections;
 import io.cornerstone.spring.internal.DeclaredWork;
@@ -112,7 +114,7 @@ final class AnnotatedWork implements SmartInitializingSingleton, SmartLifecycle,
                 each ->
                     new Workers.Bound(each.method(), each.method().bind(beans, each.beanName())))
             .toList();
-    stopped = new CompletableFuture<>();
+    stopped = new ParkingFuture<>();
     elections.start();
     if (!annotated().names().isEmpty()) {
       ready.start();
@@ -125,7 +127,8 @@ final class AnnotatedWork implements SmartInitializingSingleton, SmartLifecycle,
     workers.begin(background);
     if (!background.isEmpty()) {
       // The threads of the workers are daemons, and an application may have no others.
-      CleanThreads.create("cornerstone-keep-alive", false, requireNonNull(stopped)::join).start();
+      CompletableFuture<Void> end = requireNonNull(stopped);
+      CleanThreads.create("cornerstone-keep-alive", false, () -> Waiting.join(end)).start();
     }
   }
 
@@ -137,7 +140,7 @@ final class AnnotatedWork implements SmartInitializingSingleton, SmartLifecycle,
 
   @Override
   public void stop() {
-    closeAll().join();
+    Waiting.join(closeAll());
   }
 
   @Override
@@ -148,15 +151,15 @@ final class AnnotatedWork implements SmartInitializingSingleton, SmartLifecycle,
   /** Side by side: no worker takes new items while another one finishes. */
   private CompletableFuture<Void> closeAll() {
     ready.cancel();
-    CompletableFuture<Void> end = requireNonNullElseGet(stopped, CompletableFuture::new);
+    CompletableFuture<Void> end = requireNonNullElseGet(stopped, ParkingFuture::new);
     stopped = null;
     List<Registration> work = new ArrayList<>(workers.stop());
     elections.stop().forEach(campaign -> work.add(() -> campaign.end(grace)));
     Executor threads = task -> CleanThreads.create("cornerstone-stop", false, task).start();
     CompletableFuture<Void> closed =
-        CompletableFuture.allOf(
+        ParkingFuture.allOf(
                 work.stream()
-                    .map(each -> CompletableFuture.runAsync(each::close, threads))
+                    .map(each -> ParkingFuture.runAsync(each::close, threads))
                     .toArray(CompletableFuture<?>[]::new))
             .whenComplete((done, failure) -> end.complete(null));
     try {

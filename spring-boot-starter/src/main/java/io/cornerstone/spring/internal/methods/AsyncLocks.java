@@ -1,6 +1,7 @@
 package io.cornerstone.spring.internal.methods;
 
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.coordinator.internal.AsyncAccess;
 import io.cornerstone.recipes.coordinator.internal.AsyncEntry;
 import io.cornerstone.recipes.internal.plumbing.Failures;
@@ -74,7 +75,7 @@ final class AsyncLocks {
     try {
       return new Call(request.get(), caller, method).start();
     } catch (RuntimeException e) {
-      return CompletableFuture.failedFuture(e);
+      return ParkingFuture.failedFuture(e);
     }
   }
 
@@ -100,7 +101,7 @@ final class AsyncLocks {
     private final CallerContext caller;
     private final HeldCall.Body method;
     private final HeldCall call;
-    private final CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
+    private final CompletableFuture<@Nullable Object> result = new ParkingFuture<>();
 
     Call(LockedMethod.Request request, CallerContext caller, HeldCall.Body method) {
       this.request = request;
@@ -135,7 +136,7 @@ final class AsyncLocks {
 
     private CompletableFuture<TimeoutException> describe(TimeoutException late) {
       List<Object> key = List.of(request.names(), request.timeout());
-      CompletableFuture<TimeoutException> own = new CompletableFuture<>();
+      CompletableFuture<TimeoutException> own = new ParkingFuture<>();
       CompletableFuture<TimeoutException> earlier = reads.putIfAbsent(key, own);
       if (earlier != null) {
         return earlier;
@@ -173,9 +174,9 @@ final class AsyncLocks {
     private void run(AsyncEntry entry) {
       CompletableFuture<?> work;
       try {
-        work = result.isDone() ? CompletableFuture.completedFuture(null) : begin(entry);
+        work = result.isDone() ? ParkingFuture.completedFuture(null) : begin(entry);
       } catch (Throwable e) {
-        work = CompletableFuture.failedFuture(e);
+        work = ParkingFuture.failedFuture(e);
       }
       // Cancelling a future rarely stops its work. So only the end of the hold gives up the lock,
       // and neither the shutdown nor the hold timeout does.
@@ -204,7 +205,7 @@ final class AsyncLocks {
         call.run(request.client(), entry.hold(), method);
       }
       if (!(call.outcome() instanceof CompletionStage<?> stage)) {
-        return CompletableFuture.completedFuture(null);
+        return ParkingFuture.completedFuture(null);
       }
       call.markWorkElsewhere();
       return stage.toCompletableFuture();

@@ -2,6 +2,7 @@ package io.cornerstone.spring.internal.methods;
 
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.recipes.Hold;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -51,7 +52,7 @@ final class AwaitedFutures {
   private static @Nullable Object valueOf(CompletableFuture<?> work, Hold hold) throws Throwable {
     try {
       try {
-        return work.get();
+        return Waiting.get(work);
       } catch (InterruptedException interrupt) {
         while (hold.remaining().compareTo(MARGIN) > 0 && !work.isDone()) {
           pause(work);
@@ -59,7 +60,7 @@ final class AwaitedFutures {
         if (work.cancel(true)) {
           throw interrupt;
         }
-        return work.join();
+        return Waiting.join(work);
       }
     } catch (ExecutionException | CompletionException e) {
       throw requireNonNull(e.getCause());
@@ -68,7 +69,7 @@ final class AwaitedFutures {
 
   private static void pause(CompletableFuture<?> work) throws ExecutionException {
     try {
-      work.get(RECHECK_MILLIS, TimeUnit.MILLISECONDS);
+      Waiting.get(work, RECHECK_MILLIS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException | TimeoutException expected) {
       // The caller looks at the hold again.
     }

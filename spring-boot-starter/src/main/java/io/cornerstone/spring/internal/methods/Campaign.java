@@ -1,6 +1,9 @@
 package io.cornerstone.spring.internal.methods;
 
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.TimerThread;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.LeaderTask;
 import io.cornerstone.recipes.election.Election;
@@ -8,7 +11,6 @@ import io.cornerstone.recipes.election.Leader;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,7 +21,7 @@ final class Campaign {
   private final LeaderGate gate;
 
   /** True once this or another instance leads; false if that was not known in time. */
-  private final CompletableFuture<Boolean> firstResult = new CompletableFuture<>();
+  private final CompletableFuture<Boolean> firstResult = new ParkingFuture<>();
 
   private final LeaderTask task;
 
@@ -38,8 +40,7 @@ final class Campaign {
     // One call opens the session, and one campaigns.
     Duration patience = coordinator.client().config().callTimeout().multipliedBy(2);
     var unused =
-        firstResult
-            .completeOnTimeout(false, patience.toMillis(), TimeUnit.MILLISECONDS)
+        TimerThread.completeOnTimeout(firstResult, false, patience)
             .thenAccept(
                 isKnown -> {
                   observation.close();
@@ -65,7 +66,7 @@ final class Campaign {
   /** Returns the gate after the first result of the election, or after an interrupt. */
   LeaderGate gate() {
     try {
-      firstResult.get();
+      Waiting.get(firstResult);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException e) {

@@ -2,6 +2,7 @@ package io.cornerstone.spring.internal.methods;
 
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.spring.LeaderOnly;
 import io.cornerstone.spring.UnderLock;
@@ -12,7 +13,6 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.aopalliance.aop.Advice;
@@ -209,7 +209,7 @@ final class GuardAdvisor extends StaticMethodMatcherPointcutAdvisor {
           asyncLocks.start(
               request, CallerContext.ofThisThread(), () -> AsyncLocks.proceed(invocation));
       case FUTURE_OF_ASYNC ->
-          CompletableFuture.completedFuture(
+          ParkingFuture.completedFuture(
               AwaitedFutures.await(request.get(), transaction, invocation::proceed));
       case MONO ->
           LockedMonos.of(asyncLocks, request, invocation, transaction != CallerTransaction.NONE);

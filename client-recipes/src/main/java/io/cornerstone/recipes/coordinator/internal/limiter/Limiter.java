@@ -6,6 +6,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.JobClock;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.layout.Rate;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Retry;
@@ -98,7 +99,7 @@ public final class Limiter {
    * would come after the deadline. Cancelling the result ends the wait.
    */
   public CompletableFuture<Boolean> acquire(int permits, Deadline deadline) {
-    Waiter waiter = new Waiter(permits, deadline, new CompletableFuture<>());
+    Waiter waiter = new Waiter(permits, deadline, new ParkingFuture<>());
     steps.execute(() -> add(waiter));
     steps.whenDone(
         waiter.result(),

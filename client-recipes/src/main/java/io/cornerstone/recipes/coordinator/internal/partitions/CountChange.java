@@ -11,6 +11,7 @@ import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.PartitionHold.Conversion;
 import io.cornerstone.recipes.coordinator.internal.partitions.Generations.Generation;
@@ -65,7 +66,7 @@ final class CountChange {
    */
   Generations settle(OwnedPartition hold, Optional<Conversion> conversion) {
     while (true) {
-      CompletableFuture<Optional<Generations>> own = new CompletableFuture<>();
+      CompletableFuture<Optional<Generations>> own = new ParkingFuture<>();
       CompletableFuture<Optional<Generations>> other = pending.compareAndExchange(null, own);
       if (other == null) {
         return settleForAll(hold, conversion, own);

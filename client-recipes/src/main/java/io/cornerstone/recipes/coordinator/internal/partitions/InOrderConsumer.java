@@ -6,6 +6,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.JobClock;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.CoordinatedQueue.Handler;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.internal.contention.HeldWork;
@@ -149,7 +150,7 @@ public final class InOrderConsumer<T> {
     Client client = context.client();
     Deadline end = Deadline.after(pause.plus(JobClock.ahead(client)), client);
     while (true) {
-      CompletableFuture<Void> moved = new CompletableFuture<>();
+      CompletableFuture<Void> moved = new ParkingFuture<>();
       try (Registration unused = JobClock.onMoved(() -> moved.complete(null))) {
         Duration left = end.left().minus(JobClock.ahead(client));
         if (left.isNegative() || !Deadline.after(left, client).await(moved)) {

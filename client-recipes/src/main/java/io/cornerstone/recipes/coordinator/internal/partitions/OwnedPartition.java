@@ -8,6 +8,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseOutcome;
@@ -52,8 +53,8 @@ public final class OwnedPartition extends AbstractHold {
   private final Meters.HoldEnd meter;
   private final Listeners<LossCause> lossListeners;
   private final AtomicReference<State> state = new AtomicReference<>(State.HELD);
-  private final CompletableFuture<Void> stopped = new CompletableFuture<>();
-  private final CompletableFuture<ReleaseOutcome> gone = new CompletableFuture<>();
+  private final CompletableFuture<Void> stopped = new ParkingFuture<>();
+  private final CompletableFuture<ReleaseOutcome> gone = new ParkingFuture<>();
   private volatile boolean isReleasedByUser;
 
   private enum State {

@@ -7,6 +7,7 @@ import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.partitions.Assignment.Share;
 import io.cornerstone.recipes.internal.contention.KeptKey;
@@ -62,7 +63,7 @@ public final class PartitionMember {
   private final Slot registration = new Slot();
   private final Slot closing = new Slot();
   private final Slot sessionEnd = new Slot();
-  private final CompletableFuture<Void> left = new CompletableFuture<>();
+  private final CompletableFuture<Void> left = new ParkingFuture<>();
 
   /**
    * Has the last hold of each partition until its work has stopped, also if its session has ended.
@@ -80,7 +81,7 @@ public final class PartitionMember {
 
   private volatile int activeCount;
   private volatile boolean isClosed;
-  private CompletableFuture<Void> predecessorLeft = CompletableFuture.completedFuture(null);
+  private CompletableFuture<Void> predecessorLeft = ParkingFuture.completedFuture(null);
 
   private enum State {
     MEMBER,
@@ -359,9 +360,9 @@ public final class PartitionMember {
     public void onClaimed(OwnedPartition partition) {
       OwnedPartition before = working.put(partition.partition(), partition);
       CompletableFuture<Void> free =
-          before == null ? CompletableFuture.completedFuture(null) : before.stopped();
+          before == null ? ParkingFuture.completedFuture(null) : before.stopped();
       steps.whenDone(
-          CompletableFuture.allOf(free, partition.stopped()),
+          ParkingFuture.allOf(free, partition.stopped()),
           () -> {
             working.remove(partition.partition(), partition);
             replan();

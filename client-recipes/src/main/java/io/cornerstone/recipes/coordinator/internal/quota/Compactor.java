@@ -10,6 +10,7 @@ import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.plumbing.Failures;
@@ -79,7 +80,7 @@ public final class Compactor implements Registration {
 
   private void round() {
     var unused =
-        CompletableFuture.completedFuture(key)
+        ParkingFuture.completedFuture(key)
             .thenCompose(client.kv()::get)
             .thenCompose(this::onRead)
             .whenComplete((done, failure) -> ended(failure));
@@ -97,11 +98,11 @@ public final class Compactor implements Registration {
           read.first()
               .map(stored -> RevisionAges.decode(stored, read.header().clusterId()))
               .orElse(RevisionAges.NONE);
-      return CompletableFuture.completedFuture(null);
+      return ParkingFuture.completedFuture(null);
     }
     boolean hasNews = read.revision() > knownRevision;
     if (!hasNews && ages.samples().isEmpty()) {
-      return CompletableFuture.completedFuture(null); // An idle store gets no write.
+      return ParkingFuture.completedFuture(null); // An idle store gets no write.
     }
     ages = ages.after(waited);
     OptionalLong target = ages.olderThan(span);
@@ -123,7 +124,7 @@ public final class Compactor implements Registration {
    */
   private CompletableFuture<Boolean> isPending(OptionalLong target) {
     if (target.orElse(0) <= 1) {
-      return CompletableFuture.completedFuture(false);
+      return ParkingFuture.completedFuture(false);
     }
     GetOptions before = GetOptions.DEFAULT.withRevision(target.getAsLong() - 1).withCountOnly();
     return unlessCompacted(client.kv().get(key, before));
@@ -135,7 +136,7 @@ public final class Compactor implements Registration {
   }
 
   private static CompletableFuture<?> nothing() {
-    return CompletableFuture.completedFuture(null);
+    return ParkingFuture.completedFuture(null);
   }
 
   /** Completes with false if the revision of the request is compacted. */
@@ -145,8 +146,8 @@ public final class Compactor implements Registration {
         .exceptionallyCompose(
             failure ->
                 Failures.is(failure, EtcdError.COMPACTED)
-                    ? CompletableFuture.completedFuture(false)
-                    : CompletableFuture.failedFuture(failure));
+                    ? ParkingFuture.completedFuture(false)
+                    : ParkingFuture.failedFuture(failure));
   }
 
   /**
@@ -159,7 +160,7 @@ public final class Compactor implements Registration {
       CompletableFuture<?> done = isOwn ? work.get() : nothing();
       return failure == null
           ? done
-          : done.thenCompose(ended -> CompletableFuture.failedFuture(failure));
+          : done.thenCompose(ended -> ParkingFuture.failedFuture(failure));
     }
   }
 

@@ -4,6 +4,7 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.maintenance.StatusResult;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import java.time.Duration;
@@ -63,7 +64,7 @@ public final class QuotaCheck {
   private CompletableFuture<Void> check(StatusResult status) {
     boolean isLarge = QuotaWarning.isLarge(status.storage());
     if (!isLarge && retention.isPresent()) { // The first compaction comes after one span.
-      return CompletableFuture.completedFuture(null);
+      return ParkingFuture.completedFuture(null);
     }
     return QuotaWarning.ask(client, readable, List.of(status))
         .thenAccept(warning -> warning.ifPresent(text -> warn(text, isLarge)));

@@ -4,6 +4,8 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.maintenance.StatusResult;
+import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.Waiting;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -40,18 +42,18 @@ public final class QuotaWarning {
    * @param readable a key that the user may read, to ask for its history; it need not exist
    */
   public static Optional<String> read(Client client, Bytes readable) {
-    return client
-        .maintenance()
-        .withTimeout(TIMEOUT)
-        .status()
-        .handle((status, failure) -> Optional.ofNullable(status))
-        .join()
+    return Waiting.join(
+            client
+                .maintenance()
+                .withTimeout(TIMEOUT)
+                .status()
+                .handle((status, failure) -> Optional.ofNullable(status)))
         .flatMap(status -> read(client, readable, List.of(status)));
   }
 
   /** Returns the warning for the fullest of the members. Blocks. */
   public static Optional<String> read(Client client, Bytes readable, List<StatusResult> members) {
-    return ask(client, readable, members).join();
+    return Waiting.join(ask(client, readable, members));
   }
 
   /** As {@link #read(Client, Bytes, List)}, without blocking. */
@@ -67,7 +69,7 @@ public final class QuotaWarning {
                 hasFirstRevision(client, readable)
                     .thenApply(
                         hasFirst -> of(status.storage(), status.header().revision(), hasFirst)))
-        .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
+        .orElseGet(() -> ParkingFuture.completedFuture(Optional.empty()));
   }
 
   /**

@@ -6,6 +6,7 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.JobClock;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.layout.JobKeys;
 import io.cornerstone.recipes.internal.plumbing.Backoff;
@@ -74,7 +75,7 @@ final class Declarations {
    * cannot be sent, because there is no session or the cluster refuses it.
    */
   CompletableFuture<Void> remove(String name) {
-    CompletableFuture<Void> removed = new CompletableFuture<>();
+    CompletableFuture<Void> removed = new ParkingFuture<>();
     if (wanted.remove(name) != null) {
       unwritten.add(name);
     }

@@ -8,6 +8,7 @@ import io.cornerstone.client.observe.RecipeObserver;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.internal.environment.JobClock;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.JobRun;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.coordinator.internal.schedule.Planner.Plan;
@@ -91,8 +92,8 @@ final class Job {
   private final JobLog log;
   private final Slot alarm = new Slot();
   private final Slot delay = new Slot();
-  private final CompletableFuture<Void> stored = new CompletableFuture<>();
-  private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+  private final CompletableFuture<Void> stored = new ParkingFuture<>();
+  private final CompletableFuture<Void> stopped = new ParkingFuture<>();
 
   private State state = State.IDLE;
   private LiveKeys live = LiveKeys.NONE;
@@ -193,7 +194,7 @@ final class Job {
   void stop(Optional<CompletableFuture<Void>> removal, Optional<Duration> grace) {
     boolean isFirst = undeclared == null;
     if (isFirst) {
-      undeclared = removal.orElseGet(() -> CompletableFuture.completedFuture(null));
+      undeclared = removal.orElseGet(() -> ParkingFuture.completedFuture(null));
       steps.deliver(() -> stored.complete(null));
     }
     RunningJob current = run;

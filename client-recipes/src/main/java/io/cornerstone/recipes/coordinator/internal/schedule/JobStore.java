@@ -11,6 +11,7 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.JobClock;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.JobRecord.Outcome;
 import io.cornerstone.recipes.internal.layout.JobKeys;
 import java.time.Instant;
@@ -67,7 +68,7 @@ public final class JobStore {
         .thenCompose(
             live -> {
               if (live.hold().isEmpty() || live.runToken() != run) {
-                return CompletableFuture.completedFuture(false);
+                return ParkingFuture.completedFuture(false);
               }
               KeyValue hold = live.hold().get();
               List<Op> writes = new ArrayList<>();
@@ -85,7 +86,7 @@ public final class JobStore {
                   .commit()
                   .thenCompose( // A run changes its state at most twice, so this ends.
                       result ->
-                          result.succeeded() ? CompletableFuture.completedFuture(true) : stop(run));
+                          result.succeeded() ? ParkingFuture.completedFuture(true) : stop(run));
             });
   }
 
@@ -102,7 +103,7 @@ public final class JobStore {
               if (live.hold().isEmpty() && run == 0) {
                 return giveUpAwaited(live);
               } else if (!live.isStuck() || live.runToken() != run) {
-                return CompletableFuture.completedFuture(false);
+                return ParkingFuture.completedFuture(false);
               }
               KeyValue hold = live.hold().orElseThrow();
               long line = live.state().map(state -> state.lines() - 1).orElse(0L);
@@ -131,7 +132,7 @@ public final class JobStore {
       }
     }
     return writes.isEmpty()
-        ? CompletableFuture.completedFuture(false)
+        ? ParkingFuture.completedFuture(false)
         : client.txn().when(declared).then(writes).commit().thenApply(TxnResult::succeeded);
   }
 

@@ -1,6 +1,7 @@
 package io.cornerstone.recipes.coordinator.internal.schedule;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
@@ -68,7 +69,7 @@ final class RunHold extends OwnedKey {
   @Override
   @CanIgnoreReturnValue
   public CompletableFuture<ReleaseOutcome> release() {
-    return CompletableFuture.failedFuture(
+    return ParkingFuture.failedFuture(
         new IllegalStateException("the hold of a job is released when its work returns"));
   }
 

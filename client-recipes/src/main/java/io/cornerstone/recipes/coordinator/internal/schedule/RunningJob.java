@@ -9,6 +9,7 @@ import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.JobClock;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.JobOptions;
@@ -69,8 +70,8 @@ final class RunningJob implements JobRun {
   private final Tasks tasks;
   private final Task task;
   private final SerialExecutor steps;
-  private final CompletableFuture<Void> returned = new CompletableFuture<>();
-  private final CompletableFuture<Void> released = new CompletableFuture<>();
+  private final CompletableFuture<Void> returned = new ParkingFuture<>();
+  private final CompletableFuture<Void> released = new ParkingFuture<>();
 
   /** Each phase has at most one timer, which ends with the phase. */
   private final Slot timer = new Slot();
@@ -158,7 +159,7 @@ final class RunningJob implements JobRun {
       steps.execute(
           () -> {
             if (phase == Phase.STUCK) {
-              release(CompletableFuture.completedFuture(null));
+              release(ParkingFuture.completedFuture(null));
             } else {
               end(new Result(Outcome.CUT_OFF, "the job has ended its process"));
             }
@@ -369,14 +370,14 @@ final class RunningJob implements JobRun {
 
   private void onRecorded() {
     if (returned.isDone() || task.isThreadGone()) {
-      release(CompletableFuture.completedFuture(null));
+      release(ParkingFuture.completedFuture(null));
     } else if (hold.loss().isPresent()) {
       LOG.warn(
           "the stuck run of the job {} for {} was given up, or has lost its session; another"
               + " instance can start the next run beside it",
           keys.name(),
           scheduledAt());
-      release(CompletableFuture.completedFuture(null));
+      release(ParkingFuture.completedFuture(null));
     } else {
       enter(Phase.STUCK);
       options.giveUpAfter().ifPresent(time -> timer.put(steps.schedule(time, this::giveUp)));
@@ -399,7 +400,7 @@ final class RunningJob implements JobRun {
     if (phase == Phase.STUCK) {
       release(
           isComplete
-              ? CompletableFuture.completedFuture(null)
+              ? ParkingFuture.completedFuture(null)
               : new JobStore(client, keys).moveEnd(claim.state().lines(), hold));
     }
   }

@@ -12,6 +12,7 @@ import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.JobClock;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.coordinator.internal.schedule.DueTimes;
 import io.cornerstone.recipes.internal.layout.Fields;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
@@ -189,7 +190,7 @@ final class ClockMarks implements RangeFollower.Listener, Registration {
     CompletableFuture<?> rewound =
         mustRewind
             ? new TimerStore(client, keys).rewindAll(backoffMax, () -> isClosed)
-            : CompletableFuture.completedFuture(null);
+            : ParkingFuture.completedFuture(null);
     isRemoving = true;
     owner.whenDone(
         rewound.thenCompose(done -> deletion.commit()),

@@ -9,6 +9,7 @@ import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.internal.environment.JobClock;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.keys.KeyOrder;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleText;
@@ -119,13 +120,13 @@ public record TimerStore(Client client, TimerKeys keys) {
   private CompletableFuture<?> rewindAfter(
       String afterKey, UnaryOperator<TimerState> rewind, BooleanSupplier isStopped) {
     if (isStopped.getAsBoolean()) {
-      return CompletableFuture.failedFuture(new CancellationException());
+      return ParkingFuture.failedFuture(new CancellationException());
     }
     return list("", afterKey, PAGE_MAX)
         .thenCompose(
             page -> {
               CompletableFuture<Void> written =
-                  CompletableFuture.allOf(
+                  ParkingFuture.allOf(
                       page.stream()
                           .filter(timer -> !rewind.apply(timer.state()).equals(timer.state()))
                           .map(timer -> update(timer.key(), rewind))
@@ -181,7 +182,7 @@ public record TimerStore(Client client, TimerKeys keys) {
 
   /** Reads a page of the timers whose keys have a prefix, in the order of their keys. */
   public CompletableFuture<List<Entry>> list(String prefix, String afterKey, int count) {
-    return new Listing(keys.state(prefix), count, CompletableFuture::completedFuture)
+    return new Listing(keys.state(prefix), count, ParkingFuture::completedFuture)
         .after(keys.state(afterKey));
   }
 
@@ -232,7 +233,7 @@ public record TimerStore(Client client, TimerKeys keys) {
     CompletableFuture<List<Entry>> after(Bytes last) {
       Bytes from = Collections.max(List.of(range.key(), KeyOrder.successor(last)));
       if (page.size() == count || !range.contains(from)) {
-        return CompletableFuture.completedFuture(List.copyOf(page));
+        return ParkingFuture.completedFuture(List.copyOf(page));
       }
       return client
           .kv()

@@ -8,6 +8,7 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Failures;
@@ -39,7 +40,7 @@ final class TimerUpdate {
   private final UnaryOperator<TimerState> change;
   private final LastCreation last;
   private final Deadline deadline;
-  private final CompletableFuture<TimerState> result = new CompletableFuture<>();
+  private final CompletableFuture<TimerState> result = new ParkingFuture<>();
 
   /** The state before a write that may have taken effect although it got no response. */
   private @Nullable TimerState beforeDoubt;
