@@ -11,6 +11,7 @@ import io.cornerstone.internal.environment.JobClock;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.JobRun;
 import io.cornerstone.recipes.Schedule;
+import io.cornerstone.recipes.coordinator.internal.schedule.Instances.Instance;
 import io.cornerstone.recipes.coordinator.internal.schedule.Planner.Plan;
 import io.cornerstone.recipes.coordinator.internal.schedule.Planner.Wait;
 import io.cornerstone.recipes.coordinator.internal.schedule.Planner.Write;
@@ -96,7 +97,7 @@ final class Job {
   private final CompletableFuture<Void> stopped = new ParkingFuture<>();
 
   private State state = State.IDLE;
-  private LiveKeys live = LiveKeys.NONE;
+  private LiveKeys live;
 
   /** This is true from the start of a write until the watch reports a change. */
   private boolean isLiveOutdated;
@@ -118,6 +119,7 @@ final class Job {
     this.keys = keys;
     this.planner = planner;
     this.work = work;
+    this.live = new JobCopy(keys).read();
     this.declaration =
         new Declaration(
             shared.application(),
@@ -274,11 +276,13 @@ final class Job {
         .current()
         .filter(
             own ->
-                live.instances().stream()
-                    .anyMatch(one -> one.lease().equals(own.leaseId()) && hasOwnSchedule(one)));
+                live.instances()
+                    .withSession(own.leaseId())
+                    .filter(this::hasOwnSchedule)
+                    .isPresent());
   }
 
-  private boolean hasOwnSchedule(LiveKeys.Instance instance) {
+  private boolean hasOwnSchedule(Instance instance) {
     String other = instance.declared().schedule();
     if (spellings.size() >= SPELLINGS_MAX) {
       spellings.clear();
@@ -289,7 +293,7 @@ final class Job {
   }
 
   private boolean hasProblem() {
-    LiveKeys.Instance latest = live.instances().get(0);
+    Instance latest = live.instances().stream().findFirst().orElseThrow();
     String problem = "";
     if (live.stateKey().isPresent() && live.state().isEmpty()) {
       problem =
@@ -318,10 +322,7 @@ final class Job {
    */
   private void defer(Change claim) {
     List<LeaseId> latestFirst =
-        live.instances().stream()
-            .filter(this::hasOwnSchedule)
-            .map(LiveKeys.Instance::lease)
-            .toList();
+        live.instances().stream().filter(this::hasOwnSchedule).map(Instance::lease).toList();
     List<LeaseId> order =
         claim.attempt().cutOffs() > 0 ? latestFirst : Preference.byHash(keys.name(), latestFirst);
     int rank = session().map(own -> order.indexOf(own.leaseId())).orElse(0);

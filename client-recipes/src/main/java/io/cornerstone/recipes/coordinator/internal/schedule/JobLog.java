@@ -35,8 +35,9 @@ final class JobLog {
         .map(state -> state.position().schedule())
         .filter(text -> known.filter(old -> ScheduleText.hasLaterStart(old, text)).isPresent())
         .ifPresent(this::logLaterStart);
-    after.instances().stream()
-        .map(one -> one.declared().application())
+    after
+        .instances()
+        .applications()
         .filter(other -> !hasNamedOtherApplication && !other.equals(application))
         .findFirst()
         .ifPresent(this::logOtherApplication);

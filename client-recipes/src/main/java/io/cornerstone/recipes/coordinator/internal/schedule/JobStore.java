@@ -123,7 +123,7 @@ public final class JobStore {
   private CompletableFuture<Boolean> giveUpAwaited(LiveKeys live) {
     List<Compare> declared = new ArrayList<>();
     List<Op> writes = new ArrayList<>();
-    for (LiveKeys.Instance one : live.instances()) {
+    for (Instances.Instance one : live.instances().stream().toList()) {
       if (one.declared().awaitedRun() != 0) {
         Bytes key = keys.instance(one.lease());
         declared.add(Compare.exists(key));

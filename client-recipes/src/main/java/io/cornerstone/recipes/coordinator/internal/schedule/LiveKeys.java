@@ -1,15 +1,12 @@
 package io.cornerstone.recipes.coordinator.internal.schedule;
 
-import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
-import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.recipes.JobRecord.Outcome;
 import io.cornerstone.recipes.internal.layout.JobKeys;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,7 +14,7 @@ import java.util.Optional;
  * The keys of one job at one revision, without its history.
  *
  * @param state is empty if {@code stateKey} is missing or unreadable
- * @param instances has the latest declaration first
+ * @param instances is no snapshot: it follows the later changes of the {@link JobCopy}
  */
 record LiveKeys(
     Optional<KeyValue> stateKey,
@@ -25,45 +22,12 @@ record LiveKeys(
     boolean isPaused,
     Optional<KeyValue> request,
     Optional<KeyValue> hold,
-    List<Instance> instances) {
-  static final LiveKeys NONE = of(JobKeys.named(""), List.of());
-
-  /**
-   * @param revision is that of the instance's first declaration, so a new session does not make the
-   *     instance seem younger. The exception is a restore that has lowered the revisions
-   */
-  record Instance(LeaseId lease, Declaration declared, long revision) {
-    static Optional<Instance> of(KeyValue kv) {
-      return Declaration.decode(kv.value())
-          .map(
-              declared ->
-                  new Instance(
-                      kv.lease(),
-                      declared,
-                      declared.firstRevision() > 0 && declared.firstRevision() < kv.modRevision()
-                          ? declared.firstRevision()
-                          : kv.modRevision()));
-    }
-  }
-
-  /** Reads the keys of a job. The collection must have no keys of other jobs. */
-  static LiveKeys of(JobKeys job, Collection<KeyValue> keys) {
-    Optional<KeyValue> stateKey = find(keys, job.state());
-    return new LiveKeys(
-        stateKey,
-        stateKey.flatMap(kv -> JobState.decode(kv.value())),
-        find(keys, job.paused()).isPresent(),
-        find(keys, job.requested()),
-        leased(keys, job.running()).stream().findFirst(),
-        leased(keys, job.instances()).stream()
-            .flatMap(kv -> Instance.of(kv).stream())
-            .sorted(Comparator.comparingLong(Instance::revision).reversed())
-            .toList());
-  }
-
-  /** As {@link #of}, but ignores the keys of other jobs. */
+    Instances instances) {
+  /** Reads the keys of a job, and ignores those of other jobs. */
   static LiveKeys among(JobKeys job, Collection<KeyValue> keys) {
-    return of(job, keys.stream().filter(kv -> job.owns(kv.key())).toList());
+    JobCopy copy = new JobCopy(job);
+    keys.stream().filter(kv -> job.owns(kv.key())).forEach(copy::put);
+    return copy.read();
   }
 
   Optional<String> runningOn() {
@@ -107,14 +71,5 @@ record LiveKeys(
     conditions.add(Compare.modRevision(job.requested(), Relation.EQUAL, requested));
     conditions.add(isPaused ? Compare.exists(job.paused()) : Compare.missing(job.paused()));
     return conditions;
-  }
-
-  private static Optional<KeyValue> find(Collection<KeyValue> keys, Bytes key) {
-    return keys.stream().filter(kv -> kv.key().equals(key)).findAny();
-  }
-
-  /** Ignores keys without a lease, such as copies made by a tool. They would never be deleted. */
-  private static List<KeyValue> leased(Collection<KeyValue> keys, Bytes prefix) {
-    return keys.stream().filter(kv -> kv.key().startsWith(prefix) && !kv.lease().isNone()).toList();
   }
 }

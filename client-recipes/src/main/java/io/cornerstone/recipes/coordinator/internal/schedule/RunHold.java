@@ -41,7 +41,7 @@ final class RunHold extends OwnedKey {
   boolean isGivenUpIn(LiveKeys live) {
     return isDeletedIn(live)
         || live.instances().stream()
-            .map(LiveKeys.Instance::declared)
+            .map(Instances.Instance::declared)
             .anyMatch(one -> one.isGivenUp() && one.awaitedRun() == fencingToken());
   }
 
@@ -54,7 +54,7 @@ final class RunHold extends OwnedKey {
     return hasSession()
         && live.stateRevision() >= fencingToken()
         && live.runToken() != fencingToken()
-        && live.instances().stream().anyMatch(one -> one.lease().equals(session().leaseId()));
+        && live.instances().withSession(session().leaseId()).isPresent();
   }
 
   @Override

@@ -2,9 +2,8 @@ package io.cornerstone.recipes.coordinator.internal.schedule;
 
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElseGet;
 
-import com.google.common.collect.HashBasedTable;
-import com.google.common.collect.Table;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
@@ -66,8 +65,8 @@ public final class Scheduler {
 
   private final Map<String, Job> jobs = new LinkedHashMap<>();
 
-  /** This table also has the keys of the jobs that only other instances declare. */
-  private final Table<String, Bytes, KeyValue> keysByJob = HashBasedTable.create();
+  /** This map also has the keys of the jobs that only other instances declare. */
+  private final Map<String, JobCopy> copies = new HashMap<>();
 
   private boolean isStarted;
 
@@ -199,7 +198,7 @@ public final class Scheduler {
             JobKeys.of(key)
                 .ifPresent(
                     job -> {
-                      keysByJob.row(job.name()).compute(key, (same, before) -> value.orElse(null));
+                      store(job.name(), key, value);
                       declarations.onChanged(job.name(), key, value.map(KeyValue::value));
                       changed.add(job.name());
                     }));
@@ -211,8 +210,16 @@ public final class Scheduler {
     }
   }
 
+  private void store(String name, Bytes key, Optional<KeyValue> value) {
+    JobCopy copy = copies.computeIfAbsent(name, same -> new JobCopy(JobKeys.named(name)));
+    value.ifPresentOrElse(copy::put, () -> copy.remove(key));
+    if (copy.isEmpty()) {
+      copies.remove(name);
+    }
+  }
+
   private LiveKeys liveKeys(String name) {
-    return LiveKeys.of(JobKeys.named(name), keysByJob.row(name).values());
+    return requireNonNullElseGet(copies.get(name), () -> new JobCopy(JobKeys.named(name))).read();
   }
 
   private void tick() {

@@ -92,9 +92,8 @@ final class TrustedTimes {
   /** Returns the time since which some instance could have started a due run. */
   Availability availability(LiveKeys live, Instant now) {
     Optional<Availability> declared =
-        live.instances().stream()
-            .map(one -> one.declared().since())
-            .min(Comparator.naturalOrder())
+        live.instances()
+            .earliestSince()
             .map(since -> new Availability(since, "no instance was up and connected"));
     return Stream.concat(declared.stream(), Stream.of(free))
         .filter(one -> !isFarAhead(one.since(), now))

@@ -7,8 +7,9 @@
  * coordinator.internal.cron} the expressions.
  *
  * <ol>
- *   <li>{@code Scheduler} follows the keys of all jobs with one watch. {@code Declarations}
- *       announces the jobs of this instance, and {@code Alarms} wakes them at their due times.
+ *   <li>{@code Scheduler} follows the keys of all jobs with one watch, and keeps a {@code JobCopy}
+ *       of each. {@code Declarations} announces the jobs of this instance, and {@code Alarms} wakes
+ *       them at their due times.
  *   <li>{@code Planner} is pure: from a job's {@code JobState} and the time, it decides the next
  *       {@code Change}. {@code TrustedTimes} first leaves out what a wrong clock has written.
  *   <li>{@code Job} waits for its turn by {@code Preference} and the limit of running jobs. One
