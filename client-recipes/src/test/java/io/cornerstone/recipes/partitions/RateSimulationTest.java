@@ -109,6 +109,33 @@ class RateSimulationTest {
         });
   }
 
+  /** The manual names this number of instances. */
+  @Test
+  void twentyBusyProcessesAllGetTheirTurns() {
+    Simulation.run(
+        1,
+        world -> {
+          Load load = new Load(world, 3, 100, 100);
+          var unused = load.cluster.awaitLeader();
+          for (int i = 0; i < 20; i++) {
+            load.start(1);
+          }
+          double start = world.elapsed().toNanos() / 1e9;
+          world.advance(Duration.ofSeconds(12));
+
+          for (App app : load.apps) {
+            List<Grant> own = load.grants.stream().filter(grant -> grant.app() == app).toList();
+            assertThat(own).hasSizeGreaterThan(load.grants.size() / 20 / 4);
+            double last = start;
+            for (Grant grant : own) {
+              assertThat(grant.seconds() - last).as("a wait of %s", app).isLessThan(4);
+              last = grant.seconds();
+            }
+            assertThat(start + 12 - last).as("the last wait of %s", app).isLessThan(4);
+          }
+        });
+  }
+
   private record Grant(App app, double seconds) {}
 
   private static final class Load {
