@@ -73,12 +73,17 @@ module io.cornerstone.client {
   exports io.cornerstone.client.internal.env to
       io.cornerstone.testkit;
 
+  // For suspending transactions that are nested.
+  exports io.cornerstone.client.internal.stm to
+      io.cornerstone.kotlin;
+
   // A qualified export does not reach a jar on the class path, where Surefire puts the dependencies
   // of tests. An open package does at run time, and stays hidden from the compiler.
   opens io.cornerstone.client.internal;
   opens io.cornerstone.client.internal.callback;
   opens io.cornerstone.client.internal.env;
   opens io.cornerstone.client.internal.local;
+  opens io.cornerstone.client.internal.stm;
   opens io.cornerstone.internal.environment;
   opens io.cornerstone.internal.input;
   opens io.cornerstone.internal.keys;

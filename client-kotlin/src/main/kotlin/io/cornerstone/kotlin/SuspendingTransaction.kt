@@ -50,6 +50,6 @@ public class SuspendingTransaction internal constructor(private val transaction:
   /** Deletes a key. Does nothing if it does not exist. */
   public fun delete(key: Bytes): Unit = transaction.delete(key)
 
-  /** Discards all writes so far, so that the transaction changes nothing. */
+  /** Discards all writes of this body so far. Those of an outer body stay. */
   public fun discardWrites(): Unit = transaction.discardWrites()
 }

@@ -77,7 +77,8 @@
  *       read is protected by one condition against new keys and one per key against deletions. In
  *       {@code internal.stm}, {@code Mailbox} lets a waiting thread run the tasks of its
  *       transaction, {@code BodyStages} refuses a write after the end of a body, and {@code Turns}
- *       orders conflicting transactions.
+ *       orders conflicting transactions. A nested call shares the reads of the outer attempt, and
+ *       has a {@code WriteBuffer} of its own; {@code CallPosition} decides whether it joins.
  *   <li>{@code cache} offers a typed local copy of a range. It lists at one revision and watches
  *       from the next; the number of keys and their highest modRevision prove that the copy is
  *       current.

@@ -20,6 +20,10 @@ final class AsyncTransaction implements Transaction {
     this.stages = stages;
   }
 
+  Attempt attempt() {
+    return attempt;
+  }
+
   @Override
   public CompletableFuture<Optional<Bytes>> get(Bytes key) {
     requireNonNull(key, "key");
@@ -48,21 +52,21 @@ final class AsyncTransaction implements Transaction {
 
   @Override
   public void put(Bytes key, Bytes value, LeaseId lease) {
-    stages.write(() -> attempt.readWriteSet().put(key, value, lease));
+    stages.write(() -> attempt.writes().put(key, value, lease));
   }
 
   @Override
   public void putKeepingLease(Bytes key, Bytes value) {
-    stages.write(() -> attempt.readWriteSet().putKeepingLease(key, value));
+    stages.write(() -> attempt.writes().putKeepingLease(key, value));
   }
 
   @Override
   public void delete(Bytes key) {
-    stages.write(() -> attempt.readWriteSet().delete(key));
+    stages.write(() -> attempt.writes().delete(key));
   }
 
   @Override
   public void discardWrites() {
-    stages.write(attempt.readWriteSet()::discardWrites);
+    stages.write(attempt.writes()::discard);
   }
 }

@@ -4,7 +4,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
-import io.cornerstone.client.Keyspace;
 import io.cornerstone.client.internal.stm.Mailbox;
 import io.cornerstone.client.internal.stm.SnapshotReader;
 import io.cornerstone.client.kv.GetResult;
@@ -16,18 +15,27 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The reads and writes of one run of a body, in either form. Its futures complete in steps. */
-final class Attempt {
-  private final SnapshotReader reader;
-  private final ReadWriteSet readWriteSet;
-
-  Attempt(Keyspace keyspace, Mailbox mailbox, Isolation isolation) {
-    this.reader = new SnapshotReader(keyspace, mailbox, isolation.pinsSnapshot());
-    this.readWriteSet = new ReadWriteSet(isolation);
+/**
+ * The reads and writes of one attempt, as one body sees them. Its futures complete in steps.
+ *
+ * @param writes the writes of that body; nested bodies share all other parts
+ */
+record Attempt(
+    Terms terms,
+    Mailbox mailbox,
+    SnapshotReader reader,
+    ReadWriteSet readWriteSet,
+    WriteBuffer writes) {
+  static Attempt begin(Terms terms, Mailbox mailbox) {
+    SnapshotReader reader =
+        new SnapshotReader(terms.keyspace(), mailbox, terms.isolation().pinsSnapshot());
+    ReadWriteSet readWriteSet = new ReadWriteSet(terms.isolation());
+    return new Attempt(terms, mailbox, reader, readWriteSet, readWriteSet.writes());
   }
 
-  ReadWriteSet readWriteSet() {
-    return readWriteSet;
+  /** The same attempt, for a nested body. */
+  Attempt nested() {
+    return new Attempt(terms, mailbox, reader, readWriteSet, writes.nested());
   }
 
   boolean isCompacted() {
@@ -40,10 +48,11 @@ final class Attempt {
 
   /** Returns a value for each key, and asks the server only for the unknown ones. */
   CompletableFuture<List<Optional<Bytes>>> getAll(List<Bytes> keys) {
+    writes.beginRead(keys.stream().map(KeyRange::single).toList());
     Map<Bytes, Optional<Bytes>> values = new HashMap<>();
     List<KeyRange> unknown = new ArrayList<>();
     for (Bytes key : new LinkedHashSet<>(keys)) {
-      Optional<Bytes> known = readWriteSet.known(key);
+      Optional<Bytes> known = readWriteSet.known(key, writes);
       if (known == null) {
         unknown.add(KeyRange.single(key));
       } else {
@@ -55,14 +64,16 @@ final class Attempt {
             results -> {
               for (int i = 0; i < unknown.size(); i++) {
                 Bytes key = unknown.get(i).key();
-                values.put(key, readWriteSet.read(key, results.get(i)));
+                values.put(key, readWriteSet.read(key, results.get(i), writes));
               }
               return keys.stream().map(values::get).toList();
             });
   }
 
   CompletableFuture<List<StmEntry>> range(KeyRange range) {
-    return fetch(List.of(range)).thenApply(results -> readWriteSet.read(range, results.get(0)));
+    writes.beginRead(List.of(range));
+    return fetch(List.of(range))
+        .thenApply(results -> readWriteSet.read(range, results.get(0), writes));
   }
 
   private CompletableFuture<List<GetResult>> fetch(List<KeyRange> ranges) {

@@ -3,6 +3,7 @@ package io.cornerstone.client.stm;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.protocol.StatusCode;
 import java.util.List;
@@ -11,15 +12,37 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /** Runs the body of {@link Stm#call} on the calling thread. It needs no thread for callbacks. */
-record BlockingRun<T, E extends Exception>(TransactionRun<T> run, Stm.Body<T, E> body) {
-  T call() throws E, InterruptedException {
+record BlockingRun<T, E extends Exception>(CallPosition position, Stm.Body<T, E> body) {
+  /** Runs the body in the current attempt of the outer transaction. */
+  T callInOuter() throws E, InterruptedException {
+    while (true) {
+      requireNoInterrupt();
+      OpenBody open = position.beginInOuter();
+      T value;
+      try {
+        value = runBody(open);
+      } catch (Exception e) {
+        if (open.isStale() && !(e instanceof InterruptedException)) {
+          continue;
+        }
+        throw e;
+      }
+      requireNoInterrupt();
+      if (open.merge()) {
+        return value;
+      }
+    }
+  }
+
+  /** Runs the body as a transaction of its own. */
+  T call(TransactionRun<T> run) throws E, InterruptedException {
     try {
-      Optional<StmResult<T>> result = attempt();
+      Optional<StmResult<T>> result = attempt(run);
       while (result.isEmpty()) {
         CompletableFuture<Void> turn = run.nextTurn();
         run.mailbox().await(turn);
         outcomeOf(turn);
-        result = attempt();
+        result = attempt(run);
       }
       if (result.get() instanceof StmResult.Contended<T> contended) {
         CompletableFuture<List<Compare>> failed = run.failedOf(contended.compares());
@@ -27,37 +50,46 @@ record BlockingRun<T, E extends Exception>(TransactionRun<T> run, Stm.Body<T, E>
         throw new ContendedException(
             new StmResult.Contended<>(contended.attempts(), outcomeOf(failed)));
       }
+      position.committed();
       return result.get().orElseThrow();
     } finally {
       run.close();
     }
   }
 
-  private Optional<StmResult<T>> attempt() throws E, InterruptedException {
+  private Optional<StmResult<T>> attempt(TransactionRun<T> run) throws E, InterruptedException {
     requireNoInterrupt();
     Attempt attempt = run.begin();
-    BlockingTransaction transaction = new BlockingTransaction(attempt, run.mailbox());
     T value;
     try {
-      value = body.call(transaction);
+      value = runBody(position.begin(attempt));
     } catch (Exception e) {
       if (attempt.isCompacted() && !(e instanceof InterruptedException)) {
         return run.compacted(); // The body may have wrapped the exception of the read.
       }
       throw e;
-    } finally {
-      transaction.end();
     }
     requireNoInterrupt();
-    return commit(attempt, value);
+    return commit(run, attempt, value);
   }
 
-  private Optional<StmResult<T>> commit(Attempt attempt, T value) throws InterruptedException {
+  private T runBody(OpenBody open) throws E, InterruptedException {
+    BlockingTransaction transaction = new BlockingTransaction(open.attempt());
+    try (Registration unused = open.enter(BlockingRun.class)) {
+      return body.call(transaction);
+    } finally {
+      open.end();
+      transaction.requireNoInterruptedRead();
+    }
+  }
+
+  private Optional<StmResult<T>> commit(TransactionRun<T> run, Attempt attempt, T value)
+      throws InterruptedException {
     CompletableFuture<Optional<StmResult<T>>> commit = run.finish(attempt, value);
     try {
       run.mailbox().await(commit);
     } catch (InterruptedException e) {
-      if (!attempt.readWriteSet().changes(KeyRange.all())) {
+      if (!attempt.writes().changes(KeyRange.all())) {
         throw e;
       }
       Thread.currentThread().interrupt();

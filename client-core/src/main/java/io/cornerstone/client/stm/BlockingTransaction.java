@@ -6,7 +6,6 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.codec.Codec;
-import io.cornerstone.client.internal.stm.Mailbox;
 import io.cornerstone.client.lease.LeaseId;
 import java.util.List;
 import java.util.Optional;
@@ -25,13 +24,10 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class BlockingTransaction {
   private final Attempt attempt;
-  private final Mailbox mailbox;
-  private volatile boolean hasEnded;
   private volatile boolean wasInterrupted;
 
-  BlockingTransaction(Attempt attempt, Mailbox mailbox) {
+  BlockingTransaction(Attempt attempt) {
     this.attempt = attempt;
-    this.mailbox = mailbox;
   }
 
   /** Reads the value of a typed key; empty if it does not exist. */
@@ -47,20 +43,20 @@ public final class BlockingTransaction {
   /** Reads the value of a key; empty if it does not exist. */
   public Optional<Bytes> get(Bytes key) {
     requireNonNull(key, "key");
-    return await(open().get(key));
+    return await(attempt.get(key));
   }
 
   /** Reads several keys together, as {@link Transaction#getAll} describes. */
   @CanIgnoreReturnValue
   public <T> List<Optional<T>> getAll(List<? extends StmKey<? extends T>> keys) {
     requireNonNull(keys, "keys");
-    return StmKey.decode(keys, await(open().getAll(StmKey.keysOf(keys))));
+    return StmKey.decode(keys, await(attempt.getAll(StmKey.keysOf(keys))));
   }
 
   /** Reads the keys in a range, as {@link Transaction#range} describes. */
   public List<StmEntry> range(KeyRange range) {
     requireNonNull(range, "range");
-    return await(open().range(range));
+    return await(attempt.range(range));
   }
 
   /** Writes a typed key, and detaches it from its lease. */
@@ -80,7 +76,7 @@ public final class BlockingTransaction {
 
   /** Writes a key and attaches it to a lease. */
   public void put(Bytes key, Bytes value, LeaseId lease) {
-    open().readWriteSet().put(key, value, lease);
+    attempt.writes().put(key, value, lease);
   }
 
   /** As {@link #putKeepingLease(Bytes, Bytes)}, for a typed key. */
@@ -90,7 +86,7 @@ public final class BlockingTransaction {
 
   /** Writes a key, which keeps its lease. A key that does not exist is created without one. */
   public void putKeepingLease(Bytes key, Bytes value) {
-    open().readWriteSet().putKeepingLease(key, value);
+    attempt.writes().putKeepingLease(key, value);
   }
 
   /** Deletes a typed key. Does nothing if it does not exist. */
@@ -105,29 +101,20 @@ public final class BlockingTransaction {
 
   /** Deletes a key. Does nothing if it does not exist. */
   public void delete(Bytes key) {
-    open().readWriteSet().delete(key);
+    attempt.writes().delete(key);
   }
 
-  /** Discards all writes so far, so that the transaction changes nothing. */
+  /** Discards all writes of this body so far. Those of an outer body stay. */
   public void discardWrites() {
-    open().readWriteSet().discardWrites();
+    attempt.writes().discard();
   }
 
-  /** Ends the attempt. Throws if a read was interrupted, even if the body has caught that. */
-  void end() throws InterruptedException {
-    hasEnded = true;
+  /** Throws if a read was interrupted, even if the body has caught that. */
+  void requireNoInterruptedRead() throws InterruptedException {
     if (wasInterrupted) {
       boolean unused = Thread.interrupted();
       throw new InterruptedException("interrupted during a read; nothing was written");
     }
-  }
-
-  private Attempt open() {
-    if (hasEnded) {
-      throw new IllegalStateException(
-          "this attempt of the transaction has ended; use it only inside its body");
-    }
-    return attempt;
   }
 
   private static <T> Bytes encode(StmKey<T> key, T value) {
@@ -136,7 +123,7 @@ public final class BlockingTransaction {
 
   private <T> T await(CompletableFuture<T> read) {
     try {
-      mailbox.await(read);
+      attempt.mailbox().await(read);
     } catch (InterruptedException e) {
       wasInterrupted = true;
       Thread.currentThread().interrupt();

@@ -14,11 +14,11 @@ public final class ContendedException extends CornerstoneException {
   private static final long serialVersionUID = 1;
 
   ContendedException(StmResult.Contended<?> result) {
-    super(
-        "nothing was written, because all "
-            + result.attempts()
-            + " attempts had a conflict: "
-            + reason(result.compares()));
+    this(result.attempts(), reason(result.compares()));
+  }
+
+  ContendedException(int attempts, String reason) {
+    super("nothing was written, because all " + attempts + " attempts had a conflict: " + reason);
   }
 
   private static String reason(List<Compare> compares) {

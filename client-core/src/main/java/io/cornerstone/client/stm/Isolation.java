@@ -62,6 +62,13 @@ public enum Isolation {
     return pinsSnapshot && comparesReads;
   }
 
+  /** Whether this level makes each check that the other one makes. */
+  boolean gives(Isolation other) {
+    return (pinsSnapshot || !other.pinsSnapshot)
+        && (comparesReads || !other.comparesReads)
+        && (comparesWrites || !other.comparesWrites);
+  }
+
   /** Whether a transaction without writes needs no commit request. */
   boolean readsNeedNoCommit() {
     return pinsSnapshot || !comparesReads;

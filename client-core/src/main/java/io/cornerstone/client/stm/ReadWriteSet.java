@@ -1,13 +1,9 @@
 package io.cornerstone.client.stm;
 
-import static java.util.Objects.requireNonNull;
-
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
-import io.cornerstone.client.kv.PutOptions;
-import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
@@ -22,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The reads and writes of one attempt, and the conditions for its commit. Pure; thread-safe,
- * because a body may read in parallel.
+ * because a body may read in parallel. Nested bodies share the reads, and each passes the writes
+ * that it sees.
  *
  * <p><b>Keys.</b> A key that was read must have the same modRevision at commit, 0 if it did not
  * exist. This detects puts, deletes, and a delete followed by a put.
@@ -34,10 +31,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReadWriteSet {
   private final Isolation isolation;
+  private final WriteBuffer outermost = new WriteBuffer();
   // The fields are guarded by this object's monitor.
   private final TreeMap<Bytes, Optional<KeyValue>> seen = new TreeMap<>();
   private final Set<KeyRange> ranges = new LinkedHashSet<>();
-  private final TreeMap<Bytes, Op> writes = new TreeMap<>();
   private long snapshot;
   private boolean recordsReads;
 
@@ -46,9 +43,14 @@ final class ReadWriteSet {
     this.recordsReads = isolation != Isolation.READ_COMMITTED;
   }
 
+  /** The writes that the commit sends. */
+  WriteBuffer writes() {
+    return outermost;
+  }
+
   /** The value of a key that was written or read before; null if the key must be read. */
-  synchronized @Nullable Optional<Bytes> known(Bytes key) {
-    Op write = writes.get(key);
+  synchronized @Nullable Optional<Bytes> known(Bytes key, WriteBuffer writes) {
+    Op write = writes.find(key);
     if (write != null) {
       return valueOf(write);
     }
@@ -69,14 +71,14 @@ final class ReadWriteSet {
   }
 
   /** Records a key that was read, and returns the value that the body sees. */
-  synchronized Optional<Bytes> read(Bytes key, GetResult result) {
+  synchronized Optional<Bytes> read(Bytes key, GetResult result, WriteBuffer writes) {
     Optional<KeyValue> version = remember(key, result.first());
-    Op write = writes.get(key);
+    Op write = writes.find(key);
     return write != null ? valueOf(write) : version.map(KeyValue::value);
   }
 
   /** Records a range that was read, and returns the entries that the body sees. */
-  synchronized List<StmEntry> read(KeyRange range, GetResult result) {
+  synchronized List<StmEntry> read(KeyRange range, GetResult result, WriteBuffer writes) {
     TreeMap<Bytes, Bytes> visible = new TreeMap<>();
     for (KeyValue kv : result.kvs()) {
       remember(kv.key(), Optional.of(kv)).ifPresent(v -> visible.put(v.key(), v.value()));
@@ -86,40 +88,18 @@ final class ReadWriteSet {
     }
     // A key that was read before keeps that value, even if it is deleted now.
     seen.forEach((key, version) -> overlay(visible, range, key, version.map(KeyValue::value)));
-    writes.forEach((key, write) -> overlay(visible, range, key, valueOf(write)));
+    writes.visible().forEach((key, write) -> overlay(visible, range, key, valueOf(write)));
     return visible.entrySet().stream().map(e -> new StmEntry(e.getKey(), e.getValue())).toList();
-  }
-
-  synchronized void put(Bytes key, Bytes value, LeaseId lease) {
-    Op put = Op.put(key, value, PutOptions.DEFAULT.withLease(lease));
-    writes.put(key, put);
-  }
-
-  /** An earlier write of this attempt has already decided the lease. */
-  synchronized void putKeepingLease(Bytes key, Bytes value) {
-    Op earlier = writes.get(requireNonNull(key, "key"));
-    PutOptions options = earlier instanceof Op.Put put ? put.options() : PutOptions.DEFAULT;
-    writes.put(key, Op.put(key, value, earlier == null ? options.withIgnoreLease() : options));
-  }
-
-  synchronized void delete(Bytes key) {
-    writes.put(key, Op.delete(key));
-  }
-
-  synchronized void discardWrites() {
-    writes.clear();
-  }
-
-  /** Whether the attempt writes a key of this range. */
-  synchronized boolean changes(KeyRange range) {
-    Bytes first = writes.ceilingKey(range.key());
-    return first != null && range.contains(first);
   }
 
   /** The commit as of now. A read that nobody waits for may still arrive later. */
   synchronized <T> StmPlan<T> plan(T result) {
+    Map<Bytes, Op> writes = outermost.visible();
     return new StmPlan<>(
-        result, snapshot, compares(), writes.values().stream().map(this::sendable).toList());
+        result,
+        snapshot,
+        compares(writes.keySet()),
+        writes.values().stream().map(this::sendable).toList());
   }
 
   /** The server refuses to keep the lease of a missing key, so such a key gets a plain put. */
@@ -136,17 +116,17 @@ final class ReadWriteSet {
   }
 
   /** The conditions of the commit, keys before ranges. */
-  private List<Compare> compares() {
+  private List<Compare> compares(Set<Bytes> writtenKeys) {
     List<Compare> compares = new ArrayList<>();
     for (Map.Entry<Bytes, Optional<KeyValue>> entry : seen.entrySet()) {
-      boolean written = writes.containsKey(entry.getKey());
+      boolean written = writtenKeys.contains(entry.getKey());
       if (isolation.comparesReads() || (isolation.comparesWrites() && written)) {
         long revision = entry.getValue().map(KeyValue::modRevision).orElse(0L);
         compares.add(Compare.modRevision(entry.getKey(), Relation.EQUAL, revision));
       }
     }
     if (isolation.comparesWrites() && snapshot > 0) {
-      for (Bytes key : writes.keySet()) {
+      for (Bytes key : writtenKeys) {
         if (!seen.containsKey(key)) {
           compares.add(Compare.modRevision(key, Relation.LESS, snapshot + 1));
         }

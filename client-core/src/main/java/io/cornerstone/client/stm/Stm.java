@@ -6,6 +6,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Keyspace;
 import io.cornerstone.client.internal.callback.Delays;
+import io.cornerstone.client.internal.stm.Nesting;
 import io.cornerstone.client.txn.Guard;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +45,10 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("InlineMeSuggester")
 public final class Stm {
+  static {
+    Nesting.setAccessor(Stm::positionIn);
+  }
+
   private final Keyspace keyspace;
   private final StmOptions options;
   private final ConflictBackoff backoff;
@@ -124,6 +129,17 @@ public final class Stm {
   /**
    * Runs a transaction on the calling thread, and returns the result of the committed attempt.
    *
+   * <p>A call inside the body of another call, on the same thread and with the same client, joins
+   * that transaction. It sees the outer writes, and its own are committed with them or not at all.
+   * If it throws, only its own writes are dropped, and its reads still count.
+   *
+   * <p>It cannot join with another namespace, with a guard that the outer call lacks, or with an
+   * isolation that the outer one does not give. It then reads in a transaction of its own, and its
+   * first write throws {@link IllegalStateException}.
+   *
+   * <p>A call with another client, a call in a callback or in a {@code ForkJoinTask}, and a {@link
+   * #run} are transactions of their own. They commit in each attempt of the outer body.
+   *
    * @throws E the body's own exception; nothing was written
    * @throws ContendedException if every attempt had a conflict; nothing was written
    * @throws InterruptedException if the thread was interrupted, and nothing was written
@@ -134,7 +150,10 @@ public final class Stm {
   @CanIgnoreReturnValue
   public <T extends @Nullable Object, E extends Exception> T call(Body<T, E> body)
       throws E, InterruptedException {
-    return new BlockingRun<T, E>(newRun(), requireNonNull(body, "body")).call();
+    requireNonNull(body, "body");
+    CallPosition position = positionIn(null);
+    BlockingRun<T, E> blocking = new BlockingRun<>(position, body);
+    return position.joins() ? blocking.callInOuter() : blocking.call(newRun());
   }
 
   /**
@@ -170,6 +189,15 @@ public final class Stm {
   }
 
   private <T> TransactionRun<T> newRun() {
-    return new TransactionRun<>(keyspace, options, backoff, guards);
+    return new TransactionRun<>(terms(), options, backoff);
+  }
+
+  private CallPosition positionIn(Nesting.@Nullable Body outer) {
+    OpenBody around = outer == null ? OpenBody.ofCaller() : (OpenBody) outer;
+    return new CallPosition(terms(), options.attemptsMax(), around);
+  }
+
+  private Terms terms() {
+    return new Terms(keyspace, options.isolation(), guards);
   }
 }

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * <p>One step runs at a time. Only {@link #close} may be called beside it.
  */
 final class TransactionRun<T> {
+  private final Terms terms;
   private final Keyspace keyspace;
   private final StmOptions options;
   private final ConflictBackoff backoff;
@@ -50,12 +51,12 @@ final class TransactionRun<T> {
   private volatile @Nullable CompletableFuture<TxnResult> sent;
   private volatile boolean isClosed;
 
-  TransactionRun(
-      Keyspace keyspace, StmOptions options, ConflictBackoff backoff, List<Guard> guards) {
-    this.keyspace = keyspace;
+  TransactionRun(Terms terms, StmOptions options, ConflictBackoff backoff) {
+    this.terms = terms;
+    this.keyspace = terms.keyspace();
     this.options = options;
     this.backoff = backoff;
-    this.guards = guards;
+    this.guards = terms.guards();
     this.turns = Turns.of(keyspace.callbackExecutor());
     this.mailbox = new Mailbox(keyspace.callbackExecutor());
   }
@@ -67,7 +68,7 @@ final class TransactionRun<T> {
   Attempt begin() {
     attempts++;
     attemptBeganNanos = mailbox.environment().nanos();
-    return new Attempt(keyspace, mailbox, options.isolation());
+    return Attempt.begin(terms, mailbox);
   }
 
   /** Returns the commit of a dry run, with the conditions of the guards first. */
@@ -89,7 +90,7 @@ final class TransactionRun<T> {
               .thenApply(revision -> committed(value, plan.snapshot()));
     }
     checked = keysInStore(plan, range -> true);
-    changed = keysInStore(plan, attempt.readWriteSet()::changes);
+    changed = keysInStore(plan, attempt.writes()::changes);
     if (turn == null) {
       Turns.Turn free = turns.tryTake(changed);
       if (free == null && attempts < options.attemptsMax()) {

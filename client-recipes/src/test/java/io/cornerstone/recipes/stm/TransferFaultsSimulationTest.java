@@ -25,10 +25,16 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Transfers in both forms under random faults. The total is the same at every revision. */
+/** Transfers in all forms under random faults. The total is the same at every revision. */
 class TransferFaultsSimulationTest {
   private static final List<StmKey<Long>> ACCOUNTS =
       IntStream.range(0, 3).mapToObj(i -> StmKey.of("accounts/" + i, Codec.DECIMAL)).toList();
+
+  private enum Form {
+    CALL,
+    NESTED,
+    RUN
+  }
 
   @Test
   void theTotalNeverChanges() {
@@ -41,8 +47,8 @@ class TransferFaultsSimulationTest {
     List<Teller> tellers = new ArrayList<>();
     for (String name : List.of("anna", "bert")) {
       Client client = world.process(name).connect(cluster);
-      for (boolean isBlocking : List.of(true, true, false, false)) {
-        Teller teller = new Teller(client, isBlocking);
+      for (Form form : List.of(Form.CALL, Form.NESTED, Form.NESTED, Form.RUN, Form.RUN)) {
+        Teller teller = new Teller(client, form);
         tellers.add(teller);
         teller.environment.startThread("teller", teller::work);
       }
@@ -73,15 +79,15 @@ class TransferFaultsSimulationTest {
   private static final class Teller {
     final Stm stm;
     final Environment environment;
-    final boolean isBlocking;
+    final Form form;
     int committed;
     int unknown;
     boolean isOver;
 
-    Teller(Client client, boolean isBlocking) {
+    Teller(Client client, Form form) {
       this.stm = Stm.of(client);
       this.environment = Environment.of(client);
-      this.isBlocking = isBlocking;
+      this.form = form;
     }
 
     void work() {
@@ -103,8 +109,32 @@ class TransferFaultsSimulationTest {
       }
     }
 
+    private long add(StmKey<Long> account, long amount) throws InterruptedException {
+      return stm.call(
+          tx -> {
+            long balance = tx.get(account).orElse(0L) + amount;
+            tx.put(account, balance);
+            return balance;
+          });
+    }
+
     private void transfer(StmKey<Long> from, StmKey<Long> to) throws InterruptedException {
-      if (isBlocking) {
+      if (form == Form.NESTED) {
+        stm.call(
+            tx -> {
+              tx.put(from, tx.get(from).orElse(0L) - 3);
+              try {
+                stm.call(
+                    refused -> {
+                      add(to, 100);
+                      throw new ArithmeticException("made up");
+                    });
+              } catch (ArithmeticException expected) {
+                // Only the writes of that call are dropped.
+              }
+              return stm.call(inner -> add(from, -4) + add(to, 7));
+            });
+      } else if (form == Form.CALL) {
         stm.call(
             tx -> {
               List<Optional<Long>> both = tx.getAll(List.of(from, to));

@@ -26,6 +26,7 @@ import java.util.concurrent.Executor;
 final class NamespacedClient implements Client {
   private final Client client;
   private final Namespace keys;
+  private final Kv kv; // Nested transactions recognize a namespace by this object.
   private final Set<LeaseId> granted;
 
   /**
@@ -35,12 +36,13 @@ final class NamespacedClient implements Client {
   NamespacedClient(Client client, String prefix, Set<LeaseId> granted) {
     this.client = client;
     this.keys = Namespace.of(client, prefix);
+    this.kv = AllowedCalls.only(Kv.class, keys.kv(), Set.of("get", "put", "delete", "scan"));
     this.granted = granted;
   }
 
   @Override
   public Kv kv() {
-    return AllowedCalls.only(Kv.class, keys.kv(), Set.of("get", "put", "delete", "scan"));
+    return kv;
   }
 
   @Override
