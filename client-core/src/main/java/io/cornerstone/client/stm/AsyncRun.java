@@ -1,13 +1,14 @@
 package io.cornerstone.client.stm;
 
+import static io.cornerstone.internal.environment.ParkingFuture.completedFuture;
+import static io.cornerstone.internal.environment.ParkingFuture.failedFuture;
 import static java.util.Objects.requireNonNull;
-import static java.util.concurrent.CompletableFuture.completedFuture;
-import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.cornerstone.client.CompactedException;
 import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.stm.BodyStages;
 import io.cornerstone.client.internal.stm.MailboxFuture;
+import io.cornerstone.internal.environment.Waiting;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -69,7 +70,7 @@ record AsyncRun<T>(
     Runnable delivery =
         () -> {
           try {
-            next.accept(step.join());
+            next.accept(Waiting.join(step));
           } catch (Throwable e) {
             run.close(); // A slow stage of the result must not keep the turn.
             result.completeExceptionally(ClientFuture.unwrap(e));

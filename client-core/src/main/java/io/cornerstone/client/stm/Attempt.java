@@ -1,6 +1,6 @@
 package io.cornerstone.client.stm;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import static io.cornerstone.internal.environment.ParkingFuture.completedFuture;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;

@@ -5,6 +5,7 @@ import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Compare;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.protocol.StatusCode;
 import java.util.List;
 import java.util.Optional;
@@ -114,7 +115,7 @@ record BlockingRun<T, E extends Exception>(CallPosition position, Stm.Body<T, E>
   @CanIgnoreReturnValue
   static <V> V outcomeOf(CompletableFuture<V> done) {
     try {
-      return done.join();
+      return Waiting.join(done);
     } catch (CompletionException e) {
       if (e.getCause() instanceof Error error) {
         throw error;

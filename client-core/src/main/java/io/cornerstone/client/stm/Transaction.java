@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.lease.LeaseId;
+import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.Waiting;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -43,9 +45,8 @@ public interface Transaction {
     List<StmKey<? extends T>> copy = List.copyOf(requireNonNull(keys, "keys"));
     List<CompletableFuture<Optional<Bytes>>> reads =
         copy.stream().map(key -> get(key.key())).toList();
-    return CompletableFuture.allOf(reads.toArray(CompletableFuture<?>[]::new))
-        .thenApply(
-            all -> StmKey.decode(copy, reads.stream().map(CompletableFuture::join).toList()));
+    return ParkingFuture.allOf(reads.toArray(CompletableFuture<?>[]::new))
+        .thenApply(all -> StmKey.decode(copy, reads.stream().map(Waiting::join).toList()));
   }
 
   /**

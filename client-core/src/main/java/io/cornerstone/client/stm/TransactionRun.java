@@ -1,6 +1,6 @@
 package io.cornerstone.client.stm;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import static io.cornerstone.internal.environment.ParkingFuture.completedFuture;
 
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Keyspace;
@@ -13,6 +13,7 @@ import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Guard;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.environment.ParkingFuture;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -167,7 +168,7 @@ final class TransactionRun<T> {
   }
 
   private CompletableFuture<Void> pause() {
-    CompletableFuture<Void> paused = new CompletableFuture<>();
+    CompletableFuture<Void> paused = new ParkingFuture<>();
     backoff.after(attempts, options, mailbox.callbacks(), () -> paused.complete(null));
     return paused;
   }

@@ -2,6 +2,7 @@ package io.cornerstone.it.stm;
 
 import static io.cornerstone.it.view.LiveTarget.await;
 import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Client;
@@ -24,6 +25,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -140,6 +142,20 @@ class BlockedBodiesIT {
                       return isRetry;
                     });
     assertThat(onlyThread.submit(call).get()).isTrue();
+  }
+
+  @Test
+  void aStageAfterATimeoutMayWaitForAnotherTimeout() {
+    Function<Transaction, CompletableFuture<Long>> body =
+        tx -> {
+          CompletableFuture<Long> first = tx.get("a").thenCompose(a -> new CompletableFuture<>());
+          CompletableFuture<Long> second = tx.get("b").thenCompose(b -> new CompletableFuture<>());
+          CompletableFuture<Long> sum =
+              first.thenApply(one -> one + second.completeOnTimeout(2L, 1, MILLISECONDS).join());
+          var unused = first.completeOnTimeout(1L, 1, MILLISECONDS);
+          return sum;
+        };
+    assertThat(all(1, i -> Stm.of(client).run(body))).containsExactly(3L);
   }
 
   @Test

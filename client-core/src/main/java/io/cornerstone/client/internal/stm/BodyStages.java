@@ -1,5 +1,7 @@
 package io.cornerstone.client.internal.stm;
 
+import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.Waiting;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -37,7 +39,7 @@ public final class BodyStages {
 
   private final Mailbox mailbox;
   private final Runnable atEnd;
-  private final CompletableFuture<Void> verdict = new CompletableFuture<>();
+  private final CompletableFuture<Void> verdict = new ParkingFuture<>();
   // The other fields are guarded by this object's monitor.
   private final Set<Stage<?>> openReads = new HashSet<>();
   private Phase phase = Phase.RUNNING;
@@ -61,7 +63,7 @@ public final class BodyStages {
       openReads.add(read);
     }
     CompletableFuture<A> answer = start.get();
-    Runnable delivery = () -> deliver(read, () -> decode.apply(answer.join()));
+    Runnable delivery = () -> deliver(read, () -> decode.apply(Waiting.join(answer)));
     if (answer.isDone()) {
       delivery.run();
     } else {
@@ -85,7 +87,7 @@ public final class BodyStages {
 
   /** Returns the result of the body once it is safe to commit. */
   public <T> CompletableFuture<T> resultOf(CompletionStage<T> body) {
-    CompletableFuture<T> returned = new CompletableFuture<>();
+    CompletableFuture<T> returned = new ParkingFuture<>();
     var unused =
         body.handle(
             (value, failure) -> {

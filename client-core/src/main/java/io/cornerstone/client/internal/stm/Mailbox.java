@@ -1,11 +1,13 @@
 package io.cornerstone.client.internal.stm;
 
-import static java.util.concurrent.CompletableFuture.failedFuture;
+import static io.cornerstone.internal.environment.ParkingFuture.failedFuture;
 
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.internal.callback.Redirect;
 import io.cornerstone.internal.environment.CleanThreads;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.Waiting;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -111,10 +113,10 @@ public final class Mailbox implements Executor {
     long start = environment.nanos();
     long left = timeoutNanos;
     while (!future.isDone() && left > 0) {
-      Waiter waiter = new Waiter(deliveries, new CompletableFuture<>());
+      Waiter waiter = new Waiter(deliveries, new ParkingFuture<>());
       enter(waiter);
       try {
-        environment.await(CompletableFuture.anyOf(waiter.next, future), left);
+        environment.await(ParkingFuture.anyOf(waiter.next, future), left);
       } finally {
         run(leave(waiter), needed); // A task may arrive together with an interrupt.
       }
@@ -169,6 +171,6 @@ public final class Mailbox implements Executor {
   private synchronized Runnable leave(Waiter waiter) {
     waiters.remove(waiter);
     waiter.next.complete(NOTHING);
-    return waiter.next.join();
+    return Waiting.join(waiter.next);
   }
 }

@@ -1,6 +1,8 @@
 package io.cornerstone.client.internal.stm;
 
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.TimerThread;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -10,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** A future of a transaction that a callback can wait for, because the wait runs its tasks. */
-public class MailboxFuture<T> extends CompletableFuture<T> {
+public class MailboxFuture<T> extends ParkingFuture<T> {
   private final Mailbox mailbox;
 
   public MailboxFuture(Mailbox mailbox) {
@@ -66,7 +68,7 @@ public class MailboxFuture<T> extends CompletableFuture<T> {
     if (runsTasks) {
       mailbox.await(this, this::mayDependOn, this::dependsOn, nanos);
     } else {
-      CompletableFuture<Void> left = new CompletableFuture<>();
+      CompletableFuture<Void> left = new ParkingFuture<>();
       try {
         mailbox.environment().await(anyOf(left, this), nanos);
       } finally {
@@ -87,7 +89,8 @@ public class MailboxFuture<T> extends CompletableFuture<T> {
 
   /** Follows the client's time, which may be simulated. */
   private CompletableFuture<T> limit(long nanos, Runnable whenLate) {
-    Registration timer = mailbox.environment().timer(Duration.ofNanos(nanos), whenLate);
+    Runnable withStages = () -> TimerThread.runOutside(whenLate);
+    Registration timer = mailbox.environment().timer(Duration.ofNanos(nanos), withStages);
     var unused = whenComplete((value, failure) -> timer.close());
     return this;
   }

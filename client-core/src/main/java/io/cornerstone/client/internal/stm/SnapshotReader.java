@@ -1,7 +1,7 @@
 package io.cornerstone.client.internal.stm;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-import static java.util.concurrent.CompletableFuture.failedFuture;
+import static io.cornerstone.internal.environment.ParkingFuture.completedFuture;
+import static io.cornerstone.internal.environment.ParkingFuture.failedFuture;
 
 import io.cornerstone.client.CompactedException;
 import io.cornerstone.client.EtcdException;
@@ -11,6 +11,8 @@ import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.txn.Op;
+import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.protocol.EtcdError;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +56,7 @@ public final class SnapshotReader {
     if (!pinsSnapshot) {
       return inBatches(ranges, NEWEST, BATCH_KEYS_MAX);
     }
-    CompletableFuture<Long> mine = new CompletableFuture<>();
+    CompletableFuture<Long> mine = new ParkingFuture<>();
     CompletableFuture<Long> earlier = pinned.compareAndExchange(null, mine);
     if (earlier != null) {
       return earlier.thenCompose(revision -> inBatches(ranges, revision, BATCH_KEYS_MAX));
@@ -99,8 +101,8 @@ public final class SnapshotReader {
       batches.add(
           send(ranges.subList(from, Math.min(from + size, ranges.size())), first.revision()));
     }
-    return CompletableFuture.allOf(batches.toArray(CompletableFuture<?>[]::new))
-        .thenApply(all -> batches.stream().flatMap(batch -> batch.join().results().stream()))
+    return ParkingFuture.allOf(batches.toArray(CompletableFuture<?>[]::new))
+        .thenApply(all -> batches.stream().flatMap(batch -> Waiting.join(batch).results().stream()))
         .thenApply(results -> new Answer(first.revision(), results.toList()));
   }
 

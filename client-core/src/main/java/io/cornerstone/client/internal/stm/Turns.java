@@ -3,6 +3,7 @@ package io.cornerstone.client.internal.stm;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.HashMap;
@@ -56,7 +57,7 @@ public final class Turns {
   public static final class Turn {
     private final Set<KeyRange> changed;
     private final Set<Line> lines = new LinkedHashSet<>();
-    private final CompletableFuture<Void> begun = new CompletableFuture<>();
+    private final CompletableFuture<Void> begun = new ParkingFuture<>();
     private @Nullable Registration limit;
     private volatile boolean hasOverrun;
 
