@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tokens that are replaced before they expire. */
@@ -64,6 +65,22 @@ class TokenRenewalIT {
       assertThat(await(client.diagnose()).endpoints().get(0).failures()).isZero();
       await(client.kv().get(KEY));
       assertThat(claims(lastToken())).contains("anna").doesNotContain("\"n\":1,");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"e30.e30.c2ln, 1", "simple.7, 4"})
+  void aFailedMemberCostsALoginOnlyWithASimpleToken(String token, int logins) {
+    etcd.tokens = number -> token;
+    try (Client client = Client.connect(config())) {
+      Events events = new Events();
+      await(client.watch().listen(events).created());
+      for (int i = 1; i <= 3; i++) {
+        store.failStreams(Status.UNAVAILABLE);
+        store.put(String.valueOf(i));
+        events.awaitCount(i);
+      }
+      assertThat(etcd.logins).hasValue(logins);
     }
   }
 

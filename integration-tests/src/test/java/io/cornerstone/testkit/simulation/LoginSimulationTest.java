@@ -1,6 +1,7 @@
 package io.cornerstone.testkit.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
@@ -16,6 +17,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which passwords a client sends, and how often. Each login costs the member a hash. */
 class LoginSimulationTest {
@@ -74,6 +77,31 @@ class LoginSimulationTest {
           world.await(root.auth().userChangePassword("app", "second"));
           world.await(read);
           assertThat(passwords(app)).containsExactly("second", "first", "second");
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {50, 500})
+  void callsShareTheRefusalOfAWrongPasswordForASecond(int calls) {
+    Simulation.run(
+        1,
+        world -> {
+          Client root = accessControl(world, 1);
+          RoutedClient app = connect(world, as("app", "second"));
+          Coordinator coordinator = Coordinator.of(app.client);
+          var unused = app.client.watch().key("any").listen(event -> {});
+          for (int i = 0; i < calls; i++) {
+            var read = app.client.kv().get("any");
+            world.advance(Duration.ofSeconds(5).dividedBy(calls));
+            assertThatThrownBy(() -> world.await(read))
+                .hasMessageContaining("authentication failed");
+          }
+          assertThat(passwords(app)).hasSizeBetween(5, 7);
+
+          world.await(root.auth().userChangePassword("app", "second"));
+          world.advance(Duration.ofSeconds(1));
+          world.await(app.client.kv().get("any"));
+          world.await(coordinator.lock("a").async().acquire());
         });
   }
 

@@ -58,6 +58,9 @@ final class Tokens {
 
   private static final long RENEWAL_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
 
+  /** Calls share a wrong login for this time, since each login costs the member a hash. */
+  private static final long REFUSAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   private final Transport transport;
   private final @Nullable Credentials credentials;
   private final @Nullable Logins logins;
@@ -69,6 +72,8 @@ final class Tokens {
   private boolean loggingIn;
   private boolean isChecking;
   private boolean isRefusalLogged;
+  private @Nullable EtcdException wrongLogin;
+  private long wrongLoginAt;
   private boolean ends;
   private long endsAt;
 
@@ -134,11 +139,12 @@ final class Tokens {
   }
 
   /**
-   * Discards the token of a stream whose member has failed, since members may keep the tokens of
-   * logins in memory only. A token of another issuer stays valid, and its issuer may be down too.
+   * Discards the simple token of a stream whose member has failed: members keep it in memory only,
+   * and etcd holds its requests after a restore. A JSON web token stays valid, and a new one would
+   * cost the member a hash for each client. The issuer of a supplied token may be down too.
    */
   void memberFailed(@Nullable String token) {
-    if (credentials != null) {
+    if (credentials != null && token != null && TokenText.claims(token).isEmpty()) {
       discard(token);
     }
   }
@@ -174,6 +180,11 @@ final class Tokens {
   void login(Consumer<@Nullable EtcdException> then) {
     if (!isNeeded()) {
       then.accept(null);
+      return;
+    }
+    EtcdException recent = wrongLogin;
+    if (recent != null && transport.env().clock().nanos() - wrongLoginAt < REFUSAL_NANOS) {
+      transport.env().loop().execute(() -> then.accept(recent));
       return;
     }
     waiting.add(then);
@@ -214,6 +225,8 @@ final class Tokens {
   private void answered(@Nullable String token, @Nullable Throwable failure) {
     loggingIn = false;
     EtcdException refused = failure == null ? null : unwrapped(failure);
+    wrongLogin = refused != null && Logins.isWrongLogin(refused) ? refused : null;
+    wrongLoginAt = transport.env().clock().nanos();
     if (refused != null && refused.error().equals(Optional.of(EtcdError.AUTH_NOT_ENABLED))) {
       current = NONE;
       refused = null;
