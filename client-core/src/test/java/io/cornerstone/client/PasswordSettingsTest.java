@@ -26,7 +26,7 @@ class PasswordSettingsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"#", "#\n", "#\r\n", "\uFEFF#\r\n", "\n#\n\n"})
+  @ValueSource(strings = {"#", "#\n", "#\r\n", "\uFEFF#\r\n", "\n#\n  \n"})
   void lineBreaksAndAByteOrderMarkAreNoPartOfThePassword(String form) throws IOException {
     String text = form.replace("#", PASSWORD);
     Files.writeString(file, text);

@@ -1,33 +1,31 @@
 package io.cornerstone.internal.input;
 
-import com.google.common.base.CharMatcher;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Reads a file that contains only a password. No message contains a part of it. */
 public final class PasswordFile {
-  private static final CharMatcher LINE_BREAK = CharMatcher.anyOf("\r\n");
-
   private PasswordFile() {}
 
   /**
-   * Returns the only line of the file. Spaces and quotes are part of the password.
+   * Returns the only line that is not blank. Spaces and quotes are part of the password.
    *
    * @throws IllegalArgumentException if the file cannot be read, is empty or has several lines
    */
   public static String read(Path file) {
-    String password;
+    List<String> lines;
     try {
-      password = LINE_BREAK.trimFrom(TextFile.read(file));
+      lines = TextFile.read(file).lines().filter(line -> !line.isBlank()).toList();
     } catch (IOException e) {
       throw new IllegalArgumentException(TextFile.reason(e), e);
     }
-    if (password.isEmpty()) {
+    if (lines.isEmpty()) {
       throw new IllegalArgumentException(file + " is empty");
     }
-    if (LINE_BREAK.matchesAnyOf(password)) {
+    if (lines.size() > 1) {
       throw new IllegalArgumentException(file + " has several lines: leave only the password");
     }
-    return password;
+    return lines.get(0);
   }
 }
