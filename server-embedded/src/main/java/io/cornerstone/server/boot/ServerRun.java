@@ -29,6 +29,7 @@ import io.cornerstone.server.peer.GrpcPeerNetwork;
 import io.cornerstone.server.peer.PeerIdentity;
 import io.cornerstone.server.peer.PeerNetwork;
 import io.cornerstone.server.peer.PeerSeams;
+import io.cornerstone.server.rpc.LoginOptions;
 import io.cornerstone.server.rpc.ServerVersion;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
@@ -43,6 +44,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -298,11 +300,10 @@ public final class ServerRun {
     }
   }
 
-  /** Two, so that one slow login does not delay all others. */
   private List<Executor> passwordThreads() {
-    return List.of(
-        scheduler.serial("password-" + config.name() + "-0"),
-        scheduler.serial("password-" + config.name() + "-1"));
+    return IntStream.range(0, LoginOptions.threadsFor(Runtime.getRuntime().availableProcessors()))
+        .<Executor>mapToObj(i -> scheduler.serial("password-" + config.name() + "-" + i))
+        .toList();
   }
 
   private void beginMaintenance() {

@@ -12,4 +12,12 @@ import java.util.concurrent.Executor;
  *     certificate names
  */
 public record LoginOptions(
-    List<Executor> passwordThreads, int bcryptCost, boolean usesCertificates) {}
+    List<Executor> passwordThreads, int bcryptCost, boolean usesCertificates) {
+  /**
+   * The number of threads for passwords. Anyone may try to log in, so half of the cores stay free
+   * for other work. There are at least two, so that one slow login does not delay all others.
+   */
+  public static int threadsFor(int cores) {
+    return Math.max(2, cores / 2);
+  }
+}
