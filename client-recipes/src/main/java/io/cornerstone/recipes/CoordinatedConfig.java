@@ -3,13 +3,17 @@ package io.cornerstone.recipes;
 import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.config.LiveConfig;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.Follower;
+import io.cornerstone.recipes.coordinator.internal.LiveCopy;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -18,8 +22,7 @@ import java.util.function.Supplier;
  *
  * <pre>{@code
  * CoordinatedConfig<Long> threads = coordinator.config("config/threads", Codec.DECIMAL, 4L);
- * long current = threads.get();
- * threads.onChange(changed -> resize(changed));
+ * threads.follow(count -> resize(count)); // The current value, and then each change.
  * }</pre>
  *
  * <p>A coordinator always follows about 200 services and configurations. It stops following a
@@ -29,12 +32,10 @@ import java.util.function.Supplier;
  * @param <T> the type of the configuration
  */
 public final class CoordinatedConfig<T> implements Supplier<T> {
-  private final Follower<LiveConfig<T>> config;
-  private final T defaultValue;
+  private final Follower<LiveConfig<T>, T> config;
 
-  private CoordinatedConfig(Follower<LiveConfig<T>> config, T defaultValue) {
+  private CoordinatedConfig(Follower<LiveConfig<T>, T> config) {
     this.config = config;
-    this.defaultValue = defaultValue;
   }
 
   static <T> CoordinatedConfig<T> open(Context context, String key, Codec<T> codec, T defaultValue)
@@ -45,38 +46,78 @@ public final class CoordinatedConfig<T> implements Supplier<T> {
             Arguments.requireName(key),
             requireNonNull(codec, "codec"),
             requireNonNull(defaultValue, "defaultValue"));
-    Follower<LiveConfig<T>> follower =
-        Follower.open(
-            context,
-            key,
-            identity,
-            () -> {
-              LiveConfig<T> live =
-                  LiveConfig.openWithDefault(context.client(), key, codec, defaultValue);
-              return new Follower.Copy<>(context.client(), live, live.ready(), live::close);
-            });
-    return new CoordinatedConfig<>(follower, defaultValue);
+    Source<T> source = new Source<>(context.client(), key, codec, defaultValue);
+    return new CoordinatedConfig<>(Follower.open(context, "configuration", key, identity, source));
   }
 
   /** The last valid value, or the default while the key is absent or unknown. */
   @Override
   public T get() {
-    try {
-      return config.current().get();
-    } catch (IllegalStateException noValueYet) {
-      return defaultValue;
-    }
+    return config.get();
   }
 
-  /** Calls a listener with each new value, on the callback executor, until the result is closed. */
+  /**
+   * Calls a listener with the current value, and then with each new one, until the result is
+   * closed. All calls run on the callback executor, so the first may come after this method has
+   * returned. While the key is unknown, the current value is the default.
+   */
+  @CanIgnoreReturnValue
+  public Registration follow(Consumer<? super T> listener) {
+    return config.follow(requireNonNull(listener, "listener"));
+  }
+
+  /** As {@link #follow}, but without the current value. */
   @CanIgnoreReturnValue
   public Registration onChange(Consumer<? super T> listener) {
     requireNonNull(listener, "listener");
-    return config.listen(current -> current.listen(listener));
+    return config.onChange(listener);
   }
 
   /** The asynchronous recipe. It follows the key until the coordinator closes it. */
   public LiveConfig<T> async() {
-    return config.keep().state();
+    return config.keep();
+  }
+
+  private record Source<T>(Client client, String key, Codec<T> codec, T defaultValue)
+      implements LiveCopy.Source<LiveConfig<T>, T> {
+    @Override
+    public LiveConfig<T> open() {
+      return LiveConfig.openWithDefault(client, key, codec, defaultValue);
+    }
+
+    @Override
+    public CompletableFuture<?> ready(LiveConfig<T> config) {
+      return config.ready();
+    }
+
+    /** Once it is ready, the recipe tries again by itself. */
+    @Override
+    public CompletableFuture<?> ended(LiveConfig<T> config) {
+      return new ParkingFuture<>();
+    }
+
+    @Override
+    public T get(LiveConfig<T> config) {
+      try {
+        return config.get();
+      } catch (IllegalStateException noValueYet) {
+        return defaultValue;
+      }
+    }
+
+    @Override
+    public boolean isChange(T first) {
+      return true;
+    }
+
+    @Override
+    public Registration listen(LiveConfig<T> config, Consumer<T> listener) {
+      return config.listen(listener);
+    }
+
+    @Override
+    public void close(LiveConfig<T> config) {
+      config.close();
+    }
   }
 }

@@ -1,9 +1,12 @@
 package io.cornerstone.recipes;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.coordinator.internal.Context;
+import io.cornerstone.recipes.coordinator.internal.GroupFollowing;
 import io.cornerstone.recipes.coordinator.internal.NameUse;
 import io.cornerstone.recipes.group.Group;
 import io.cornerstone.recipes.group.GroupListener;
@@ -54,11 +57,16 @@ public final class CoordinatedGroup {
 
   /**
    * Reports the members and their changes, on the callback executor, until the result is closed.
+   * After the first report, a refusal of the cluster only delays the next one.
    */
   @CanIgnoreReturnValue
   public Registration onChange(GroupListener listener) {
     context.lifecycle().requireOpen();
-    return context.lifecycle().addListener(group.follow(listener));
+    return context
+        .lifecycle()
+        .addListener(
+            GroupFollowing.start(
+                context.client(), name, group, requireNonNull(listener, "listener")));
   }
 
   /** The asynchronous recipe. */

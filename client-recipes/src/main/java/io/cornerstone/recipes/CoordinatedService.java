@@ -7,17 +7,21 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.Follower;
+import io.cornerstone.recipes.coordinator.internal.LiveCopy;
 import io.cornerstone.recipes.coordinator.internal.NameUse;
 import io.cornerstone.recipes.discovery.Balancer;
 import io.cornerstone.recipes.discovery.Service;
 import io.cornerstone.recipes.discovery.ServiceRegistration;
 import io.cornerstone.recipes.discovery.ServiceView;
+import io.cornerstone.recipes.session.SessionKeeper;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * A {@link Service} of a {@link Coordinator}. It keeps the instances in memory, also in an outage.
+ * A {@link Service} of a {@link Coordinator}. It keeps the instances in memory, also in an outage
+ * and while the cluster refuses to serve them.
  *
  * <pre>{@code
  * CoordinatedService<String> orders = coordinator.service("services/orders", Codec.UTF8);
@@ -35,11 +39,11 @@ public final class CoordinatedService<T> {
   private final Context context;
   private final String name;
   private final Service<T> service;
-  private final Follower<ServiceView<T>> view;
+  private final Follower<ServiceView<T>, List<T>> view;
   private final Balancer<T> inTurns = Balancer.roundRobin();
 
   private CoordinatedService(
-      Context context, String name, Service<T> service, Follower<ServiceView<T>> view) {
+      Context context, String name, Service<T> service, Follower<ServiceView<T>, List<T>> view) {
     this.context = context;
     this.name = name;
     this.service = service;
@@ -49,15 +53,9 @@ public final class CoordinatedService<T> {
   static <T> CoordinatedService<T> open(Context context, String name, Codec<T> codec)
       throws InterruptedException {
     Service<T> service = new Service<>(context.client(), name, codec);
-    Follower<ServiceView<T>> follower =
-        Follower.open(
-            context,
-            name,
-            List.of(Service.class, name, codec),
-            () -> {
-              ServiceView<T> view = service.discover(context.sessions());
-              return new Follower.Copy<>(context.client(), view, view.ready(), view::close);
-            });
+    Source<T> source = new Source<>(service, context.sessions());
+    Follower<ServiceView<T>, List<T>> follower =
+        Follower.open(context, "service", name, List.of(Service.class, name, codec), source);
     return new CoordinatedService<>(context, name, service, follower);
   }
 
@@ -81,7 +79,7 @@ public final class CoordinatedService<T> {
 
   /** The last known instances; none before the cluster has answered for the first time. */
   public List<T> instances() {
-    return view.current().instances();
+    return view.get();
   }
 
   /** Chooses the instances in turns; empty if there is none. */
@@ -94,15 +92,63 @@ public final class CoordinatedService<T> {
     return view.current().choose(balancer);
   }
 
-  /** Calls a listener after each change, on the callback executor, until the result is closed. */
+  /**
+   * Calls a listener with the current instances, and then after each change, until the result is
+   * closed. All calls run on the callback executor, so the first may come after this method has
+   * returned. There are no instances before the cluster has answered for the first time.
+   */
+  @CanIgnoreReturnValue
+  public Registration follow(Consumer<? super List<T>> listener) {
+    return view.follow(requireNonNull(listener, "listener"));
+  }
+
+  /** As {@link #follow}, but without the current instances. */
   @CanIgnoreReturnValue
   public Registration onChange(Consumer<? super List<T>> listener) {
     requireNonNull(listener, "listener");
-    return view.listen(current -> current.listen(listener));
+    return view.onChange(listener);
   }
 
   /** The asynchronous recipe. */
   public Service<T> async() {
     return service;
+  }
+
+  private record Source<T>(Service<T> service, SessionKeeper sessions)
+      implements LiveCopy.Source<ServiceView<T>, List<T>> {
+    @Override
+    public ServiceView<T> open() {
+      return service.discover(sessions);
+    }
+
+    @Override
+    public CompletableFuture<?> ready(ServiceView<T> view) {
+      return view.ready();
+    }
+
+    @Override
+    public CompletableFuture<?> ended(ServiceView<T> view) {
+      return view.ended();
+    }
+
+    @Override
+    public List<T> get(ServiceView<T> view) {
+      return view.instances();
+    }
+
+    @Override
+    public boolean isChange(List<T> first) {
+      return !first.isEmpty();
+    }
+
+    @Override
+    public Registration listen(ServiceView<T> view, Consumer<List<T>> listener) {
+      return view.listen(listener);
+    }
+
+    @Override
+    public void close(ServiceView<T> view) {
+      view.close();
+    }
   }
 }

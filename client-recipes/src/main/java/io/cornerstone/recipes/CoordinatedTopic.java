@@ -68,13 +68,14 @@ public final class CoordinatedTopic<T> {
   /**
    * Calls a listener with each later message, on the callback executor, until the result is closed.
    * Waits for the cluster at most for one call timeout; messages count from its first answer. If
-   * the cluster has discarded messages during an outage, that is logged, and the listener gets the
-   * next.
+   * the cluster has discarded messages during an outage, that is logged, and the listener gets
+   * those that remain, which include the newest. A later refusal of the cluster only delays
+   * messages.
    */
   @CanIgnoreReturnValue
   public Registration onMessage(Consumer<? super T> listener) throws InterruptedException {
     Subscription<T> subscription =
-        new Subscription<>(context.client(), name, topic, requireNonNull(listener, "listener"));
+        new Subscription<>(context.client(), name, codec, requireNonNull(listener, "listener"));
     Registration part = context.lifecycle().addListener(subscription);
     context.waits().settleRead(subscription.start(), part);
     return part;

@@ -12,8 +12,7 @@ public final class ConfigApp {
   public static void main(String[] endpoints) throws InterruptedException {
     try (Coordinator coordinator = Coordinator.connect(endpoints).closeOnShutdown()) {
       CoordinatedConfig<Long> threads = coordinator.config("config/threads", Codec.DECIMAL, 4L);
-      threads.onChange(changed -> System.out.println("threads: " + changed));
-      System.out.println("threads: " + threads.get());
+      threads.follow(count -> System.out.println("threads: " + count));
       coordinator.awaitClose();
     }
   }

@@ -12,7 +12,7 @@ public final class DiscoveryApp {
   public static void main(String[] endpoints) throws InterruptedException {
     try (Coordinator coordinator = Coordinator.connect(endpoints).closeOnShutdown()) {
       CoordinatedService<String> orders = coordinator.service("services/orders", Codec.UTF8);
-      orders.onChange(instances -> System.out.println("instances: " + instances));
+      orders.follow(instances -> System.out.println("instances: " + instances));
       orders.register("orders-1:8080");
       coordinator.awaitClose();
     }

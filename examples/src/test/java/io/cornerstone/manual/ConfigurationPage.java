@@ -9,8 +9,7 @@ import io.cornerstone.recipes.config.LiveConfig;
 abstract class ConfigurationPage extends Surroundings {
   void withCoordinator() throws Exception {
     CoordinatedConfig<Long> threads = coordinator.config("config/threads", Codec.DECIMAL, 4L);
-    resize(threads.get());
-    threads.onChange(count -> resize(count));
+    threads.follow(count -> resize(count)); // The current value, and then each change.
   }
 
   void example() throws Exception {

@@ -59,8 +59,7 @@ abstract class TypeExamples extends Surroundings {
 
   void config() throws Exception {
     CoordinatedConfig<Long> threads = coordinator.config("config/threads", Codec.DECIMAL, 4L);
-    long current = threads.get();
-    threads.onChange(changed -> resize(changed));
+    threads.follow(count -> resize(count)); // The current value, and then each change.
   }
 
   void queue() throws Exception {

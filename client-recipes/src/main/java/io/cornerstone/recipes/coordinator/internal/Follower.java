@@ -1,13 +1,10 @@
 package io.cornerstone.recipes.coordinator.internal;
 
-import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
-import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
-import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.shared.SharedStates;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -18,42 +15,25 @@ import java.util.function.Supplier;
  * again at the next use. So any number of names takes bounded memory.
  *
  * @param <V> the recipe that has the copy
+ * @param <T> its value
  */
-public final class Follower<V> {
-  /** While a copy is read again, its callers wait this long for it, and then use the old one. */
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
-
+public final class Follower<V, T> {
   /** The weight of a copy in the limit of kept copies. The length of its name is added. */
   private static final int WEIGHT = 256;
 
   private final Context context;
-  private final SharedStates.Handle<Copy<V>> handle;
-  private volatile Copy<V> known;
-  private volatile Copy<V> awaited; // It replaces the known copy when its keys are read.
+  private final LiveCopy.Source<V, T> source;
+  private final SharedStates.Handle<LiveCopy<V, T>> handle;
+  private volatile LiveCopy<V, T> known;
+  private volatile LiveCopy<V, T> awaited; // It replaces the known copy when its keys are read.
 
-  /**
-   * One opening of the recipe.
-   *
-   * @param ready completes when the keys were read
-   */
-  public record Copy<V>(
-      V recipe, CompletableFuture<?> ready, Registration closer, Deadline patience) {
-    public Copy(Client client, V recipe, CompletableFuture<?> ready, Registration closer) {
-      this(recipe, ready, closer, Deadline.after(PATIENCE, client));
-    }
-
-    private boolean isRead() {
-      return ready.isDone() && !ready.isCompletedExceptionally();
-    }
-
-    private CompletableFuture<?> close() {
-      closer.close();
-      return ParkingFuture.completedFuture(null);
-    }
-  }
-
-  private Follower(Context context, SharedStates.Handle<Copy<V>> handle, Copy<V> first) {
+  private Follower(
+      Context context,
+      LiveCopy.Source<V, T> source,
+      SharedStates.Handle<LiveCopy<V, T>> handle,
+      LiveCopy<V, T> first) {
     this.context = context;
+    this.source = source;
     this.handle = handle;
     this.known = first;
     this.awaited = first;
@@ -62,22 +42,32 @@ public final class Follower<V> {
   /**
    * Reads the keys, so that the caller sees all earlier writes. The new copy replaces that of
    * earlier lookups with the same key, so their watchers do not pile up.
+   *
+   * @param kind names the recipe in the log, such as "service"
    */
-  public static <V> Follower<V> open(
-      Context context, String name, Object key, Supplier<Copy<V>> opener)
+  public static <V, T> Follower<V, T> open(
+      Context context, String kind, String name, Object key, LiveCopy.Source<V, T> source)
       throws InterruptedException {
     context.lifecycle().requireOpen();
-    Copy<V> first = opener.get();
-    context.waits().settleRead(first.ready(), first.closer());
-    SharedStates.Handle<Copy<V>> handle = context.states().handle(key, opener, Copy::close);
-    handle.adopt(first, first.isRead(), WEIGHT + name.length());
-    return new Follower<>(context, handle, first);
+    Supplier<LiveCopy<V, T>> opener =
+        () -> LiveCopy.open(context.client(), kind + " " + name, source);
+    LiveCopy<V, T> first = opener.get();
+    context.waits().settleRead(first.answered(), first);
+    SharedStates.Handle<LiveCopy<V, T>> handle =
+        context.states().handle(key, opener, Follower::close);
+    handle.adopt(first, first.read().isDone(), WEIGHT + name.length());
+    return new Follower<>(context, source, handle, first);
+  }
+
+  private static CompletableFuture<?> close(Registration copy) {
+    copy.close();
+    return ParkingFuture.completedFuture(null);
   }
 
   /** The current copy, or the last one while the cluster does not answer. */
   public V current() {
     if (!context.states().isClosed()) {
-      Copy<V> copy = handle.get();
+      LiveCopy<V, T> copy = handle.get();
       if (copy != known) {
         awaitRead(copy);
       }
@@ -85,31 +75,47 @@ public final class Follower<V> {
     return known.recipe();
   }
 
-  private void awaitRead(Copy<V> copy) {
+  /** The value of the {@linkplain #current current} copy. */
+  public T get() {
+    return source.get(current());
+  }
+
+  private void awaitRead(LiveCopy<V, T> copy) {
     if (copy != awaited) {
       awaited = copy;
-      var unused = copy.ready().thenRun(() -> known = copy);
+      var unused = copy.read().thenRun(() -> known = copy);
     }
-    if (!copy.ready().isDone() && Environment.of(context.client()).mayBlock()) {
-      copy.patience().awaitUninterruptibly(copy.ready());
-    }
-    if (copy.isRead()) {
+    copy.awaitAnswer();
+    if (copy.read().isDone()) {
       known = copy;
-    } else if (copy.ready().isDone() && copy.patience().leftNanos() == 0) {
-      handle.discard(); // The cluster has refused it. The next use asks again.
     }
   }
 
-  /** Keeps the copy open until the result or the coordinator is closed. */
-  public SharedStates.Use<V> keep() {
-    SharedStates.Use<Copy<V>> use = handle.use();
+  /** Keeps the copy open until the coordinator is closed. */
+  public V keep() {
+    return use().state().recipe();
+  }
+
+  private SharedStates.Use<LiveCopy<V, T>> use() {
+    SharedStates.Use<LiveCopy<V, T>> use = handle.use();
     awaitRead(use.state());
-    return new SharedStates.Use<>(use.state().recipe(), use.end());
+    return use;
+  }
+
+  /** Reports each later change. */
+  public Registration onChange(Consumer<? super T> listener) {
+    return listen(copy -> copy.onChange(listener));
+  }
+
+  /** Reports the current value, and then each change. */
+  public Registration follow(Consumer<? super T> listener) {
+    context.lifecycle().requireOpen();
+    return listen(copy -> copy.follow(source.get(known.recipe()), listener));
   }
 
   /** Adds a listener, and keeps the copy open as long as that. */
-  public Registration listen(Function<V, Registration> listener) {
-    SharedStates.Use<V> use = keep();
+  private Registration listen(Function<LiveCopy<V, T>, Registration> listener) {
+    SharedStates.Use<LiveCopy<V, T>> use = use();
     Registration listening = listener.apply(use.state());
     return context
         .lifecycle()
