@@ -113,8 +113,8 @@ public interface Hold extends Guard, AutoCloseable {
    * thread is neither interrupted nor awaited, and returns its result.
    *
    * <p>Fails with {@link io.cornerstone.client.EtcdException} if the cluster refuses to delete the
-   * key, for example for lack of permission: the key then stays until the session ends, or until
-   * another call succeeds. Otherwise, repeated calls have no further effect.
+   * key, for example for lack of permission: the release is then repeated every two seconds, and by
+   * each further call. Otherwise, repeated calls have no further effect.
    */
   @CanIgnoreReturnValue
   CompletableFuture<ReleaseOutcome> release();

@@ -74,7 +74,7 @@ public final class MutexLock implements Lock {
    * @throws IllegalMonitorStateException if the calling thread does not hold the lock
    * @throws HoldLostException if the lock had been lost; it counts as released then
    * @throws CompletionException if the cluster refuses the release; it counts as released here, and
-   *     blocks others until the session ends
+   *     blocks others until a repetition in the background succeeds
    */
   @Override
   public void unlock() {

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -196,6 +197,23 @@ class BadDaySimulationTest {
           if (!row.kind().runsInCaller()) {
             day.expectDone("meanwhile");
           }
+        });
+  }
+
+  @Test
+  void aRefusedWaiterLeavesTheQueueAfterwards() {
+    cell(
+        Row.holds().get(0),
+        true,
+        day -> {
+          var held = day.peer.coordinator.lock(Row.NAME).acquire(Row.WAIT);
+          CompletableFuture<?> waiter = day.send("waiter");
+          day.site.pass(1);
+          day.site.revoke();
+          assertThat(day.failureOf(waiter)).containsInstanceOf(EtcdException.class);
+          day.site.pass(1);
+          day.site.grant();
+          held.close();
         });
   }
 

@@ -75,6 +75,7 @@ final class Site {
     world.isolate(instance.process);
     outage(0);
     cluster.awaitReady();
+    pass(1); // The other clients notice the restart.
   }
 
   void compactAndReconnect() {

@@ -33,8 +33,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The key of one contender in a queue. It is only created if it does not exist, so that a request
@@ -50,8 +48,6 @@ import org.slf4j.LoggerFactory;
  * </pre>
  */
 public final class ContenderKey {
-  private static final Logger LOG = LoggerFactory.getLogger(ContenderKey.class);
-
   /** The default limit of a server for each branch of a transaction. */
   static final int OPERATIONS_MAX = 128;
 
@@ -437,7 +433,7 @@ public final class ContenderKey {
     steps.deliver(() -> removed.complete(hasExisted));
   }
 
-  /** Deletes the key. The returned future never fails: a failure is logged. */
+  /** Deletes the key. The returned future never fails: a refused deletion is repeated. */
   @CanIgnoreReturnValue
   public CompletableFuture<Void> abandon() {
     return abandon(null);
@@ -448,11 +444,8 @@ public final class ContenderKey {
         .handle(
             (done, failure) -> {
               if (failure != null) {
-                LOG.warn(
-                    "a key cannot be deleted and stays until its session ends; it"
-                        + " belongs to a cancelled request: session={}",
-                    session.leaseId(),
-                    failure);
+                steps.execute(() -> ownsSuffix = false); // A repetition may overlap another call.
+                RefusedDeletion.repeat(session, key, this::remove);
               }
               return null;
             });

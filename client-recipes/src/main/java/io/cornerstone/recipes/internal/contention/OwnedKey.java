@@ -40,6 +40,7 @@ import org.slf4j.LoggerFactory;
  * Held, Lost, Refused   release                    Releasing
  * Releasing             key deleted                Released
  *                       deletion refused           Refused
+ * Refused               a pause is over            Releasing
  * </pre>
  *
  * <p>The threads of the user need the outcome of a transition at once, so the state is one atomic
@@ -251,7 +252,7 @@ public class OwnedKey extends AbstractHold {
                   if (refusal == null) {
                     deleted(next, existed, result);
                   } else {
-                    refused(next, Failures.unwrap(refusal), result);
+                    refused(next, Failures.unwrap(refusal), result, before instanceof Refused);
                   }
                 });
     return result;
@@ -270,15 +271,21 @@ public class OwnedKey extends AbstractHold {
 
   /** The key stays until a later release succeeds, or until the session ends. */
   private void refused(
-      Releasing release, Throwable refusal, CompletableFuture<ReleaseOutcome> result) {
+      Releasing release,
+      Throwable refusal,
+      CompletableFuture<ReleaseOutcome> result,
+      boolean isRepeated) {
     state.set(new Refused(release.loss()));
-    Registration sessionEnd =
-        session.onEnded(
-            last -> {
-              meter.ended(lossDuringRelease());
-              over.complete(null);
-            });
-    var unused = over.thenRun(sessionEnd::close);
+    if (!isRepeated) {
+      Registration sessionEnd =
+          session.onEnded(
+              last -> {
+                meter.ended(lossDuringRelease());
+                over.complete(null);
+              });
+      var unused = over.thenRun(sessionEnd::close);
+      RefusedDeletion.repeat(session, key(), () -> stopAndDelete(null));
+    }
     release.outcome().completeExceptionally(refusal);
     result.completeExceptionally(refusal);
   }

@@ -420,7 +420,7 @@ final class RunningJob implements JobRun {
         hold.releaseAfterRun(),
         outcome -> onReleased(),
         refusal -> {
-          LOG.warn("the job {} stays blocked until the session ends", keys.name(), refusal);
+          LOG.warn("the job {} stays blocked until its key can be deleted", keys.name(), refusal);
           onReleased();
         });
   }
