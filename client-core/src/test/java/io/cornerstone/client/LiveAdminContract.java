@@ -21,6 +21,7 @@ import io.cornerstone.protocol.StatusCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Arrays;
@@ -33,6 +34,8 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -152,6 +155,19 @@ public abstract class LiveAdminContract {
     assertThat(saved.sha256()).isEqualTo(HexFormat.of().formatHex(sum));
     assertThat(bytes).endsWith(sum);
     assertThat(files(directory)).containsExactly(file);
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void onlyTheOwnerCanReadASnapshot(@TempDir Path directory) throws Exception {
+    for (String earlier : List.of("saved.db", "saved.db.part")) {
+      Path left = Files.writeString(directory.resolve(earlier), "old");
+      Files.setPosixFilePermissions(left, PosixFilePermissions.fromString("rw-r--r--"));
+    }
+    Path file = directory.resolve("saved.db");
+    answer(client.maintenance().snapshot(file));
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+        .isEqualTo("rw-------");
   }
 
   @Test

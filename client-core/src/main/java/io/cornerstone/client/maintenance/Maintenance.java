@@ -69,7 +69,7 @@ public interface Maintenance {
 
   /**
    * Saves a snapshot of the member at an endpoint, in the format of etcd's tools. An existing file
-   * is replaced.
+   * is replaced. On a POSIX file system, only its owner may read the new file (mode 0600).
    *
    * <p>The client writes a temporary file beside the target, with the suffix {@code .part}. It
    * verifies the checksum, syncs the file, and renames it: the target is either complete or

@@ -15,11 +15,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -91,18 +93,32 @@ final class SnapshotFile {
   private void write(ByteBuffer piece) throws IOException {
     FileChannel open = channel;
     if (open == null) {
-      open =
-          FileChannel.open(
-              part,
-              StandardOpenOption.CREATE,
-              StandardOpenOption.WRITE,
-              StandardOpenOption.TRUNCATE_EXISTING);
+      open = createPart();
       channel = open;
     }
     size += piece.remaining();
     while (piece.hasRemaining()) {
       open.write(piece);
     }
+  }
+
+  /** Only the owner may read the file, since it has all keys and the hashes of the passwords. */
+  private FileChannel createPart() throws IOException {
+    if (!Files.isDirectory(part)) {
+      Files.deleteIfExists(part); // The file of an interrupted download would keep its mode.
+    }
+    Set<StandardOpenOption> options =
+        Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+    return isPosix()
+        ? FileChannel.open(
+            part,
+            options,
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))
+        : FileChannel.open(part, options);
+  }
+
+  private boolean isPosix() {
+    return target.getFileSystem().supportedFileAttributeViews().contains("posix");
   }
 
   /** Adds all but the last 32 bytes received to the digest. */
@@ -136,7 +152,7 @@ final class SnapshotFile {
 
   /** Makes the new name durable. Windows cannot open a directory, and journals the rename. */
   private void syncDirectory() throws IOException {
-    if (target.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+    if (isPosix()) {
       try (FileChannel directory = FileChannel.open(target.getParent())) {
         directory.force(true);
       }
