@@ -404,7 +404,7 @@ public final class Autopilot {
     final Standing standing = reply.standing();
     final boolean isLetGo = standing == Standing.DISMISSED || standing == Standing.REMOVED;
     if (departure.hasBegun() && isLetGo) {
-      departure.end(); // Its data stays. It is the last copy if the others never return.
+      departure.finish(now); // Its data stays. It is the last copy if the others never return.
       return;
     }
     if (!rivalry.follow(leader, standing, now)) {

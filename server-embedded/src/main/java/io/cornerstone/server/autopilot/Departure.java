@@ -57,14 +57,29 @@ final class Departure {
 
   /** Ends a departure that has waited long enough. */
   void tick(long now) {
-    if (stage == Stage.LEAVING
-        && now - since > timing.leave()
-        && MemberInfo.contains(MemberInfo.voters(link.members()), own.id())) {
-      effects.warn("the vote was not passed on in time, so this instance stops with its vote");
-    }
     if (now - since > (mayBeNeeded(now) ? timing.leave() : 3 * timing.tick())) {
-      end();
+      finish(now);
     }
+  }
+
+  /** Ends a departure that has begun, with a warning if the vote should have been passed on. */
+  void finish(long now) {
+    final List<MemberInfo> voters = MemberInfo.voters(link.members());
+    if (stage == Stage.LEAVING && MemberInfo.contains(voters, own.id())) {
+      if (now - since > timing.leave()) {
+        effects.warn("the vote was not passed on in time, so this instance stops with its vote");
+      } else if (voters.size() == 1 && hasStandby(now)) {
+        effects.warn(
+            "the vote was not passed on to a standby, so the only voter stops with its vote");
+      }
+    }
+    end();
+  }
+
+  /** Whether another instance stays. One that fell silent during the departure may be paused. */
+  private boolean hasStandby(long now) {
+    return contacts.of(own.clusterId(), now - since + timing.fresh(), now).stream()
+        .anyMatch(other -> other.id() != own.id() && !other.isLeaving());
   }
 
   /**
