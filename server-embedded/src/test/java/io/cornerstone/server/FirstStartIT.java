@@ -81,6 +81,34 @@ class FirstStartIT {
   }
 
   @Test
+  void aRefusalHoldsWhenNoPeerAnswers() throws IOException {
+    start(0, 1, 2);
+    cluster.client(0).put("order", "paid");
+    final String id = Long.toHexString(cluster.member(1).memberId());
+    for (int number : List.of(1, 2)) {
+      cluster.client(number).put("served", ""); // After its publication, which m0 must know.
+    }
+    assertThat(cluster.client(0).get("served")).isPresent();
+    for (int number : List.of(1, 2)) {
+      cluster.kill(number);
+      empty(number);
+    }
+    final Path record = root.resolve("m1/member/refused");
+    assertRefused(cluster.config(1), "has already been bootstrapped", "delete the file " + record);
+    assertRefused(joining(2), "has already been bootstrapped");
+
+    cluster.kill(0);
+
+    assertRefused(cluster.config(1), "member " + id, "earlier start", "delete the file " + record);
+    assertRefused(cluster.config(2), "earlier start");
+
+    Files.delete(record);
+    Files.delete(root.resolve("m2/member/refused"));
+    start(1, 2);
+    assertThat(cluster.client(1).get("order")).isEmpty();
+  }
+
+  @Test
   @Tag("long")
   void aSilentPeerNeitherHidesAnAnswerNorPreventsAStart() throws IOException {
     final int port = cluster.config(0).listeners().peerUrls().get(0).getPort();

@@ -85,14 +85,14 @@ record JoinPlan(
    */
   Optional<InitialCluster> choose(List<ClusterIntroduction> answers, Consumer<String> problems)
       throws IOException {
-    Member served = null;
+    IOException served = null;
     for (ClusterIntroduction cluster : answers) {
       try {
         final Member self = find(cluster, name, members.getOrDefault(name, List.of()));
         if (ServedCheck.isRemovedFounder(cluster, self.getID(), answers)) {
           problems.accept("member %x was removed from its cluster".formatted(self.getID()));
         } else if (ServedCheck.hasServed(cluster.clusterId(), self.getID(), answers)) {
-          served = self;
+          served = ServedCheck.served(cluster.clusterId(), name, self);
         } else {
           checkMembers(cluster);
           final Wal.Metadata identity = new Wal.Metadata(cluster.clusterId(), self.getID());
@@ -103,7 +103,7 @@ record JoinPlan(
       }
     }
     if (served != null) {
-      throw ServedCheck.served(name, served);
+      throw served;
     }
     return Optional.empty();
   }

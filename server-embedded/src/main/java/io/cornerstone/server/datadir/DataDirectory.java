@@ -108,6 +108,10 @@ public final class DataDirectory implements AutoCloseable {
     return stores.mark();
   }
 
+  public RefusalRecord refusals() {
+    return new RefusalRecord(disk, dataDir.resolve("member"));
+  }
+
   public StoreDirectory stores() {
     return stores;
   }

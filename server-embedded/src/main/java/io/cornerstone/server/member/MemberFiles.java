@@ -5,6 +5,7 @@ import io.cornerstone.server.apply.Applier;
 import io.cornerstone.server.datadir.DataDirectory;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.datadir.NewCluster;
+import io.cornerstone.server.datadir.RefusedIdException;
 import io.cornerstone.server.datadir.RestoredDirectory;
 import io.cornerstone.server.env.Clock;
 import io.cornerstone.server.env.Disk;
@@ -58,7 +59,13 @@ final class MemberFiles {
 
   private static void create(DataDirectory directory, MemberStart.Origin origin)
       throws IOException {
-    final InitialCluster initial = origin.find();
+    final InitialCluster initial;
+    try {
+      initial = origin.find(); // The peers are asked first, since their advice is more exact.
+    } catch (RefusedIdException e) {
+      throw directory.refusals().add(e);
+    }
+    directory.refusals().check(initial);
     final long revision = origin.revision();
     if (revision == 0) {
       directory.create(initial, origin::mark);

@@ -31,7 +31,8 @@ public record MemberStart(
     /**
      * May block.
      *
-     * @throws IOException with a message of one line, if the member cannot be determined
+     * @throws IOException with a message of one line, if the member cannot be determined. The
+     *     directory records a {@link io.cornerstone.server.datadir.RefusedIdException}.
      */
     InitialCluster find() throws IOException;
 

@@ -2,8 +2,8 @@ package io.cornerstone.server.membership;
 
 import io.cornerstone.protocol.Member;
 import io.cornerstone.server.datadir.InitialCluster;
+import io.cornerstone.server.datadir.RefusedIdException;
 import io.cornerstone.server.peer.ClusterIntroduction;
-import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 
@@ -18,10 +18,11 @@ public final class ServedCheck {
   /**
    * Checks an initial member against the answers of its peers.
    *
-   * @throws IOException with the remedy, if a peer knows that its id has served or was removed
+   * @throws RefusedIdException with the remedy, if a peer knows that its id has served or was
+   *     removed
    */
   public static void checkFounder(InitialCluster initial, List<ClusterIntroduction> answers)
-      throws IOException {
+      throws RefusedIdException {
     final Member self = initial.self();
     for (ClusterIntroduction answer : answers) {
       if (hasRemovedFounder(answer, initial.id(), self.getID())) {
@@ -29,7 +30,7 @@ public final class ServedCheck {
       }
     }
     if (hasServed(initial.id(), self.getID(), answers)) {
-      throw served(self.getName(), self);
+      throw served(initial.id(), self.getName(), self);
     }
   }
 
@@ -57,26 +58,33 @@ public final class ServedCheck {
   }
 
   /** Returns the refusal of a member that has served. It starts with etcd's words. */
-  public static IOException served(String name, Member member) {
-    return new IOException(
+  public static RefusedIdException served(long clusterId, String name, Member member) {
+    return new RefusedIdException(
+        clusterId,
+        member.getID(),
         ("member %x has already been bootstrapped, and its data is gone. To replace it, run"
                 + " \"cornerstone ctl member remove %1$x\" and %s. If the others have lost their"
                 + " majority for good, first start one of them with --force-new-cluster")
             .formatted(member.getID(), addition(name, member)));
   }
 
-  private static IOException removed(Member self, ClusterIntroduction cluster) {
+  private static RefusedIdException removed(Member self, ClusterIntroduction cluster) {
     final String fact = "member %x was removed from its cluster".formatted(self.getID());
     for (Member successor : cluster.members()) {
       if (!Collections.disjoint(successor.getPeerURLsList(), self.getPeerURLsList())) {
         return successor.getClientURLsCount() > 0
-            ? served(self.getName(), successor)
-            : new IOException(
+            ? served(cluster.clusterId(), self.getName(), successor)
+            : new RefusedIdException(
+                cluster.clusterId(),
+                self.getID(),
                 fact
                     + " and added again: start it with an empty data directory and --initial-cluster-state=existing");
       }
     }
-    return new IOException(fact + ". To add it again, run " + addition(self.getName(), self));
+    return new RefusedIdException(
+        cluster.clusterId(),
+        self.getID(),
+        fact + ". To add it again, run " + addition(self.getName(), self));
   }
 
   private static String addition(String name, Member member) {

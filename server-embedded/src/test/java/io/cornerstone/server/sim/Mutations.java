@@ -164,7 +164,9 @@ final class Mutations {
               List.of(ServerBug.LOST_DISK),
               List.of(
                   new Mutation.Edit(
-                      "membership/ServedCheck.java", "throw served(self.getName(), self);", ""))),
+                      "membership/ServedCheck.java",
+                      "throw served(initial.id(), self.getName(), self);",
+                      ""))),
           new Mutation(
               "lost disk: a restarted peer reports only what it has applied",
               List.of(ServerBug.LOST_DISK),
