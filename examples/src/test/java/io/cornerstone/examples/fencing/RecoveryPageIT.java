@@ -144,8 +144,10 @@ class RecoveryPageIT {
 
     former = work();
     hosts.forEach(this::empty);
-    first.set("CLUSTER", first.entry());
-    restore(List.of(first));
+    first.run(blocks("Restoring a fixed list").get(0));
+    first.run(
+        blocks("Restoring a self-forming cluster").get(1)
+            + blocks("Restoring a fixed list").get(1));
     hosts.forEach(MemberHost::start);
     assertRecovered(former);
   }
