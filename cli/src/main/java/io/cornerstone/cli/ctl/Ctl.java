@@ -107,7 +107,7 @@ public final class Ctl {
   private int execute(CommandLine tree, List<String> arguments) {
     ParseResult parsed;
     try {
-      parsed = tree.parseArgs(arguments.toArray(String[]::new));
+      parsed = tree.parseArgs(EarlyOptions.moved(tree, arguments).toArray(String[]::new));
     } catch (ParameterException e) {
       return failUsage(e);
     }

@@ -12,7 +12,8 @@ import java.util.function.ToIntBiFunction;
 
 /** Runs the control command as a process. */
 public final class CtlProcess {
-  private static final long STOP_SECONDS = 10;
+  /** Leaves time to end an external command, and then to release its lock. */
+  private static final long STOP_SECONDS = Console.GRACE.toSeconds() + 5;
 
   private CtlProcess() {}
 

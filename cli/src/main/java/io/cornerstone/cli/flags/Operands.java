@@ -3,6 +3,7 @@ package io.cornerstone.cli.flags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A command line split into flags and operands, which may come in any order.
@@ -34,6 +35,32 @@ public record Operands(List<String> flags, List<String> operands) {
       }
     }
     return new Operands(flags, operands);
+  }
+
+  /**
+   * Moves the name of a subcommand in front of the flags that precede it: {@code -w json status
+   * FILE} becomes {@code status -w json FILE}. Changes nothing if one of those flags is unknown.
+   *
+   * @param tables the flags of all subcommands
+   */
+  public static List<String> commandFirst(List<String> arguments, List<FlagTable> tables) {
+    int next = 0;
+    while (next < arguments.size() && arguments.get(next).startsWith("-")) {
+      String[] parts = arguments.get(next).split("=", 2);
+      String name = SHORT.getOrDefault(parts[0], parts[0]).replaceFirst("^--?", "");
+      Optional<FlagTable> owner =
+          tables.stream().filter(table -> table.find(name) != null).findFirst();
+      Flag<?> flag = owner.isPresent() ? owner.get().find(name) : null;
+      if (flag == null) {
+        return arguments;
+      }
+      next += parts.length == 2 || flag.type().isSwitch() ? 1 : 2;
+    }
+    List<String> moved = new ArrayList<>(arguments);
+    if (next < moved.size()) {
+      moved.add(0, moved.remove(next));
+    }
+    return moved;
   }
 
   /**

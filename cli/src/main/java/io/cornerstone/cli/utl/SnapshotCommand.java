@@ -39,6 +39,9 @@ public final class SnapshotCommand {
   private static final FlagTable RESTORE = new FlagTable();
   private static final FlagTable STATUS = new FlagTable();
 
+  /** The flags of all subcommands. */
+  static final List<FlagTable> TABLES = List.of(RESTORE, STATUS);
+
   static {
     // Named like the server's flags, since the server's settings are built from them.
     RESTORE.add(
@@ -114,7 +117,7 @@ public final class SnapshotCommand {
    */
   public static int run(List<String> arguments, PrintStream out, PrintStream err) {
     try {
-      return new SnapshotCommand(out).run(arguments);
+      return new SnapshotCommand(out).run(Operands.commandFirst(arguments, TABLES));
     } catch (BadUsageException e) {
       err.println("cornerstone-server: " + e.getMessage());
       return ExitCode.USAGE;

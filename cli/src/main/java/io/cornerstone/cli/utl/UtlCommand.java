@@ -29,6 +29,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -77,9 +78,12 @@ public final class UtlCommand {
   /**
    * Runs a subcommand of {@code utl} and returns the exit code.
    *
-   * @param arguments arguments after {@code utl}
+   * @param given arguments after {@code utl}
    */
-  public static int run(List<String> arguments, PrintStream out, PrintStream err) {
+  public static int run(List<String> given, PrintStream out, PrintStream err) {
+    List<FlagTable> tables = new ArrayList<>(SnapshotCommand.TABLES);
+    tables.addAll(List.of(HASH, DEFRAG));
+    List<String> arguments = Operands.commandFirst(given, tables);
     String action = arguments.isEmpty() ? "help" : arguments.get(0);
     List<String> tail = arguments.isEmpty() ? arguments : arguments.subList(1, arguments.size());
     if (action.equals("snapshot")) {

@@ -27,7 +27,7 @@ class CtlTest {
   void helpListsEveryCommand() {
     assertThat(run(Map.of(), "--help")).isZero();
     for (String command : COMMANDS.split(" ")) {
-      assertThat(out.toString(UTF_8)).containsPattern("(?m)^  " + command + " ");
+      assertThat(out.toString(UTF_8)).containsPattern("(?m)^  " + command + "[ ,]");
     }
   }
 

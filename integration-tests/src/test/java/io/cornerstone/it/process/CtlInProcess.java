@@ -46,7 +46,12 @@ final class CtlInProcess {
 
   /** Starts a command that runs until it is stopped. */
   Running start(String... arguments) {
-    return new Running(command(arguments));
+    return new Running(command(arguments), true);
+  }
+
+  /** As {@link #start}, with an output on which every write fails. */
+  Running startWithoutReader(String... arguments) {
+    return new Running(command(arguments), false);
   }
 
   private List<String> command(String... arguments) {
@@ -68,12 +73,12 @@ final class CtlInProcess {
     private final Console console;
     private final CompletableFuture<Integer> exitCode;
 
-    private Running(List<String> command) {
+    private Running(List<String> command, boolean hasReader) {
       try {
         console =
             Console.of(
                 new PipedInputStream(keyboard, PIPE_BYTES),
-                new PrintStream(out, true, UTF_8),
+                new PrintStream(hasReader ? out : new PipedOutputStream(), true, UTF_8),
                 new PrintStream(err, true, UTF_8),
                 Map.of());
       } catch (IOException e) {

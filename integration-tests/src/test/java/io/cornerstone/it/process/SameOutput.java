@@ -18,6 +18,10 @@ final class SameOutput {
   private static final Pattern MEMBERS =
       Pattern.compile("(?<=\"members\":\\[)(\\{[^}]*}),(\\{[^}]*})(?=])");
 
+  /** Matches the fields of JSON that etcdctl 3.4 does not know yet. */
+  private static final String LATER_FIELDS =
+      ",\"(?:storageVersion|dbSizeQuota|hash_revision)\":[^,}]+";
+
   private final Etcdctl etcdctl;
   private final CtlInProcess ctl;
   private final String theirs;
@@ -87,7 +91,8 @@ final class SameOutput {
   }
 
   private static String masked(String text) {
-    return text.replaceAll("(\"(?:cluster_id|member_id|raft_term|ID|id|leader)\":)\\d+", "$1#")
+    return text.replaceAll(LATER_FIELDS, "")
+        .replaceAll("(\"(?:cluster_id|member_id|raft_term|ID|id|leader)\":)\\d+", "$1#")
         .replaceAll("(\"(?:raftIndex|raftTerm|raftAppliedIndex|dbSize|dbSizeInUse)\":)\\d+", "$1#")
         .replaceAll("(\"(?:ClusterID|MemberID|RaftTerm|ID|Leader|RaftIndex)\" : )\\d+", "$1#")
         .replaceAll("(\"(?:RaftAppliedIndex|DBSize)\" : )\\d+", "$1#")

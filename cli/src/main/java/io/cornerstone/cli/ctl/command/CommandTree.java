@@ -5,6 +5,7 @@ import io.cornerstone.cli.ctl.run.Failure;
 import io.cornerstone.internal.input.GoDuration;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -183,7 +184,8 @@ public final class CommandTree {
   }
 
   private void add(Predicate<String> isWanted, CtlCommand command) {
-    if (isWanted.test(command.getClass().getAnnotation(CommandLine.Command.class).name())) {
+    CommandLine.Command names = command.getClass().getAnnotation(CommandLine.Command.class);
+    if (isWanted.test(names.name()) || Arrays.stream(names.aliases()).anyMatch(isWanted)) {
       add(root, command);
     }
   }

@@ -8,6 +8,7 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "compaction",
+    aliases = "compact",
     description = "Compacts the event history.",
     customSynopsis = "ctl compaction [options] <revision>")
 final class CompactionCommand extends CtlCommand {

@@ -66,8 +66,9 @@ final class ElectCommand extends CtlCommand {
       CompletableFuture<Void> observed = service.observe(name, this::show);
       CompletableFuture<?> lost =
           observed.handle((nothing, failure) -> failure).thenCompose(this::pause);
-      CompletableFuture.anyOf(lost, stopRequest).join();
+      CompletableFuture.anyOf(lost, stopRequest, context().console().outputClosed()).join();
       observed.cancel(true);
+      context().endIfOutputClosed();
     }
   }
 

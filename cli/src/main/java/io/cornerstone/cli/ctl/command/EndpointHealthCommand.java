@@ -104,7 +104,13 @@ final class EndpointHealthCommand extends EndpointsCommand {
 
   private void show(List<Health> healths) {
     if (context().options().form() == Form.SIMPLE) {
-      healths.forEach(health -> context().console().err().println(health.line()));
+      for (Health health : healths) {
+        if (health.isHealthy()) {
+          context().printLine(health.line());
+        } else { // "grep healthy" must not find this line.
+          context().console().err().println(health.line());
+        }
+      }
     } else {
       context().show(new EndpointViews.Healths(healths));
     }

@@ -68,7 +68,9 @@ final class EndpointViews {
               .addId("raftAppliedIndex", result.raft().appliedIndex())
               .addTexts("errors", result.errors())
               .add("dbSizeInUse", result.storage().inUseBytes())
-              .add("isLearner", result.isLearner());
+              .add("isLearner", result.isLearner())
+              .add("storageVersion", result.storage().version())
+              .add("dbSizeQuota", result.storage().quotaBytes());
       return new Json().put("Endpoint", Json.quoted(status.endpoint())).add("Status", json);
     }
 
@@ -115,7 +117,8 @@ final class EndpointViews {
                               new Json()
                                   .header(hash.result().header())
                                   .add("hash", hash.result().hash())
-                                  .add("compact_revision", hash.result().compactRevision())))
+                                  .add("compact_revision", hash.result().compactRevision())
+                                  .add("hash_revision", hash.result().hashRevision())))
               .toList());
     }
 

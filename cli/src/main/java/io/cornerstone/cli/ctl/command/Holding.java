@@ -6,7 +6,10 @@ import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.lease.KeepAlive;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.protocol.EtcdError;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -52,9 +55,9 @@ final class Holding implements AutoCloseable {
           return turn.join();
         }
         turn.cancel(true);
-        throw new Failure(
-            Failure.ERROR,
-            stopRequest.isDone() ? EtcdError.CONTEXT_CANCELED.message() : "session expired");
+        throw stopRequest.isDone()
+            ? new Failure(Failure.ERROR, EtcdError.CONTEXT_CANCELED.message())
+            : expired();
       } catch (CompletionException e) {
         if (!mayPass(e) || keepAlive.state().isFinal()) {
           throw context.failure(e);
@@ -75,12 +78,30 @@ final class Holding implements AutoCloseable {
     };
   }
 
-  /** Waits until the command is stopped; a lost lease ends it with an error. */
+  /** Waits until the command is stopped; a lost lease or a closed output ends it with an error. */
   void awaitStop() {
-    CompletableFuture.anyOf(keepAlive.ended(), stopRequest).join();
+    CompletableFuture.anyOf(keepAlive.ended(), stopRequest, context.console().outputClosed())
+        .join();
     if (!stopRequest.isDone()) {
-      throw new Failure(Failure.ERROR, "session expired");
+      context.endIfOutputClosed();
+      throw expired();
     }
+  }
+
+  /**
+   * Runs an external command and returns its exit code. A lost lease terminates it, and ends this
+   * command with an error.
+   */
+  int run(List<String> command, Map<String, String> variables) throws IOException {
+    int exitCode = context.console().run(command, variables, keepAlive.ended());
+    if (keepAlive.state().isFinal()) {
+      throw expired();
+    }
+    return exitCode;
+  }
+
+  private static Failure expired() {
+    return new Failure(Failure.ERROR, "session expired");
   }
 
   /** Revokes the lease, which releases everything that is attached to it. */

@@ -37,6 +37,7 @@ final class LeaseKeepAliveCommand extends CtlCommand {
       if (once) {
         return;
       }
+      context().endIfOutputClosed();
       pause(Math.max(1, result.ttl().orElseThrow().toMillis() / 3));
       result = keep(lease);
     }

@@ -19,7 +19,8 @@ import picocli.CommandLine.Option;
     description = {
       "Acquires a named lock.",
       "Runs a command while it holds the lock, with ETCD_LOCK_KEY and ETCD_LOCK_REV in the"
-          + " environment, and exits with the exit code of the command. Without a command, prints"
+          + " environment, and exits with the exit code of the command. If the lock is lost,"
+          + " ends the command with its descendants, and exits with 1. Without a command, prints"
           + " the key of the owner and holds the lock until it is interrupted."
     },
     customSynopsis = "ctl lock [options] <lockname> [exec-command arg1 arg2 ...]")
@@ -53,7 +54,7 @@ final class LockCommand extends CtlCommand {
 
   private int hold(LockResult held, Holding holding, List<String> command) {
     if (!command.isEmpty()) {
-      return runCommand(held, command);
+      return runCommand(held, holding, command);
     }
     GetResult owner = await(client().kv().get(held.key()));
     if (owner.kvs().isEmpty()) {
@@ -64,13 +65,13 @@ final class LockCommand extends CtlCommand {
     return 0;
   }
 
-  private int runCommand(LockResult held, List<String> command) {
+  private static int runCommand(LockResult held, Holding holding, List<String> command) {
     Map<String, String> variables =
         Map.of(
             "ETCD_LOCK_KEY", held.key().utf8(),
             "ETCD_LOCK_REV", Long.toString(held.header().revision()));
     try {
-      return context().console().run(command, variables);
+      return holding.run(command, variables);
     } catch (IOException e) {
       throw new Failure(Failure.ERROR, String.valueOf(e.getMessage()));
     }

@@ -103,6 +103,7 @@ final class MakeMirrorCommand extends CtlCommand {
             end instanceof WatchEnd.Compacted ? EtcdError.COMPACTED.message() : end.toString());
       } catch (TimeoutException e) {
         context().printLine(Long.toString(mirror.total()));
+        context().endIfOutputClosed();
       } catch (ExecutionException e) {
         throw context().failure(new CompletionException(e.getCause()));
       } catch (InterruptedException e) {

@@ -35,7 +35,12 @@ final class MemberViews {
 
     @Override
     public String json() {
-      return MemberViews.json(result.header(), result.members()).toString();
+      return MemberViews.json(result, false);
+    }
+
+    @Override
+    public String hexJson() {
+      return MemberViews.json(result, true);
     }
 
     @Override
@@ -57,7 +62,12 @@ final class MemberViews {
 
     @Override
     public String json() {
-      return MemberViews.json(result.header(), result.members()).toString();
+      return MemberViews.json(result, false);
+    }
+
+    @Override
+    public String hexJson() {
+      return MemberViews.json(result, true);
     }
 
     @Override
@@ -90,10 +100,18 @@ final class MemberViews {
 
     @Override
     public String json() {
-      return new Json()
-          .header(result.header())
-          .add("member", MemberViews.json(result.member()))
-          .add("members", result.members().stream().map(MemberViews::json).toList())
+      return json(false);
+    }
+
+    @Override
+    public String hexJson() {
+      return json(true);
+    }
+
+    private String json(boolean isHex) {
+      return withHeader(result.header(), isHex)
+          .add("member", MemberViews.json(result.member(), isHex))
+          .add("members", MemberViews.json(result.members(), isHex))
           .toString();
     }
 
@@ -108,15 +126,35 @@ final class MemberViews {
     return members.stream().sorted((a, b) -> Long.compareUnsigned(a.id(), b.id())).toList();
   }
 
-  private static Json json(Header header, List<Member> members) {
-    return new Json()
-        .header(header)
-        .add("members", members.stream().map(MemberViews::json).toList());
+  private static String json(MemberListResult result, boolean isHex) {
+    return withHeader(result.header(), isHex)
+        .add("members", json(result.members(), isHex))
+        .toString();
   }
 
-  private static Json json(Member member) {
-    return new Json()
-        .addId("ID", member.id())
+  private static Json withHeader(Header header, boolean isHex) {
+    if (!isHex) {
+      return new Json().header(header);
+    }
+    Json fields =
+        new Json()
+            .add("cluster_id", Long.toHexString(header.clusterId()))
+            .add("member_id", Long.toHexString(header.memberId()))
+            .add("revision", header.revision())
+            .addId("raft_term", header.raftTerm());
+    return new Json().add("header", fields);
+  }
+
+  private static List<Json> json(List<Member> members, boolean isHex) {
+    return members.stream().map(member -> json(member, isHex)).toList();
+  }
+
+  private static Json json(Member member, boolean isHex) {
+    Json withId =
+        isHex
+            ? new Json().add("ID", Long.toHexString(member.id()))
+            : new Json().addId("ID", member.id());
+    return withId
         .add("name", member.name())
         .addTexts("peerURLs", member.peerUrls())
         .addTexts("clientURLs", member.clientUrls())

@@ -5,6 +5,7 @@ import picocli.CommandLine.Command;
 
 @Command(
     name = "delete",
+    aliases = "del",
     description = "Deletes a role.",
     customSynopsis = "ctl role delete <role name>")
 final class RoleDeleteCommand extends CtlCommand {

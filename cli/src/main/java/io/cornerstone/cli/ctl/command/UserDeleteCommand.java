@@ -5,6 +5,7 @@ import picocli.CommandLine.Command;
 
 @Command(
     name = "delete",
+    aliases = "del",
     description = "Deletes a user.",
     customSynopsis = "ctl user delete <user name>")
 final class UserDeleteCommand extends CtlCommand {

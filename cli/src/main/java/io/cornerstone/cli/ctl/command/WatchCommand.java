@@ -8,7 +8,10 @@ import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.Watcher;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,8 +48,11 @@ final class WatchCommand extends CtlCommand {
     List<String> keys = WatchOptionGroup.keys(head(), context().console().environment());
     WatchPrinter printer = new WatchPrinter(context(), context().tail());
     try (Watcher watcher = options.watch(client(), keys).listen(printer)) {
-      CompletableFuture.anyOf(watcher.ended(), printer.commandFailed()).join();
+      CompletableFuture.anyOf(
+              watcher.ended(), printer.commandFailed(), context().console().outputClosed())
+          .join();
     }
+    context().endIfOutputClosed();
     throw end(printer);
   }
 
@@ -59,7 +65,7 @@ final class WatchCommand extends CtlCommand {
   private void runInteractive() {
     Console console = context().console();
     while (true) {
-      String line = console.readLine();
+      String line = nextLine();
       if (line == null) {
         throw new Failure(Failure.BAD_INPUT, "error reading watch request line: EOF");
       }
@@ -69,6 +75,20 @@ final class WatchCommand extends CtlCommand {
       } else {
         start(line, words.subList(1, words.size()));
       }
+    }
+  }
+
+  /** Waits for a request. The input may stay open for ever after the output has been closed. */
+  private @Nullable String nextLine() {
+    Console console = context().console();
+    CompletableFuture<Optional<String>> line =
+        Console.inBackground("ctl-input", () -> Optional.ofNullable(console.readLine()));
+    try {
+      CompletableFuture.anyOf(line, console.outputClosed()).join();
+      context().endIfOutputClosed();
+      return line.join().orElse(null);
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof Failure failure ? failure : e;
     }
   }
 

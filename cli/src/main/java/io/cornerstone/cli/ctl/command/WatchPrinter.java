@@ -37,7 +37,7 @@ final class WatchPrinter implements WatchListener {
   @Override
   public void onEvents(WatchBatch batch) {
     context.show(new WatchView(batch.header(), batch.events(), 0, false));
-    if (command.isEmpty()) {
+    if (command.isEmpty() || context.console().outputClosed().isDone()) {
       return;
     }
     for (WatchEvent event : batch.events()) {

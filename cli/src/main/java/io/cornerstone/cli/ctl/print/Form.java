@@ -24,7 +24,7 @@ public enum Form {
   /**
    * Formats a response, with a line end after it.
    *
-   * @param text receives the simple format
+   * @param text receives the simple format, and tells whether {@code --hex} is set
    * @throws IllegalArgumentException if this is the table format and the response has no table
    */
   public byte[] show(View view, Text text) {
@@ -33,7 +33,7 @@ public enum Form {
         view.simple(text);
         yield text.toByteArray();
       }
-      case JSON -> bytes(view.json() + "\n");
+      case JSON -> bytes((text.isHex() ? view.hexJson() : view.json()) + "\n");
       case FIELDS -> {
         Fields fields = new Fields();
         view.fields(fields);

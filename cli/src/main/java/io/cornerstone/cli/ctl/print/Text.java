@@ -22,6 +22,10 @@ public final class Text {
     this.valuesOnly = valuesOnly;
   }
 
+  boolean isHex() {
+    return isHex;
+  }
+
   /** Adds a line. */
   public Text line(String line) {
     bytes.writeBytes(line.getBytes(StandardCharsets.UTF_8));

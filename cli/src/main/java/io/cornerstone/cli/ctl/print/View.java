@@ -8,6 +8,11 @@ public interface View {
   /** Returns the JSON format. */
   String json();
 
+  /** Returns the JSON format for {@code --hex}, which only changes responses that list members. */
+  default String hexJson() {
+    return json();
+  }
+
   /** Writes the fields format. */
   void fields(Fields fields);
 }

@@ -9,9 +9,15 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,11 +25,19 @@ import org.jspecify.annotations.Nullable;
  * own console.
  */
 public final class Console {
+  /** The time between SIGTERM and SIGKILL for an external command. */
+  public static final Duration GRACE = Duration.ofSeconds(10);
+
+  private static final int FILE_TYPE = 0xf000; // These three are S_IFMT, S_IFIFO and S_IFSOCK.
+  private static final int PIPE = 0x1000;
+  private static final int SOCKET = 0xc000;
+
   private final InputStream in;
   private final PrintStream out;
   private final PrintStream err;
   private final Map<String, String> environment;
   private final CompletableFuture<Void> stopRequest = new CompletableFuture<>();
+  private final CompletableFuture<Void> outputClosed = new CompletableFuture<>();
   private final boolean isTerminal;
   private final boolean isProcess;
   private @Nullable BufferedReader reader;
@@ -71,6 +85,36 @@ public final class Console {
 
   public PrintStream err() {
     return err;
+  }
+
+  /** Writes to the output and flushes it. */
+  void print(byte[] bytes) {
+    boolean hasFailed;
+    synchronized (out) {
+      out.write(bytes, 0, bytes.length);
+      hasFailed = out.checkError(); // It also flushes.
+    }
+    if (hasFailed && (!isProcess || isOutputPiped())) {
+      outputClosed.complete(null);
+    }
+  }
+
+  /** Tells a lost reader from a full disk, which must not end a watch or the renewal of a lease. */
+  private static boolean isOutputPiped() {
+    try {
+      int type = (Integer) Files.getAttribute(Path.of("/dev/stdout"), "unix:mode") & FILE_TYPE;
+      return type == PIPE || type == SOCKET;
+    } catch (IOException | UnsupportedOperationException e) {
+      return true; // The system does not tell, and a pipe is the usual cause.
+    }
+  }
+
+  /**
+   * Returns the future that completes when a write finds that the output has lost its reader.
+   * Callers only wait for it.
+   */
+  public CompletableFuture<Void> outputClosed() {
+    return outputClosed;
   }
 
   public Map<String, String> environment() {
@@ -144,31 +188,64 @@ public final class Console {
     return handlesStop;
   }
 
+  /** As {@link #run(List, Map, CompletableFuture)}, which only a request to stop ends early. */
+  public int run(List<String> command, Map<String, String> variables) throws IOException {
+    return run(command, variables, stopRequest);
+  }
+
   /**
    * Runs an external command on the same streams and returns its exit code. A request to stop this
-   * command also terminates the external one.
+   * command, or the completion of {@code stop}, terminates the external one with its descendants.
    *
    * @param variables variables to add to the environment
    * @throws IOException if the command cannot be started
    */
-  public int run(List<String> command, Map<String, String> variables) throws IOException {
+  public int run(List<String> command, Map<String, String> variables, CompletableFuture<?> stop)
+      throws IOException {
     ProcessBuilder builder = ChildCommand.of(command, variables).inheritIO();
     if (!isProcess) {
       builder.redirectOutput(ProcessBuilder.Redirect.PIPE);
     }
     Process process = builder.start();
-    // Process.destroy would also close the output, which may still be read.
-    CompletableFuture<Void> unused = stopRequest.thenRun(process.toHandle()::destroy);
-    if (!isProcess) {
-      process.getInputStream().transferTo(out);
-    }
+    CompletableFuture<Integer> exit = inBackground("ctl-command", () -> awaitExit(process));
     try {
-      return process.waitFor();
+      CompletableFuture.anyOf(exit, stopRequest, stop).get();
+      List<ProcessHandle> left =
+          exit.isDone() ? List.of() : ProcessTree.terminate(process.toHandle(), GRACE);
+      left.forEach(one -> err.println("Warning: process " + one.pid() + " could not be ended"));
+      return left.contains(process.toHandle()) ? Failure.ERROR : exit.get();
+    } catch (ExecutionException e) {
+      throw new IOException(e.getCause());
     } catch (InterruptedException e) {
       process.destroy();
       Thread.currentThread().interrupt();
       throw new Failure(Failure.INTERRUPTED, "interrupted");
     }
+  }
+
+  private int awaitExit(Process process) throws IOException, InterruptedException {
+    if (!isProcess) {
+      process.getInputStream().transferTo(out);
+    }
+    return process.waitFor();
+  }
+
+  /** Runs blocking work on a daemon thread, so that the command can also wait for other events. */
+  public static <T> CompletableFuture<T> inBackground(String name, Callable<T> work) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    Runnable task =
+        () -> {
+          try {
+            result.complete(work.call());
+          } catch (Exception | Error e) {
+            result.completeExceptionally(e);
+          }
+        };
+    Thread thread = Executors.defaultThreadFactory().newThread(task);
+    thread.setName(name);
+    thread.setDaemon(true);
+    thread.start();
+    return result;
   }
 
   /** Returns a monotonic time, for measurements. */

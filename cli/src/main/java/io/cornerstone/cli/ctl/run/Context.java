@@ -110,9 +110,16 @@ public final class Context implements AutoCloseable {
 
   /** Writes to the output and flushes it. */
   public void print(byte[] bytes) {
-    synchronized (console.out()) {
-      console.out().write(bytes, 0, bytes.length);
-      console.out().flush();
+    console.print(bytes);
+  }
+
+  /**
+   * Ends a command that would run for ever, if its output has lost its reader. Other commands do
+   * not call this: they finish their work and keep their exit code.
+   */
+  public void endIfOutputClosed() {
+    if (console.outputClosed().isDone()) {
+      throw Failure.silent(Failure.OUTPUT_CLOSED);
     }
   }
 

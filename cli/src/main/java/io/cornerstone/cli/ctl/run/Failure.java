@@ -23,6 +23,9 @@ public final class Failure extends RuntimeException {
   /** Arguments are missing, superfluous or malformed. */
   public static final int BAD_ARGUMENTS = 128;
 
+  /** The reader of the output has ended. A shell reports this code for SIGPIPE. */
+  public static final int OUTPUT_CLOSED = 141;
+
   private static final long serialVersionUID = 1;
 
   private final int exitCode;

@@ -38,7 +38,8 @@ public final class GlobalOptions {
   @Option(
       names = "--hex",
       scope = ScopeType.INHERIT,
-      description = "Print keys and values in hexadecimal in the simple format.")
+      description =
+          "Print keys and values in the simple format, and ids of members in JSON, in hexadecimal.")
   private boolean hex;
 
   @Option(

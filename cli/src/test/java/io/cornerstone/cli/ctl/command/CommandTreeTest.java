@@ -27,7 +27,7 @@ class CommandTreeTest {
     all.forEach(
         (name, whole) ->
             assertThat(commands("--endpoints=a:1", name, "get"))
-                .containsOnlyKeys(name)
+                .containsOnlyKeys(whole.getCommandSpec().names())
                 .hasEntrySatisfying(
                     name,
                     alone ->
