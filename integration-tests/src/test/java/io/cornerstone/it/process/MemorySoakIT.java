@@ -112,7 +112,7 @@ class MemorySoakIT {
       writeOneValueEach(cluster);
       assertHealthy(cluster, proxy);
       cluster.members().forEach(ServerProcess::kill);
-      cluster.startAll();
+      cluster.members().stream().map(CatchUp::launch).toList().forEach(CatchUp::await);
       assertNothingIsLost(cluster);
       assertHealthy(cluster, proxy);
     } finally {
@@ -176,7 +176,7 @@ class MemorySoakIT {
     ServerProcess victim = cluster.members().get(random.nextInt(3));
     assertAlive(cluster);
     victim.kill();
-    victim.restart(); // Returns when it has caught up, while the writes go on.
+    CatchUp.launch(victim).await(); // The writes go on meanwhile.
     running.forEach(CompletableFuture::join);
   }
 
