@@ -1,14 +1,19 @@
 package io.cornerstone.recipes.lock;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.client.Registration;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
+import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.thread.LockSource;
+import io.cornerstone.recipes.internal.thread.NestedWaits;
 import io.cornerstone.recipes.internal.thread.ThreadLock;
 import io.cornerstone.recipes.session.Session;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -36,7 +41,7 @@ public final class MutexLock implements Lock {
   private final ThreadLock<Hold> lock;
 
   MutexLock(Mutex mutex, Session session, String name) {
-    this.lock = ThreadLock.exclusive(new Source(mutex, session, "lock " + name));
+    this.lock = ThreadLock.exclusive(new Source(mutex, session, name, new Slot()));
   }
 
   /**
@@ -91,18 +96,36 @@ public final class MutexLock implements Lock {
     return lock.newCondition();
   }
 
-  private record Source(Mutex mutex, Session session, String title) implements LockSource<Hold> {
+  /** The gate admits one thread at a time, so one slot is enough to report its hold. */
+  private record Source(Mutex mutex, Session session, String name, Slot held)
+      implements LockSource<Hold> {
     @Override
     public Hold acquire(Deadline deadline) throws InterruptedException, TimeoutException {
-      return Blocking.await(
-          deadline.isNever() ? mutex.acquire() : mutex.acquire(deadline.left()),
-          Deadline.never(client()));
+      return report(
+          Blocking.await(
+              deadline.isNever() ? mutex.acquire() : mutex.acquire(deadline.left()),
+              Deadline.never(client())));
+    }
+
+    private Hold report(Hold hold) {
+      held.put(NestedWaits.of(session).hold(List.of(name)));
+      return hold;
+    }
+
+    @Override
+    public Registration announceWait() {
+      return NestedWaits.of(session).await(List.of(name));
+    }
+
+    @Override
+    public String title() {
+      return "lock " + name;
     }
 
     @Override
     public Optional<Hold> tryAcquire(Deadline limit) throws InterruptedException {
       try {
-        return Blocking.await(mutex.tryAcquire(), limit.unlimited());
+        return Blocking.await(mutex.tryAcquire(), limit.unlimited()).map(this::report);
       } catch (TimeoutException e) {
         throw new CompletionException(e);
       }
@@ -110,9 +133,10 @@ public final class MutexLock implements Lock {
 
     @Override
     public boolean release(Hold hold) {
+      held.put(() -> {});
       CompletableFuture<ReleaseOutcome> release = hold.release();
       Deadline.never(client()).awaitUninterruptibly(release);
-      return release.join() == ReleaseOutcome.RELEASED;
+      return Waiting.join(release) == ReleaseOutcome.RELEASED;
     }
 
     @Override
@@ -127,6 +151,7 @@ public final class MutexLock implements Lock {
 
     @Override
     public void abandon(Hold hold) {
+      held.put(() -> {});
       hold.release();
     }
 

@@ -24,6 +24,7 @@ import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.JobRun;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.Schedule;
+import io.cornerstone.recipes.lock.MultiLock;
 import io.cornerstone.recipes.lock.Mutex;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.testkit.cluster.TestCluster;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.Lock;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
@@ -112,6 +114,27 @@ abstract class AccessRecoveryContract {
     String token = root.auth().authenticate(login.user(), login.password()).join();
     try (Client client = Client.connect(root.config().withTokenSupplier(() -> token))) {
       assertThat(client.auth().status().join().authRevision()).isEqualTo(status.authRevision());
+    }
+  }
+
+  @Test
+  void aRequestGivesWayWithoutPermissionForNotes() throws Exception {
+    Permission[] locks = {
+      Permission.readWrite(KeyRange.prefix("n1/")), Permission.readWrite(KeyRange.prefix("n2/"))
+    };
+    try (Client nora = cluster.newClient("nora", locks);
+        Session session = Session.open(nora, TTL).join()) {
+      Lock outer = new Mutex(session, "n1").asLock();
+      Lock inner = new Mutex(session, "n2").asLock();
+      outer.lock();
+      CompletableFuture<Hold> both = new MultiLock(session, List.of("n1", "n2")).acquire();
+      cluster.await("the request", () -> root.kv().get(KeyRange.prefix("n2/")).join().count() == 1);
+
+      inner.lockInterruptibly();
+
+      inner.unlock();
+      outer.unlock();
+      assertThat(both).succeedsWithin(PATIENCE);
     }
   }
 

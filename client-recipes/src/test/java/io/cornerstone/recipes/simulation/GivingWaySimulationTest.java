@@ -186,7 +186,7 @@ class GivingWaySimulationTest {
           var ofAnna = onThread(pair.anna, () -> pair.anna.lock("b").run(WAIT, hold -> a.close()));
           pair.world.advance(SECOND.multipliedBy(10));
 
-          pair.bert.lock("c").run(SECOND.multipliedBy(2), hold -> b.close());
+          pair.bert.lock("c").run(SECOND.multipliedBy(4), hold -> b.close());
 
           List.of(ofAnna, joint).forEach(pair.world::await);
           assertThat(bank.transfers).isOne();
@@ -217,14 +217,14 @@ class GivingWaySimulationTest {
   }
 
   @Test
-  void aWrongSuspicionDoesNotStarveTheRequestBehindOtherProcesses() {
+  void anEarlierCycleDoesNotStarveTheRequestBehindOtherProcesses() {
     Pair.run(
         pair -> {
           Bank bank = new Bank(pair);
           CoordinatedHold held = pair.anna.lock("a").acquire(WAIT);
           var stalled = onThread(pair.bert, () -> bank.together(pair.bert, "a", "b"));
           pair.world.advance(WORK.multipliedBy(10));
-          pair.anna.lock("b").run(WAIT, hold -> held.close()); // This looks like nested code.
+          pair.anna.lock("b").run(WAIT, hold -> held.close());
           pair.world.await(stalled);
           Duration time = WORK.multipliedBy(10);
           for (String name : List.of("a", "b")) {
@@ -311,9 +311,11 @@ class GivingWaySimulationTest {
           var second =
               onThread(pair.anna, () -> pair.anna.locks("b", "d").run(hold -> held.close()));
 
-          pair.world.advance(SECOND.multipliedBy(4));
+          pair.world.advance(SECOND.multipliedBy(2));
 
-          assertThat(pair.revision()).isEqualTo(held.fencingToken() + 2);
+          assertThat(pair.world.await(pair.admin.kv().get(KeyRange.prefix("b/"))).kvs())
+              .extracting(kv -> kv.createRevision() - held.fencingToken())
+              .containsExactlyInAnyOrder(1L, 2L);
           List.of(first, second).forEach(pair.world::await); // This is a cycle, which still ends.
         });
   }

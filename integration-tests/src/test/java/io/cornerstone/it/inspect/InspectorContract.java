@@ -18,6 +18,7 @@ import io.cornerstone.cli.inspect.Participant;
 import io.cornerstone.cli.inspect.QueueRates;
 import io.cornerstone.cli.inspect.Recipe;
 import io.cornerstone.cli.inspect.RecipeId;
+import io.cornerstone.cli.inspect.RecipeKeys;
 import io.cornerstone.cli.inspect.Search;
 import io.cornerstone.cli.inspect.SessionView;
 import io.cornerstone.cli.inspect.Timeline;
@@ -36,7 +37,9 @@ import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.Schedule;
+import io.cornerstone.recipes.internal.contention.WaitNotes;
 import io.cornerstone.recipes.internal.layout.JobKeys;
+import io.cornerstone.recipes.internal.layout.WaitNote;
 import io.cornerstone.recipes.lock.Mutex;
 import io.cornerstone.recipes.lock.ReadWriteLock;
 import io.cornerstone.recipes.lock.Semaphore;
@@ -161,6 +164,19 @@ abstract class InspectorContract {
 
     assertThat(((Recipe.Line) pool).permits()).isEqualTo(3);
     assertThat(pool.holders()).hasSize(2).last().returns(raised.key(), last -> last.key().key());
+  }
+
+  @Test
+  void theNoteOfANestedWaiterIsNoRecipeAndNoParticipant() {
+    new Mutex(session, "inner").acquire().join();
+    var unused = WaitNotes.write(session, List.of("inner"), new WaitNote(List.of("outer"), 0));
+    KeyRange notes = KeyRange.prefix(WaitNote.prefix("inner"));
+    while (client.kv().get(notes).join().count() == 0) {
+      Thread.onSpinWait(); // Each turn waits for the cluster, and the test has a timeout.
+    }
+
+    assertThat(awaitParticipants("inner", 1).waiters()).isEmpty();
+    assertThat(RecipeKeys.of(client.kv().get(notes).join().kvs().get(0).key())).isEmpty();
   }
 
   @Test

@@ -6,9 +6,11 @@ import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
+import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.plumbing.Timeouts;
 import io.cornerstone.recipes.internal.thread.BlockingLock;
 import io.cornerstone.recipes.internal.thread.LockSource;
+import io.cornerstone.recipes.internal.thread.NestedWaits;
 import io.cornerstone.recipes.lock.CohortMutex;
 import io.cornerstone.recipes.lock.MultiLock;
 import io.cornerstone.recipes.lock.Mutex;
@@ -164,11 +166,29 @@ public final class ClusterLock implements LockSource<Acquisition> {
       throw new InterruptedException();
     }
     requireNoSelfWait();
-    DetachedHold hold =
-        send(deadline::left, deadline.withAttempt(), DetachedHold::new)
-            .orElseThrow(TimeoutException::new);
-    context.openHolds().add(this, hold);
-    return hold;
+    Registration announced = announceWait();
+    try (announced) {
+      DetachedHold hold =
+          send(deadline::left, deadline.withAttempt(), DetachedHold::new)
+              .orElseThrow(TimeoutException::new);
+      context.openHolds().add(this, hold);
+      return hold;
+    }
+  }
+
+  @Override
+  public Registration announceWait() {
+    return report(NestedWaits::await);
+  }
+
+  /** Requests for several names wait only for plain locks, so other kinds are not reported. */
+  private Registration report(BiFunction<NestedWaits, List<String>, Registration> event) {
+    return context
+        .sessions()
+        .current()
+        .filter(session -> use == NameUse.LOCK)
+        .map(session -> event.apply(NestedWaits.of(session), names))
+        .orElse(() -> {});
   }
 
   /** Takes over a hold and the claim of its names. */
@@ -178,7 +198,13 @@ public final class ClusterLock implements LockSource<Acquisition> {
 
   private <T> Optional<T> send(Supplier<Duration> timeout, Deadline limit, Keeper<T> keeper)
       throws InterruptedException, TimeoutException {
-    Registration claim = claimName();
+    Registration name = claimName();
+    Slot held = new Slot();
+    Registration claim =
+        () -> {
+          held.close();
+          name.close();
+        };
     Optional<T> acquired = Optional.empty();
     try {
       acquired =
@@ -186,6 +212,7 @@ public final class ClusterLock implements LockSource<Acquisition> {
               .waits()
               .withSession(limit, session -> await(request(session, timeout.get()), limit))
               .map(hold -> keeper.keep(context, title(), hold, claim));
+      acquired.ifPresent(kept -> held.put(report(NestedWaits::hold)));
       return acquired;
     } finally {
       if (acquired.isEmpty()) {

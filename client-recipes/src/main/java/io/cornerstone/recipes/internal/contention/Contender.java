@@ -10,6 +10,7 @@ import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.WaiterFuture;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.contention.JointAcquirer.Part;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
@@ -86,14 +88,14 @@ final class Contender<T> {
   private final LongFunction<T> whenAdmitted;
   private final @Nullable T whenBlocked; // Null for a contender that waits.
   private final WaiterFuture<T> result;
-  private final CompletableFuture<Void> blocked = new CompletableFuture<>();
+  private final CompletableFuture<Void> blocked = new ParkingFuture<>();
   private final List<Registration> sessionEnds = new ArrayList<>();
 
   private State state = State.NEW;
   private List<QueuePosition> positions = List.of(); // In the order of the queues.
   private long createRevision; // Of the keys, from QUEUED on.
   private int probes;
-  private @Nullable Patience patience; // Null for a request that has only one key.
+  private @Nullable AtomicInteger stalls; // Null for a request that has only one key.
   private @Nullable DeadlockCheck deadlockCheck;
   private @Nullable Throwable lastFailure; // Of a request that is repeated.
 
@@ -137,8 +139,8 @@ final class Contender<T> {
    * Starts one attempt of a request, which the caller measures. If one of several keys is deleted,
    * or the request gives way, the result fails with {@link HoldLostException}.
    */
-  CompletableFuture<T> startAttempt(@Nullable Patience ofRequest) {
-    patience = ofRequest;
+  CompletableFuture<T> startAttempt(@Nullable AtomicInteger stallsOfRequest) {
+    stalls = stallsOfRequest;
     steps.execute(this::begin);
     steps.whenDone(result, () -> withdraw());
     result.markOwnStages();
@@ -232,10 +234,10 @@ final class Contender<T> {
   private void entered(TxnResult entered, boolean hasPages) {
     createRevision = ContenderKey.createRevision(entered);
     follow(State.QUEUED);
-    if (patience != null && queues.size() > 1) {
+    if (stalls != null && queues.size() > 1) {
       Runnable giveWay = () -> fail(new HoldLostException("the request has given way", false));
       deadlockCheck =
-          new DeadlockCheck(client, steps, positions, createRevision, patience, giveWay);
+          new DeadlockCheck(sessions.get(0), steps, positions, createRevision, stalls, giveWay);
     }
     for (int i = 0; i < queues.size() && state == State.QUEUED; i++) {
       if (hasPages) {

@@ -1,6 +1,7 @@
 package io.cornerstone.recipes.internal.contention;
 
-import io.cornerstone.client.Client;
+import com.google.common.collect.Iterables;
+import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
@@ -8,42 +9,60 @@ import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.layout.ContenderNames;
+import io.cornerstone.recipes.internal.layout.WaitNote;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.plumbing.Slot;
+import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Finds out when a request for several names must give way. Runs on the steps of its {@link
  * Contender}.
  *
  * <p>A request that heads the queue of b while it waits for a blocks a holder of a that asks for b.
- * So while it heads only some of its queues, it reads who waits behind it, and whom it waits for.
- * It polls with growing pauses, since one read covers all names, and each watch only one.
+ * So while it heads only some of its queues and others wait behind it, it follows their {@link
+ * WaitNote}s, and gives way if they lead to a name that it waits for. It also gives way if its
+ * holders stand still, since not every waiter writes a note. It polls with growing pauses, since
+ * one read covers all names, and each watch only one.
  */
 final class DeadlockCheck implements Registration {
   private static final long PAUSE_NANOS_FIRST = Duration.ofMillis(4).toNanos();
   private static final long PAUSE_NANOS_MAX = Duration.ofSeconds(1).toNanos();
   private static final int WAITERS_READ_MAX = 16;
 
-  private final Client client;
+  /** A hold of two seconds, and its hand-over. */
+  private static final long STALL_NANOS_FIRST = Duration.ofMillis(2_100).toNanos();
+
+  private final Session session;
   private final SerialExecutor steps;
   private final List<QueuePosition> positions;
   private final long createRevision;
-  private final Patience patience;
+  private final AtomicInteger stalls; // How often the request has given way in a stall.
   private final Runnable giveWay;
-  private final long queuedAtNanos;
   private final Slot timer = new Slot();
+  private final Slot ownNote = new Slot();
 
   private State state = State.NEW;
   private long pauseNanos = PAUSE_NANOS_FIRST;
+  private boolean blocksRequest; // Another request for several names may wait behind this one.
+  private List<String> notedNames = List.of(); // In the own note.
   private List<KeyValue> lastHolders = List.of();
   private long stalledAtNanos; // When the last holders were first seen.
+
+  private record Seen(Map<String, List<WaitNote>> notes, List<KeyValue> heads) {}
 
   private enum State {
     NEW,
@@ -52,19 +71,18 @@ final class DeadlockCheck implements Registration {
   }
 
   DeadlockCheck(
-      Client client,
+      Session session,
       SerialExecutor steps,
       List<QueuePosition> positions,
       long createRevision,
-      Patience patience,
+      AtomicInteger stalls,
       Runnable giveWay) {
-    this.client = client;
+    this.session = session;
     this.steps = steps;
     this.positions = positions;
     this.createRevision = createRevision;
-    this.patience = patience;
+    this.stalls = stalls;
     this.giveWay = giveWay;
-    this.queuedAtNanos = Environment.of(client).nanos();
   }
 
   /** Reports that the request heads one of its queues. */
@@ -79,6 +97,7 @@ final class DeadlockCheck implements Registration {
   public void close() {
     state = State.CLOSED;
     timer.close();
+    ownNote.close();
   }
 
   private void pause(long nanosMax) {
@@ -94,7 +113,7 @@ final class DeadlockCheck implements Registration {
             .withLimit(WAITERS_READ_MAX);
     List<Op> reads =
         positions.stream().<Op>map(queue -> Op.get(queue.rule().rivals(), newer)).toList();
-    whenRead(client.txn().then(reads).commit(), this::onWaiters);
+    whenRead(session.client().txn().then(reads).commit(), this::onWaiters);
   }
 
   private void onWaiters(TxnResult read) {
@@ -114,7 +133,9 @@ final class DeadlockCheck implements Registration {
     if (waiters.isEmpty() && !hasUnread) {
       pause(PAUSE_NANOS_MAX);
     } else {
-      whenRead(readHolders(), holders -> decide(waiters, holders));
+      blocksRequest = hasUnread || waiters.stream().anyMatch(ContenderNames::isOneOfSeveral);
+      var notes = WaitNotes.read(session, names(queue -> true));
+      whenRead(notes.thenCombine(readHeads(), Seen::new), this::decide);
     }
   }
 
@@ -122,58 +143,69 @@ final class DeadlockCheck implements Registration {
     return queue.kvs().stream().anyMatch(kv -> kv.createRevision() == request.createRevision());
   }
 
-  private CompletableFuture<List<KeyValue>> readHolders() {
-    List<CompletableFuture<Optional<KeyValue>>> reads =
-        positions.stream()
-            .filter(queue -> !queue.hasRoom())
-            .map(queue -> Contenders.oldest(client, queue.rule().ownPrefix()))
-            .toList();
-    return CompletableFuture.allOf(reads.toArray(CompletableFuture<?>[]::new))
-        .thenApply(
-            done ->
-                reads.stream()
-                    .flatMap(read -> read.join().stream())
-                    .filter(kv -> kv.createRevision() < createRevision)
-                    .toList());
+  private CompletableFuture<List<KeyValue>> readHeads() {
+    CompletableFuture<Stream<KeyValue>> heads = ParkingFuture.completedFuture(Stream.empty());
+    for (String name : names(queue -> !queue.hasRoom())) {
+      var head = Contenders.oldest(session.client(), Bytes.of(name + "/"));
+      heads = heads.thenCombine(head, (all, one) -> Stream.concat(all, one.stream()));
+    }
+    return heads.thenApply(all -> all.filter(kv -> kv.createRevision() < createRevision).toList());
   }
 
-  private void decide(List<KeyValue> waiters, List<KeyValue> holders) {
+  private List<String> names(Predicate<QueuePosition> filter) {
+    return positions.stream()
+        .filter(filter)
+        .map(queue -> queue.rule().subject().orElseThrow().name())
+        .toList();
+  }
+
+  private void decide(Seen seen) {
+    List<String> headed = names(QueuePosition::hasRoom);
+    Set<String> stuck = new HashSet<>();
+    headed.forEach(name -> addStuck(name, seen.notes(), stuck));
+    if (!Collections.disjoint(stuck, names(queue -> !queue.hasRoom()))) {
+      giveWay.run();
+      return;
+    }
+    // A cycle can lead on through this request, and its note lets another request see that.
+    boolean blocksNested = stuck.size() > headed.size();
+    // Without the note, a request behind this one would take it for a holder that stands still.
+    boolean blocksRequestLong = blocksRequest && pauseNanos == PAUSE_NANOS_MAX;
+    if ((blocksNested || blocksRequestLong) && !headed.equals(notedNames)) {
+      notedNames = headed;
+      ownNote.put(
+          WaitNotes.write(session, names(queue -> true), new WaitNote(headed, createRevision)));
+    }
+    List<KeyValue> holders = new ArrayList<>(seen.heads());
+    for (WaitNote note : Iterables.concat(seen.notes().values())) {
+      holders.removeIf(head -> head.createRevision() == note.request());
+    }
+    onHolders(holders);
+  }
+
+  /** Adds a lock, and all locks that are not released before their holders have got it. */
+  private static void addStuck(String name, Map<String, List<WaitNote>> notes, Set<String> stuck) {
+    if (stuck.add(name)) {
+      for (WaitNote note : notes.getOrDefault(name, List.of())) {
+        note.held().forEach(held -> addStuck(held, notes, stuck));
+      }
+    }
+  }
+
+  /** There are no holders if the request waits only for other requests, which check their own. */
+  private void onHolders(List<KeyValue> holders) {
+    long now = Environment.of(session.client()).nanos();
     if (holders.isEmpty() || !holders.equals(lastHolders)) {
       lastHolders = holders;
-      patience.onNewHolders(holders);
-      stalledAtNanos = Environment.of(client).nanos();
+      stalledAtNanos = now;
     }
-    List<KeyValue> seemingNested = waiters.stream().filter(this::seemsNested).toList();
-    // The holder that a waiter is nested in can hide behind another request, or have another name.
-    boolean isExpected =
-        patience.expectsNesting() && !waiters.stream().allMatch(ContenderNames::isOneOfSeveral);
-    long nanosLeft =
-        isExpected
-            ? patience.nanosLeftForHolder(seemingNested.isEmpty() ? stalledAtNanos : queuedAtNanos)
-            : patience.nanosLeftForOthers(stalledAtNanos, areJoint(waiters) && areJoint(holders));
+    long nanosLeft = stalledAtNanos + (STALL_NANOS_FIRST << stalls.get()) - now;
     if (nanosLeft > 0) {
       pause(nanosLeft);
     } else {
-      if (!isExpected) {
-        patience.onStall(!seemingNested.isEmpty());
-      }
-      patience.onGivenWay(seemingNested, holders);
+      stalls.incrementAndGet();
       giveWay.run();
     }
-  }
-
-  private static boolean areJoint(List<KeyValue> keys) {
-    return !keys.isEmpty() && keys.stream().allMatch(ContenderNames::isOneOfSeveral);
-  }
-
-  /** Code that takes its names together rarely nests, so only single locks count. */
-  private boolean seemsNested(KeyValue waiter) {
-    return !ContenderNames.isOneOfSeveral(waiter)
-        && lastHolders.stream()
-            .anyMatch(
-                holder ->
-                    holder.lease().equals(waiter.lease())
-                        && !ContenderNames.isOneOfSeveral(holder));
   }
 
   /** A failed read is repeated. The positions report an outage or a refusal. */

@@ -2,6 +2,7 @@ package io.cornerstone.recipes.internal.contention;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.meters.Meters;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -92,10 +94,10 @@ public final class JointAcquirer implements Contention<Hold> {
     private final SerialExecutor steps = SerialExecutor.withoutHandOff(Environment.of(client));
     private final Function<Hold, T> whenAdmitted;
     private final @Nullable T whenBlocked; // Null for a request that waits.
-    private final CompletableFuture<T> result = new CompletableFuture<>();
+    private final CompletableFuture<T> result = new ParkingFuture<>();
 
-    private final CompletableFuture<Void> blocked = new CompletableFuture<>();
-    private @Nullable Patience patience; // From the first contender on.
+    private final CompletableFuture<Void> blocked = new ParkingFuture<>();
+    private final AtomicInteger stalls = new AtomicInteger(); // See DeadlockCheck.
     private State state = State.OPENING;
     private @Nullable Contender<Long> contender; // The last one.
     private @Nullable CompletableFuture<Long> admission; // Of the last contender.
@@ -145,10 +147,9 @@ public final class JointAcquirer implements Contention<Hold> {
       contender = new Contender<>(parts, revision -> revision, whenBlocked == null ? null : 0L);
       contender.whenBlocked(() -> blocked.complete(null));
       if (isFirst) {
-        patience = new Patience(parts.get(0).key().session());
         Meters.request(client, contender::subjects, result, whenBlocked);
       }
-      admission = contender.startAttempt(patience);
+      admission = contender.startAttempt(stalls);
       steps.whenDone(
           admission,
           revision -> {

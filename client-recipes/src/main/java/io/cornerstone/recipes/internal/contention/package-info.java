@@ -31,7 +31,8 @@
  * </ol>
  *
  * <p>A request for several names waits in all their queues. {@code DeadlockCheck} finds out when it
- * must give way, and {@code JointDeletion} deletes its keys with one write.
+ * must give way, from the notes that {@code thread.NestedWaits} writes for nested locks. {@code
+ * JointDeletion} deletes its keys with one write.
  *
  * <p>A caller that blocks on the result of an acquisition or a release runs these steps itself
  * ({@code WaiterFuture}), so an answer or an event wakes one thread. If the result has a stage of

@@ -55,12 +55,19 @@ public final class Describer {
   /** The note for a key that is requested now; empty if none is written for that recipe. */
   public Optional<Draft> draft(Session session, Subject subject, String suffix) {
     return identity
-        .filter(known -> mayDescribe(subject))
+        .filter(known -> mayDescribe(subject.name()))
         .map(known -> new Draft(session, subject, suffix, known));
   }
 
-  private boolean mayDescribe(Subject subject) {
-    return refusedNames.size() < REFUSED_MAX && !refusedNames.contains(subject.name());
+  /** The content of a note that is written now; empty if this process writes none. */
+  public Optional<Note> note(Session session, RecipeKind kind) {
+    Instant now = Environment.of(session.client()).clock().instant();
+    return identity.map(known -> new Note(kind, known, now));
+  }
+
+  /** False once the cluster has refused a note for this name. */
+  public boolean mayDescribe(String name) {
+    return refusedNames.size() < REFUSED_MAX && !refusedNames.contains(name);
   }
 
   /** The note of one key, to be written and deleted with it. */
@@ -81,7 +88,7 @@ public final class Describer {
 
     /** False once a note of its recipe was refused, unless this one may have to be deleted. */
     public boolean isWanted() {
-      return mayExist || mayDescribe(subject);
+      return mayExist || mayDescribe(subject.name());
     }
 
     public boolean mayExist() {

@@ -42,7 +42,10 @@ public final class JointThreadLock<A> implements BlockingLock<A> {
       return enterAgain();
     }
     source.requireNoSelfWait();
-    return own(source.acquire(deadline));
+    Registration announced = source.announceWait();
+    try (announced) {
+      return own(source.acquire(deadline));
+    }
   }
 
   @Override

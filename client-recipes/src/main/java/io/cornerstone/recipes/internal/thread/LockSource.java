@@ -1,6 +1,7 @@
 package io.cornerstone.recipes.internal.thread;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
@@ -33,6 +34,9 @@ public interface LockSource<A> extends BlockingLock<A> {
 
   /** Throws if the calling thread runs work that holds this lock without owning a thread. */
   default void requireNoSelfWait() {}
+
+  /** See {@link NestedWaits#await}. */
+  Registration announceWait();
 
   /** Waits for other threads of this process, as {@link Blocking#await} does. */
   default void awaitTurn(CompletableFuture<?> turn, Deadline deadline)

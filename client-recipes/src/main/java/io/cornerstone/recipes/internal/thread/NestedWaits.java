@@ -1,0 +1,71 @@
+package io.cornerstone.recipes.internal.thread;
+
+import static java.util.function.Predicate.not;
+
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.Multimaps;
+import com.google.common.collect.SetMultimap;
+import io.cornerstone.client.Registration;
+import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.recipes.internal.contention.WaitNotes;
+import io.cornerstone.recipes.internal.layout.WaitNote;
+import io.cornerstone.recipes.internal.plumbing.Slot;
+import io.cornerstone.recipes.session.Session;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Knows which locks each thread holds with one session, and writes that into the cluster while such
+ * a thread waits for another lock. Requests for several names give way to it. Thread-safe.
+ */
+public final class NestedWaits {
+  /** A lock that is free is usually acquired sooner, and then costs no note. */
+  private static final Duration DELAY = Duration.ofMillis(10);
+
+  private static final int HELD_MAX = 1_000;
+
+  private final Session session;
+
+  private final SetMultimap<Thread, List<String>> holds =
+      Multimaps.synchronizedSetMultimap(LinkedHashMultimap.create());
+
+  private NestedWaits(Session session) {
+    this.session = session;
+  }
+
+  @SuppressWarnings("deprecation") // Attachments are meant for the recipes.
+  public static NestedWaits of(Session session) {
+    return session.attachment(NestedWaits.class, () -> new NestedWaits(session));
+  }
+
+  /** Reports that the calling thread holds locks, until any thread closes the result. */
+  public Registration hold(List<String> names) {
+    Thread thread = Thread.currentThread();
+    holds.put(thread, names);
+    return () -> holds.remove(thread, names);
+  }
+
+  /** Reports that the calling thread waits for locks, until it closes the result. */
+  public Registration await(List<String> names) {
+    Thread thread = Thread.currentThread();
+    if (!holds.containsKey(thread)) {
+      return () -> {};
+    }
+    Slot note = new Slot();
+    Runnable write = () -> note.put(WaitNotes.write(session, names, noteOf(thread, names)));
+    Registration timer = Environment.of(session.client()).after(DELAY, write);
+    return () -> {
+      timer.close();
+      note.close();
+    };
+  }
+
+  /** A thread that waits for a lock that it has acquired has left the release to another thread. */
+  private WaitNote noteOf(Thread thread, List<String> awaited) {
+    synchronized (holds) {
+      Stream<String> held = holds.get(thread).stream().flatMap(List::stream);
+      return new WaitNote(held.filter(not(awaited::contains)).limit(HELD_MAX).toList(), 0);
+    }
+  }
+}
