@@ -10,6 +10,10 @@
  * coordinator.internal.quota} has the warnings of a full store, and the {@code Compactor} behind
  * the history retention. {@code DeploymentSimulationTest} runs real coordinators through
  * deployments.
+ *
+ * <p>{@code LiveCopy}, {@code GroupFollowing} and {@code Subscription} start their asynchronous
+ * recipes again after a refusal, with the pauses of {@code Refusals}. {@code BadDaySimulationTest}
+ * runs each recipe through exceptions, outages, refusals and compactions.
  */
 @NullMarked
 package io.cornerstone.recipes.coordinator.internal;
