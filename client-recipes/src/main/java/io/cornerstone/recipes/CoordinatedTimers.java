@@ -226,7 +226,7 @@ public final class CoordinatedTimers<T> {
 
     @Override
     public T payload() {
-      return codec.decode(attempt.payload());
+      return attempt.decode(codec);
     }
 
     @Override

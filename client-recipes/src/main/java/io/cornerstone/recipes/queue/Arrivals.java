@@ -4,17 +4,15 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
  * What a waiting consumer concludes from the changes of a queue, without a request: how many items
- * are free, when the next delayed one is due, and how many consumers wait before it.
+ * are free, and when the next delayed one is due.
  */
 final class Arrivals {
   static final long NEVER = Long.MAX_VALUE;
@@ -24,26 +22,17 @@ final class Arrivals {
   private final QueueKeys layout;
   private final Bytes ready;
   private final Bytes later;
-  private final Bytes line;
-  private final Set<Bytes> behind = new HashSet<>();
   private final TreeSet<Bytes> delayed = new TreeSet<>();
-  private long rank;
   private long revision;
   private long free;
 
   /** From this time on, items may be due that are not in {@code delayed}. */
   private long horizonMillis = NEVER;
 
-  Arrivals(QueueKeys layout, long rank) {
+  Arrivals(QueueKeys layout) {
     this.layout = layout;
     this.ready = layout.allReady().key();
     this.later = layout.allLater().key();
-    this.line = layout.takersInLine();
-    this.rank = rank;
-  }
-
-  long rank() {
-    return rank;
   }
 
   long free() {
@@ -64,20 +53,6 @@ final class Arrivals {
     horizonMillis =
         read.hasMoreDelayed() && !delayed.isEmpty() ? QueueKeys.dueMillis(delayed.last()) : NEVER;
     horizonMillis = Math.min(horizonMillis, read.sweepMillis());
-  }
-
-  /** Follows the line. Each event since this consumer has joined it must be passed once. */
-  void lineChanged(List<WatchEvent> events) {
-    for (WatchEvent event : events) {
-      if (!event.key().startsWith(line)) {
-        continue;
-      }
-      if (event instanceof WatchEvent.Put) {
-        behind.add(event.key());
-      } else if (!behind.remove(event.key())) {
-        rank = Math.max(0, rank - 1);
-      }
-    }
   }
 
   /** Follows the items. The events must be those of whole revisions. */

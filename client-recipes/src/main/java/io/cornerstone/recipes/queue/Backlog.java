@@ -48,7 +48,7 @@ final class Backlog {
   private final List<Bytes> recentItems; // The ready key for each of the recent deliveries.
   private final List<KeyValue> items; // The ready keys that were read, without foreign ones.
   private final List<KeyValue> free;
-  private final Set<Bytes> heldBack; // The free items that this consumer must leave for now.
+  private final Set<KeyValue> heldBack; // The free items that this consumer must leave for now.
   private final boolean isReliable;
 
   /**
@@ -81,7 +81,6 @@ final class Backlog {
         free()
             .filter(mustWait)
             .filter(kv -> !spec.isExhausted(deliveries(kv)))
-            .map(KeyValue::key)
             .collect(Collectors.toSet());
     this.isReliable = hidesNothing();
   }
@@ -101,7 +100,7 @@ final class Backlog {
   }
 
   private boolean isHeldBack(KeyValue item) {
-    return !heldBack.isEmpty() && heldBack.contains(item.key());
+    return !heldBack.isEmpty() && heldBack.contains(item);
   }
 
   /** Whether the first free item is held back, so that a consumer in order can take nothing. */
@@ -150,6 +149,17 @@ final class Backlog {
     return free().filter(kv -> !isHeldBack(kv) && !spec.isExhausted(deliveries(kv))).toList();
   }
 
+  /** About how many items are free or due, also beyond the limit of the read. */
+  long available(long nowMillis) {
+    long unusable =
+        deliveriesFrom(cursor.from()).count() + heldBack.size() + ready.kvs().size() - items.size();
+    return Math.max(0, ready.count() - unusable) + due(nowMillis).count();
+  }
+
+  private Stream<KeyValue> due(long nowMillis) {
+    return delayed().stream().filter(kv -> QueueKeys.dueMillis(kv.key()) <= nowMillis);
+  }
+
   private List<KeyValue> delayed() {
     return later.stream().filter(layout::isItem).toList();
   }
@@ -164,8 +174,7 @@ final class Backlog {
 
   /** Makes the first delayed items ready if they are due. */
   List<Move> promotions(long nowMillis) {
-    return delayed().stream()
-        .filter(kv -> QueueKeys.dueMillis(kv.key()) <= nowMillis)
+    return due(nowMillis)
         .limit(layout.isOfTimers() ? Move.TIMERS_MAX : Move.BATCH_MAX)
         .map(kv -> new Move(kv, layout.ready(ItemIds.idOf(kv.key())), kv.value()))
         .toList();
@@ -205,12 +214,13 @@ final class Backlog {
 
   /** What a consumer waits for if there is no free item. */
   <T> ClaimResult<T> empty(DelayedFront.Items delayed, long sweepMillis) {
-    return new ClaimResult.Empty<>(revision, delayed.keys(), delayed.hasMore(), sweepMillis);
+    return new ClaimResult.Empty<>(
+        revision, delayed.keys(), delayed.hasMore(), sweepMillis, heldBack);
   }
 
   /** The result for a consumer that can take nothing, even when a delayed item becomes due. */
   <T> ClaimResult<T> emptyUntilWoken() {
-    return new ClaimResult.Empty<>(revision, List.of(), false, Arrivals.NEVER);
+    return new ClaimResult.Empty<>(revision, List.of(), false, Arrivals.NEVER, heldBack);
   }
 
   /** Where the next read begins and ends, for a consumer that needs {@code count} items. */

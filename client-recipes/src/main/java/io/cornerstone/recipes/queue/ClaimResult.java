@@ -1,12 +1,19 @@
 package io.cornerstone.recipes.queue;
 
 import io.cornerstone.client.Bytes;
+import io.cornerstone.client.kv.KeyValue;
 import java.util.List;
+import java.util.Set;
 
 /** How an attempt to take items has ended. */
 sealed interface ClaimResult<T> {
-  /** The items that now belong to this process; none if others were faster. */
-  record Claimed<T>(List<TakenItem<T>> items) implements ClaimResult<T> {}
+  /**
+   * A claim was answered.
+   *
+   * @param items now belong to this process; none if others were faster
+   * @param leavesBacklog whether the read has also found an item for each consumer at the front
+   */
+  record Claimed<T>(List<TakenItem<T>> items, boolean leavesBacklog) implements ClaimResult<T> {}
 
   /**
    * No item was free.
@@ -16,8 +23,14 @@ sealed interface ClaimResult<T> {
    * @param hasMoreDelayed whether others follow them
    * @param sweepMillis when to look for items below the {@link Floor}; {@link Arrivals#NEVER} if
    *     the read did
+   * @param heldBack the free items that this consumer must leave to others
    */
-  record Empty<T>(long revision, List<Bytes> delayed, boolean hasMoreDelayed, long sweepMillis)
+  record Empty<T>(
+      long revision,
+      List<Bytes> delayed,
+      boolean hasMoreDelayed,
+      long sweepMillis,
+      Set<KeyValue> heldBack)
       implements ClaimResult<T> {}
 
   /** The cluster has refused a request, or the session has ended. */

@@ -12,6 +12,7 @@ import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.layout.ItemIds;
@@ -58,6 +59,7 @@ final class Claims<T> {
   private final QueueSpec<T> spec;
   private final QueueKeys layout;
   private final SerialExecutor owner;
+  private final FleetSize fleet;
   private final Floor floor;
   private final Sweeps sweeps;
   private final DelayedFront delayed;
@@ -93,17 +95,23 @@ final class Claims<T> {
   /**
    * @param onMissed runs in a step if an attempt that found no item may have overlooked one
    */
-  Claims(SessionKeeper sessions, QueueSpec<T> spec, SerialExecutor owner, Runnable onMissed) {
+  Claims(
+      SessionKeeper sessions,
+      QueueSpec<T> spec,
+      SerialExecutor owner,
+      FleetSize fleet,
+      Runnable onMissed) {
     Client client = sessions.client();
     this.spec = spec;
     this.layout = spec.layout();
     this.owner = owner;
+    this.fleet = fleet;
     this.floor = new Floor(layout);
-    this.sweeps = new Sweeps(client, layout, owner, onMissed);
+    this.sweeps = new Sweeps(client, layout, owner, fleet::isLarge, onMissed);
     this.suspects = Suspects.of(sessions);
     this.runs = LocalRuns.of(sessions);
     this.wakeUp = () -> owner.execute(onMissed);
-    this.delayed = new DelayedFront(client, layout, wakeUp);
+    this.delayed = new DelayedFront(client, layout, fleet::isLarge, wakeUp);
     this.moveLimit = new RequestLimit(layout.subject().name());
     this.chainLimit = new RequestLimit(layout.subject().name());
     this.cursor = Cursor.start(floor.key());
@@ -142,7 +150,7 @@ final class Claims<T> {
   private CompletableFuture<Void> removeFence() {
     Fence last = fence;
     fence = null;
-    return last == null ? CompletableFuture.completedFuture(null) : last.place().abandon();
+    return last == null ? ParkingFuture.completedFuture(null) : last.place().abandon();
   }
 
   private final class Attempt {
@@ -156,6 +164,7 @@ final class Claims<T> {
     private final long startNanos;
     private boolean hasPromoted;
     private boolean mustSweep;
+    private boolean leavesBacklog;
     private List<KeyValue> offered = List.of(); // All candidates, also those beyond the chain.
 
     Attempt(
@@ -283,6 +292,7 @@ final class Claims<T> {
       if (!moves.isEmpty() || (candidates.size() < count && backlog.isRangeUsedUp())) {
         read(moveLimit.cut(moves));
       } else if (!candidates.isEmpty()) {
+        leavesBacklog = backlog.available(spec.clock().millis()) - count >= LineView.FRONT;
         withFence(own -> reserve(own, candidates));
       } else if (backlog.isCut() || front.isUnknown()) {
         read(List.of());
@@ -301,8 +311,9 @@ final class Claims<T> {
       }
       ContenderKey place = new ContenderKey(session, layout.consumers(), layout.subject());
       await(
-          place.enter(List.of(), this::isOver),
+          place.enter(List.of(FleetSize.count(layout)), this::isOver),
           entered -> {
+            fleet.registered(entered);
             fence = new Fence(place, ContenderKey.createRevision(entered));
             next.accept(fence);
           },
@@ -459,7 +470,7 @@ final class Claims<T> {
       seats.close();
       cursor = cursor.skipping(items.size());
       unused.forEach(ContenderKey::abandon);
-      onResult.accept(new ClaimResult.Claimed<>(items));
+      onResult.accept(new ClaimResult.Claimed<>(items, leavesBacklog));
     }
 
     /**

@@ -12,11 +12,15 @@ import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.internal.keys.KeyOrder;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +31,10 @@ import org.jspecify.annotations.Nullable;
  * Reads move the horizon on, and a watcher reports what is written before it. So a writer needs to
  * do nothing for it, and may use any time, any clock and any release. Without the watcher, a read
  * covers the whole folder.
+ *
+ * <p>In a large fleet, the first event narrows the watcher to the times that have passed, where
+ * little is written. Reads then cover all from there to the horizon. After a period, a read starts
+ * a watcher of the whole folder again, so the events of a consumer are bounded by its own reads.
  */
 final class DelayedFront implements Registration {
   private static final int KNOWN_MAX = 64;
@@ -36,15 +44,23 @@ final class DelayedFront implements Registration {
   /** By this much, an item's time may be older than its put without waiting for the watcher. */
   private static final long LAG_MILLIS = 1_000;
 
+  private static final long NARROW_MILLIS = 2_000;
+
   private final Client client;
   private final QueueKeys layout;
   private final KeyRange all;
+  private final BooleanSupplier narrows;
   private final Runnable onMissed;
   private final TreeSet<Bytes> known = new TreeSet<>();
 
   /** The known keys that the watcher has reported since the latest read began. */
   private final Set<Bytes> fresh = new HashSet<>();
 
+  /** The older one stays after its successor has started, to deliver its last events. */
+  private final Deque<Registration> watchers = new ArrayDeque<>();
+
+  private Bytes watchedUntil;
+  private long watchedMillis;
   private Bytes horizon;
 
   /** The least key that was reported and not remembered since the latest read began. */
@@ -55,7 +71,6 @@ final class DelayedFront implements Registration {
   private long readMillis;
   private long readRevision; // 0 until a read has ended.
   private @Nullable Read latest;
-  private @Nullable Registration watcher;
   private boolean isClosed;
 
   /**
@@ -78,32 +93,47 @@ final class DelayedFront implements Registration {
   }
 
   /**
+   * @param narrows tells on any thread whether the fleet is large
    * @param onMissed runs on any thread if the last read may have missed an item that existed then
    */
-  DelayedFront(Client client, QueueKeys layout, Runnable onMissed) {
+  DelayedFront(Client client, QueueKeys layout, BooleanSupplier narrows, Runnable onMissed) {
     this.client = client;
     this.layout = layout;
     this.all = layout.allLater();
+    this.narrows = narrows;
     this.onMissed = onMissed;
+    this.watchedUntil = all.rangeEnd();
     this.horizon = all.key();
     this.dropped = all.rangeEnd();
   }
 
   /** Begins a read, which covers the first items that are due. */
   synchronized Read read(long nowMillis) {
-    if (watcher == null) {
+    if (watchers.isEmpty()) {
       forget();
     }
     Bytes from = min(known.isEmpty() ? horizon : known.first(), recent(nowMillis));
     Bytes notDue = layout.later(nowMillis + 1, "");
-    boolean seeksItems = items().isUnknown();
+    boolean seeksItems = known.isEmpty() && hasMore();
     Bytes until = seeksItems ? beyondHorizon(nowMillis) : notDue;
+    if (isNarrowed()) {
+      from = min(from, watchedUntil);
+      until = max(until, horizon);
+    }
     fresh.clear();
     dropped = all.rangeEnd();
     boolean hasUnknownDue = layout.millisOf(horizon).orElse(Long.MAX_VALUE) <= nowMillis;
     int limit = layout.isOfTimers() && hasUnknownDue ? Move.TIMERS_MAX : Move.BATCH_MAX;
     latest = new Read(KeyRange.between(from, until), limit + foreign, nowMillis, seeksItems);
     return latest;
+  }
+
+  private boolean isNarrowed() {
+    return !watchedUntil.equals(all.rangeEnd());
+  }
+
+  private boolean hasMore() {
+    return !horizon.equals(all.rangeEnd());
   }
 
   /**
@@ -123,7 +153,8 @@ final class DelayedFront implements Registration {
   }
 
   /**
-   * Takes the result of a read. One that another read or a lost watcher has overtaken is ignored.
+   * Takes the result of a read. It is ignored if another read has begun, or a watcher has ended or
+   * narrowed.
    */
   @SuppressWarnings("ReferenceEquality") // Two reads of one range are still two reads.
   synchronized void update(Read read, GetResult found, long revision) {
@@ -135,18 +166,30 @@ final class DelayedFront implements Registration {
     List<Bytes> items = found.kvs().stream().filter(layout::isItem).map(KeyValue::key).toList();
     known.addAll(items);
     foreign = found.kvs().size() - items.size();
-    horizon = min(dropped, covered.compareTo(horizon) > 0 ? covered : horizon);
+    horizon = min(dropped, isNarrowed() ? covered : max(covered, horizon));
     trim();
     if (read.seeksItems()) {
       widthMillis = nextWidth(found);
     }
-    if (watcher == null && readRevision > 0 && !isClosed) { // A single use needs no watcher.
-      watcher =
-          RangeWatch.start(
-              client, client.watch().range(all).from(revision + 1), this::changed, this::lost);
+    boolean needsWatcher =
+        watchers.isEmpty()
+            ? readRevision > 0 // A single use needs no watcher.
+            : isNarrowed() && Math.abs(read.millis() - watchedMillis) >= NARROW_MILLIS;
+    if (needsWatcher && !isClosed) {
+      watchAll(revision + 1);
+      watchedMillis = read.millis();
     }
     readMillis = read.millis();
     readRevision = revision;
+  }
+
+  private void watchAll(long from) {
+    if (watchers.size() > 1) {
+      watchers.remove().close();
+    }
+    watchedUntil = all.rangeEnd();
+    watchers.add(
+        NarrowingWatch.start(client, client.watch(), all, from, this::changed, this::lost));
   }
 
   /** Aims at a range that has about as many items as one read returns. */
@@ -158,13 +201,27 @@ final class DelayedFront implements Registration {
   }
 
   synchronized Items items() {
-    return new Items(List.copyOf(known), !horizon.equals(all.rangeEnd()));
+    return latest == null ? new Items(List.of(), true) : new Items(List.copyOf(known), hasMore());
   }
 
-  private void changed(List<WatchEvent> events) {
-    if (apply(events)) {
+  private Optional<Bytes> changed(List<WatchEvent> events) {
+    boolean isMissed;
+    Optional<Bytes> end = Optional.empty();
+    synchronized (this) {
+      isMissed = apply(events);
+      if (narrows.getAsBoolean()) {
+        Bytes passed = layout.later(Math.max(0, readMillis - LAG_MILLIS), "");
+        end = Optional.of(min(passed, NarrowingWatch.leastKey(events)));
+        watchedUntil = min(watchedUntil, end.get());
+        latest = null;
+        // The last read has relied on the watcher for events that will not come any more.
+        isMissed |= events.get(events.size() - 1).modRevision() < readRevision;
+      }
+    }
+    if (isMissed) {
       onMissed.run();
     }
+    return end;
   }
 
   /** Returns whether one of the items is news that the last read could have told. */
@@ -197,10 +254,16 @@ final class DelayedFront implements Registration {
 
   private void lost() {
     synchronized (this) {
-      watcher = null;
-      forget();
+      stopWatching();
     }
     onMissed.run();
+  }
+
+  private void stopWatching() {
+    watchers.forEach(Registration::close);
+    watchers.clear();
+    watchedUntil = all.rangeEnd();
+    forget();
   }
 
   private void forget() {
@@ -213,13 +276,13 @@ final class DelayedFront implements Registration {
     return one.compareTo(other) <= 0 ? one : other;
   }
 
+  private static Bytes max(Bytes one, Bytes other) {
+    return one.compareTo(other) >= 0 ? one : other;
+  }
+
   @Override
   public synchronized void close() {
     isClosed = true;
-    if (watcher != null) {
-      watcher.close();
-      watcher = null;
-    }
-    forget();
+    stopWatching();
   }
 }

@@ -8,6 +8,7 @@ import io.cornerstone.client.observe.QueueDepth;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.JobClock;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.layout.QueueKeys.ItemPart;
@@ -61,7 +62,7 @@ final class ItemCounts implements Registration {
   ItemCounts(Client client, QueueKeys layout) {
     this.client = client;
     this.layout = layout;
-    this.delayed = new DelayedFront(client, layout, () -> {});
+    this.delayed = new DelayedFront(client, layout, () -> true, () -> {}); // Any instance counts.
     this.floor = layout.allReady().key();
   }
 
@@ -138,13 +139,13 @@ final class ItemCounts implements Registration {
     }
     int index = reads.size();
     reads.add(Op.get(timers.get().allFailed(), GetOptions.DEFAULT.withCountOnly()));
-    return answer -> CompletableFuture.completedFuture(answer.get(index).count());
+    return answer -> ParkingFuture.completedFuture(answer.get(index).count());
   }
 
   private CompletableFuture<List<FrontItems.Item>> front(Census all) {
     Counted found = all.found();
     return found.ready() == 0
-        ? CompletableFuture.completedFuture(List.of())
+        ? ParkingFuture.completedFuture(List.of())
         : new FrontItems(client, layout, Set.copyOf(all.taken()), found.answer().revision())
             .read(found.floor());
   }

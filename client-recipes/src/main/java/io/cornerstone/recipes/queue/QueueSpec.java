@@ -1,21 +1,30 @@
 package io.cornerstone.recipes.queue;
 
+import static java.util.Objects.requireNonNull;
+
+import io.cornerstone.client.Bytes;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.internal.environment.BackoffPolicy;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.work.Attempts;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 
-/** Settings of a queue object, which all its parts use. */
+/**
+ * Settings of a queue object, which all its parts use.
+ *
+ * @param onUndecodable runs on any thread if this process cannot read an item that it has taken
+ */
 record QueueSpec<T>(
     QueueKeys layout,
     Codec<T> codec,
     QueueOptions options,
     InstantSource clock,
     RecentRevision recent,
-    Attempts attempts) {
+    Attempts attempts,
+    AtomicReference<Runnable> onUndecodable) {
   QueueSpec(QueueKeys layout, Codec<T> codec, QueueOptions options, InstantSource clock) {
     this(
         layout,
@@ -23,7 +32,22 @@ record QueueSpec<T>(
         options,
         clock,
         new RecentRevision(clock),
-        Attempts.upTo(options.deliveriesMax(), PermanentFailureException.class));
+        Attempts.upTo(options.deliveriesMax(), PermanentFailureException.class),
+        new AtomicReference<>(() -> {}));
+  }
+
+  /** Decodes the payload of an item that this process has taken. */
+  T decodeTaken(Bytes body) {
+    try {
+      return codec.decode(body);
+    } catch (RuntimeException e) {
+      reportUndecodable();
+      throw e;
+    }
+  }
+
+  void reportUndecodable() {
+    requireNonNull(onUndecodable.get()).run();
   }
 
   /**

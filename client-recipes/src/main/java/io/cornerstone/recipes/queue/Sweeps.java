@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +27,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A sweep counts the keys below the floor, and the cluster walks over the deleted ones for that.
  * So each part is counted once, and is watched from then on. Later sweeps cover only what the floor
- * has passed since, and the keys that the watcher has reported.
+ * has passed since, and the keys that the watcher has reported. Items that were delayed or have a
+ * high priority also pass through the watched part, so in a large fleet the watcher ends at the
+ * first key that it reports.
  */
 final class Sweeps implements Registration {
   private static final long PERIOD_MILLIS = 2_000;
@@ -33,6 +37,7 @@ final class Sweeps implements Registration {
   private final Client client;
   private final SerialExecutor owner;
   private final Bytes bottom;
+  private final BooleanSupplier narrows;
   private final Runnable onMissed;
 
   /**
@@ -55,12 +60,19 @@ final class Sweeps implements Registration {
   private record Sweep(Bytes floor, List<KeyRange> ranges) {}
 
   /**
+   * @param narrows tells on any thread whether the fleet is large
    * @param onMissed runs in a step if the last read may have missed an item that existed then
    */
-  Sweeps(Client client, QueueKeys layout, SerialExecutor owner, Runnable onMissed) {
+  Sweeps(
+      Client client,
+      QueueKeys layout,
+      SerialExecutor owner,
+      BooleanSupplier narrows,
+      Runnable onMissed) {
     this.client = client;
     this.owner = owner;
     this.bottom = layout.allReady().key();
+    this.narrows = narrows;
     this.onMissed = onMissed;
     this.watchedUntil = bottom;
     this.current = new Sweep(bottom, List.of());
@@ -122,15 +134,24 @@ final class Sweeps implements Registration {
     }
     watchedUntil = floor;
     watchers.add(
-        RangeWatch.start(
+        NarrowingWatch.start(
             client,
-            client
-                .watch()
-                .range(KeyRange.between(bottom, floor))
-                .withoutDeletes()
-                .from(readRevision + 1),
-            events -> owner.execute(() -> written(events)),
+            client.watch().withoutDeletes(),
+            KeyRange.between(bottom, floor),
+            readRevision + 1,
+            this::reported,
             () -> owner.execute(this::lost)));
+  }
+
+  private Optional<Bytes> reported(List<WatchEvent> events) {
+    Optional<Bytes> end =
+        narrows.getAsBoolean() ? Optional.of(NarrowingWatch.leastKey(events)) : Optional.empty();
+    owner.execute(
+        () -> {
+          end.ifPresent(key -> watchedUntil = Collections.min(List.of(watchedUntil, key)));
+          written(events);
+        });
+    return end;
   }
 
   private void written(List<WatchEvent> events) {

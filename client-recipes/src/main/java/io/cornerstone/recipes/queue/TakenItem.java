@@ -13,6 +13,7 @@ import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseOutcome;
@@ -63,7 +64,7 @@ final class TakenItem<T> extends AbstractHold
   private final LocalRuns runs;
   private final Slot run = new Slot();
   private final Slot seat = new Slot();
-  private final CompletableFuture<Void> finished = new CompletableFuture<>();
+  private final CompletableFuture<Void> finished = new ParkingFuture<>();
 
   private final SerialExecutor steps;
   private State state = State.OPEN;
@@ -154,7 +155,12 @@ final class TakenItem<T> extends AbstractHold
     if (body == null) {
       throw new IllegalStateException("the payload of the item was deleted: " + id);
     }
-    return spec.codec().decode(body);
+    return spec.decodeTaken(body);
+  }
+
+  @Override
+  public void reportUndecodable() {
+    spec.reportUndecodable();
   }
 
   @Override
@@ -311,7 +317,7 @@ final class TakenItem<T> extends AbstractHold
   private void timeOut() {
     run.close();
     GiveBack way = giveBacks.afterVisibilityTimeout();
-    giveBack(way, new Settlement(Kind.TIMEOUT), CompletableFuture.completedFuture(null));
+    giveBack(way, new Settlement(Kind.TIMEOUT), ParkingFuture.completedFuture(null));
   }
 
   /** Work is stopped a margin before the visibility timeout. */
@@ -391,7 +397,7 @@ final class TakenItem<T> extends AbstractHold
   /** Completes with what the caller has to send; empty if another settlement came first. */
   CompletableFuture<Optional<Ending>> beginAck(CompletableFuture<ReleaseOutcome> done) {
     Settlement next = new Settlement(Kind.ACK, done);
-    CompletableFuture<Optional<Ending>> begun = new CompletableFuture<>();
+    CompletableFuture<Optional<Ending>> begun = new ParkingFuture<>();
     work.detachCaller();
     begin(
         next,

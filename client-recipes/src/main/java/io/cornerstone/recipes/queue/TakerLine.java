@@ -1,19 +1,16 @@
 package io.cornerstone.recipes.queue;
 
-import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
-import io.cornerstone.client.kv.GetOptions;
-import io.cornerstone.client.txn.Op;
-import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.internal.environment.JobClock;
-import io.cornerstone.recipes.internal.contention.ContenderKey;
+import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.watch.KeyWatch;
 import io.cornerstone.recipes.internal.watch.WatchRetry;
@@ -21,18 +18,28 @@ import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The place of a consumer among those that wait for an item. Belongs to the executor of {@link
- * Takers}.
+ * Tells a waiting consumer when it is its turn. Belongs to the executor of {@link Takers}.
  *
- * <p>All waiting consumers watch the queue. With n free items, the first n of them act at once. The
- * others act only if items stay free for a time that grows with their rank, since those before them
- * may be dead. The line only reduces the number of requests; claims are correct without it.
+ * <p>The first {@link LineView#FRONT} consumers in the line watch the queue, and the others only
+ * wait for a {@linkplain LinePlace place} among those. With n free items, the first n consumers act
+ * at once. The rest of the front acts only if items stay free for a time that grows with the rank,
+ * since those ahead may be dead. Claims are correct without the line.
+ *
+ * <p>While others wait for a place, the front must consist of consumers that take what comes:
+ *
+ * <ul>
+ *   <li>A consumer leaves the line if it finds a backlog, since it no longer waits.
+ *   <li>A consumer joins again at the end if it has to leave an item to others.
+ *   <li>A consumer removes those ahead if it gets an item that they should have taken long before.
+ *       Otherwise dead consumers would collect at the front, as the live ones pass through it.
+ * </ul>
  */
-final class TakerLine {
+final class TakerLine implements LinePlace.Listener {
   private static final Duration PATIENCE = Duration.ofMillis(200);
   private static final Duration PATIENCE_PER_RANK = Duration.ofMillis(50);
 
@@ -45,13 +52,17 @@ final class TakerLine {
   private final SerialExecutor owner;
   private final Session session;
   private final Listener listener;
-  private final ContenderKey place;
+  private final LinePlace place;
+  private final Arrivals arrivals;
+  private final Set<KeyValue> heldBackAtEntry;
 
   /** The events since the consumer began to take, some of which its last read may have missed. */
   private final List<WatchEvent> unseen = new ArrayList<>();
 
   private State state = State.JOINING;
-  private Arrivals arrivals;
+  private Sight sight = Sight.NONE;
+  private boolean hasWaitedAtFront;
+  private boolean isOverdue; // The turn has come because nobody ahead has acted.
   private long seenRevision; // All events up to this revision have arrived.
   private long readRevision; // Of the last read that found no free item.
   private @Nullable Watcher watcher;
@@ -68,22 +79,46 @@ final class TakerLine {
     LEFT
   }
 
+  /** What the consumer sees of the items. */
+  private enum Sight {
+    /** It is behind the front, or its watcher has not started yet. */
+    NONE,
+
+    /** The watcher has started after the last read began, so changes may be missing. */
+    GAP,
+
+    /** The watcher reports all changes since the last read. */
+    WHOLE
+  }
+
   /** Called in steps of the owner, and not after {@link #leave}. */
   interface Listener {
-    /** The consumer has joined the line, or an item may be free for it. */
+    /** The consumer has reached the front of the line, or an item may be free for it. */
     void onTurn();
+
+    /** The consumer has joined the line behind the front, so it need not read the queue. */
+    void onQueued();
 
     /** The line is of no more use: after a failure, or since events or the session are gone. */
     void onBroken(@Nullable Throwable failure);
   }
 
-  TakerLine(QueueSpec<?> spec, SerialExecutor owner, Session session, Listener listener) {
+  /**
+   * @param read the read that has found no item for this consumer
+   */
+  TakerLine(
+      QueueSpec<?> spec,
+      SerialExecutor owner,
+      Session session,
+      ClaimResult.Empty<?> read,
+      Listener listener) {
     this.spec = spec;
     this.owner = owner;
     this.session = session;
     this.listener = listener;
-    this.place = new ContenderKey(session, spec.layout().takersInLine(), Bytes.EMPTY);
-    this.arrivals = new Arrivals(spec.layout(), 0);
+    this.place = new LinePlace(spec.layout().takersInLine(), owner, session, this);
+    this.arrivals = new Arrivals(spec.layout());
+    this.heldBackAtEntry = read.heldBack();
   }
 
   Session session() {
@@ -92,22 +127,55 @@ final class TakerLine {
 
   /** Ends with a call of the listener, before which the consumer must not leave. */
   void join() {
-    Op ahead =
-        Op.get(KeyRange.prefix(spec.layout().takersInLine()), GetOptions.DEFAULT.withCountOnly());
-    owner.whenDone(
-        place.enter(List.of(ahead), failure -> session.state().isFinal()),
-        this::joined,
-        listener::onBroken);
+    place.enter();
   }
 
-  private void joined(TxnResult entered) {
+  /** Whether other consumers may be waiting for a place at the front. */
+  boolean isCrowded() {
+    return place.view().isCrowded();
+  }
+
+  @Override
+  public void onEntered(long revision, boolean isAtFront) {
     state = State.TAKING;
-    arrivals = new Arrivals(spec.layout(), entered.succeeded() ? entered.get(0).count() : 0);
-    sessionEnd = session.onEnded(last -> owner.execute(() -> broken(null)));
+    sessionEnd = session.onEnded(last -> owner.execute(() -> onBroken(null)));
     clockMoves = JobClock.onMoved(() -> owner.execute(this::checkClock));
-    seenRevision = entered.revision();
-    watch();
-    listener.onTurn();
+    if (isAtFront) {
+      sight = Sight.GAP;
+      seenRevision = revision;
+      watch();
+      listener.onTurn();
+    } else {
+      listener.onQueued();
+    }
+  }
+
+  @Override
+  public void onMoved() {
+    if (watcher == null) {
+      watchItems();
+    } else if (state == State.WAITING && sight == Sight.WHOLE) {
+      decide();
+    }
+  }
+
+  /** Leaves out the line, which the place follows already, and those who join it. */
+  private void watchItems() {
+    Client client = session.client();
+    QueueKeys layout = spec.layout();
+    watcher =
+        client
+            .watch()
+            .range(KeyRange.between(layout.allLater().key(), layout.allTaken().rangeEnd()))
+            .listen(new WatchRetry(client, new Changes()));
+    owner.whenDone(watcher.created(), revision -> watchStarted(), reportedByTheWatcher -> {});
+  }
+
+  private void watchStarted() {
+    sight = Sight.GAP;
+    if (state == State.WAITING) {
+      listener.onTurn();
+    }
   }
 
   private void watch() {
@@ -126,7 +194,7 @@ final class TakerLine {
    */
   private void poll() {
     if (state == State.LEFT || readRevision - seenRevision > REPLAYED_REVISIONS_MAX) {
-      broken(null);
+      onBroken(null);
       return;
     }
     watch();
@@ -138,13 +206,44 @@ final class TakerLine {
   /** The consumer is about to read the queue, and will see all changes that have arrived. */
   void beginTaking() {
     state = State.TAKING;
+    sight = sight == Sight.NONE ? Sight.NONE : Sight.WHOLE;
     unseen.clear();
     setTimer(Arrivals.NEVER);
+  }
+
+  /** Takes note of a claim that has won items, and returns whether the consumer must leave. */
+  boolean mustLeaveAfter(ClaimResult.Claimed<?> claim) {
+    boolean wasOverdue = isOverdue;
+    isOverdue = false;
+    if (!isCrowded()) {
+      return false;
+    }
+    // A backlog that is older than this place at the front has made all live ones ahead leave.
+    if (wasOverdue || (claim.leavesBacklog() && !hasWaitedAtFront)) {
+      place.evictAhead();
+    }
+    return claim.leavesBacklog();
+  }
+
+  /**
+   * Whether the consumer must join the line again, so that others see an item that it cannot take.
+   * It does so once for each item, or the line would turn for ever if no consumer can take it.
+   */
+  boolean mustLeaveAfter(ClaimResult.Empty<?> read) {
+    return isCrowded() && !heldBackAtEntry.containsAll(read.heldBack());
   }
 
   /** Waits for a turn after a read that found no free item. */
   void await(ClaimResult.Empty<?> read) {
     state = State.WAITING;
+    isOverdue = false;
+    if (sight == Sight.NONE) {
+      return;
+    } else if (sight == Sight.GAP) {
+      listener.onTurn();
+      return;
+    }
+    hasWaitedAtFront = true;
     readRevision = read.revision();
     freeSinceMillis = Arrivals.NEVER;
     arrivals.reset(read);
@@ -157,10 +256,10 @@ final class TakerLine {
     if (!events.isEmpty()) {
       seenRevision = events.get(events.size() - 1).modRevision();
     }
-    arrivals.lineChanged(events);
+    place.changed(events);
     if (state == State.TAKING) {
       unseen.addAll(events);
-    } else if (state == State.WAITING) {
+    } else if (state == State.WAITING && sight == Sight.WHOLE) {
       arrivals.itemsChanged(events);
       decide();
     }
@@ -170,7 +269,7 @@ final class TakerLine {
     long now = spec.clock().millis();
     freeSinceMillis = arrivals.free() == 0 ? Arrivals.NEVER : Math.min(freeSinceMillis, now);
     long since = Math.min(freeSinceMillis, arrivals.dueMillis());
-    long rank = arrivals.rank();
+    long rank = place.view().rank();
     long patience = rank == 0 ? 0 : PATIENCE.plus(PATIENCE_PER_RANK.multipliedBy(rank)).toMillis();
     if (arrivals.free() > rank || since <= now - patience) {
       listener.onTurn();
@@ -195,13 +294,15 @@ final class TakerLine {
   }
 
   private void checkClock() {
-    if (state == State.WAITING) {
+    if (state == State.WAITING && sight == Sight.WHOLE) {
       setTimer(Arrivals.NEVER);
       decide();
+      isOverdue = state == State.TAKING;
     }
   }
 
-  private void broken(@Nullable Throwable failure) {
+  @Override
+  public void onBroken(@Nullable Throwable failure) {
     if (state != State.LEFT) {
       listener.onBroken(failure);
     }
@@ -220,7 +321,7 @@ final class TakerLine {
     if (clockMoves != null) {
       clockMoves.close();
     }
-    return place.abandon();
+    return place.leave();
   }
 
   private final class Changes implements WatchListener {
@@ -231,7 +332,7 @@ final class TakerLine {
 
     @Override
     public void onClosed(WatchEnd end) {
-      owner.execute(() -> broken(KeyWatch.refusal(end).orElse(null)));
+      owner.execute(() -> onBroken(KeyWatch.refusal(end).orElse(null)));
     }
   }
 }

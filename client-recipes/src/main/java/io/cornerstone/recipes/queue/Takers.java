@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
@@ -29,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * NO_SESSION  a session begins                     TAKING
  * TAKING      items, or others were faster         TAKING
  * TAKING      no free item                         WAITING if in the line, else JOINING
- * JOINING     in the line                          TAKING
+ * JOINING     at the front of the line             TAKING
+ * JOINING     behind the front                     WAITING
  * WAITING     its turn, or a caller cannot wait    TAKING
  * any         no caller, and no request under way  IDLE
  * </pre>
@@ -38,11 +40,12 @@ final class Takers<T> implements TakerLine.Listener {
   private final SessionKeeper sessions;
   private final QueueSpec<T> spec;
   private final SerialExecutor owner;
+  private final FleetSize fleet = new FleetSize();
   private final Claims<T> claims;
   private final Supplier<Registration> keepOpen;
   private final Set<Caller<?>> callers = new LinkedHashSet<>();
   private final List<Registration> sessionWait = new ArrayList<>();
-  private final CompletableFuture<Void> closed = new CompletableFuture<>();
+  private final CompletableFuture<Void> closed = new ParkingFuture<>();
 
   /** Each completes when its attempt has ended, and its items have a caller or are back. */
   private final List<CompletableFuture<Void>> attempts = new ArrayList<>();
@@ -51,6 +54,9 @@ final class Takers<T> implements TakerLine.Listener {
   private boolean isClosing;
   private int cleanups; // Deletions of keys and cancellations that are under way.
   private @Nullable TakerLine line;
+
+  /** The read before the consumer began to join the line; null if it may have missed an item. */
+  private ClaimResult.@Nullable Empty<T> beforeJoining;
 
   private enum State {
     IDLE,
@@ -64,7 +70,7 @@ final class Takers<T> implements TakerLine.Listener {
     final int count;
     final boolean canWait;
     final Function<List<Delivery<T>>, R> toResult;
-    final CompletableFuture<R> result = new CompletableFuture<>();
+    final CompletableFuture<R> result = new ParkingFuture<>();
     Runnable whenNoItem = () -> {};
     @Nullable WorkerTakes worker; // Null if the application takes the items itself.
 
@@ -89,7 +95,8 @@ final class Takers<T> implements TakerLine.Listener {
     this.sessions = sessions;
     this.spec = spec;
     this.owner = new SerialExecutor(Environment.of(sessions.client()));
-    this.claims = new Claims<>(sessions, spec, owner, this::mayHaveMissed);
+    this.claims = new Claims<>(sessions, spec, owner, fleet, this::mayHaveMissed);
+    spec.onUndecodable().set(() -> owner.execute(this::giveWay));
   }
 
   /**
@@ -117,14 +124,14 @@ final class Takers<T> implements TakerLine.Listener {
 
   /** Completes when the items that were taken for callers who have left are back. */
   CompletableFuture<Void> settled() {
-    CompletableFuture<Void> settled = new CompletableFuture<>();
+    CompletableFuture<Void> settled = new ParkingFuture<>();
     owner.execute(
         () -> owner.whenDone(all(attempts), () -> owner.deliver(() -> settled.complete(null))));
     return settled;
   }
 
   private static CompletableFuture<Void> all(List<? extends CompletableFuture<?>> futures) {
-    return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new));
+    return ParkingFuture.allOf(futures.toArray(CompletableFuture<?>[]::new));
   }
 
   private static CompletableFuture<Void> undo(List<? extends TakenItem<?>> items) {
@@ -202,7 +209,16 @@ final class Takers<T> implements TakerLine.Listener {
     }
   }
 
+  /** This process cannot decode an item, so the next ones should go to other consumers. */
+  private void giveWay() {
+    if (line != null && state != State.JOINING && line.isCrowded()) {
+      leaveLine();
+      advanceUnlessBusy();
+    }
+  }
+
   private void mayHaveMissed() {
+    beforeJoining = null;
     if (state == State.WAITING) {
       advance();
     }
@@ -237,7 +253,7 @@ final class Takers<T> implements TakerLine.Listener {
         Math.min(
             Claims.BATCH_MAX,
             callers.stream().limit(Claims.BATCH_MAX).mapToInt(c -> c.count).sum());
-    CompletableFuture<Void> attempt = new CompletableFuture<>();
+    CompletableFuture<Void> attempt = new ParkingFuture<>();
     attempts.removeIf(CompletableFuture::isDone);
     attempts.add(attempt);
     claims.take(
@@ -266,6 +282,9 @@ final class Takers<T> implements TakerLine.Listener {
     if (result instanceof ClaimResult.Claimed<T> claimed) {
       claimed.items().forEach(item -> item.keepUntilEnd(keepOpen.get()));
       var unused = handOut(claimed.items()).whenComplete((done, failure) -> attempt.complete(null));
+      if (line != null && !claimed.items().isEmpty() && line.mustLeaveAfter(claimed)) {
+        leaveLine();
+      }
       advance();
       return;
     }
@@ -283,12 +302,15 @@ final class Takers<T> implements TakerLine.Listener {
   private void await(Session session, ClaimResult.Empty<T> empty) {
     if (callers.isEmpty() || callers.stream().anyMatch(caller -> !caller.canWait)) {
       advance();
-    } else if (line == null) {
+    } else if (line == null || line.mustLeaveAfter(empty)) {
+      leaveLine();
       state = State.JOINING;
-      line = new TakerLine(spec, owner, session, this);
+      beforeJoining = empty;
+      line = new TakerLine(spec, owner, session, empty, this);
       line.join();
     } else {
       state = State.WAITING;
+      fleet.waitsInLine(line.isCrowded());
       line.await(empty);
     }
   }
@@ -311,9 +333,9 @@ final class Takers<T> implements TakerLine.Listener {
   private CompletableFuture<Void> give(Caller<?> caller, List<TakenItem<T>> items) {
     callers.remove(caller);
     if (items.isEmpty() && caller.canWait) {
-      return CompletableFuture.completedFuture(null);
+      return ParkingFuture.completedFuture(null);
     }
-    CompletableFuture<Void> given = new CompletableFuture<>();
+    CompletableFuture<Void> given = new ParkingFuture<>();
     // The stages of the caller may block, and may wait for the close.
     var unused = caller.result.thenRun(() -> given.complete(null));
     owner.deliver(
@@ -326,6 +348,16 @@ final class Takers<T> implements TakerLine.Listener {
   @Override
   public void onTurn() {
     advance();
+  }
+
+  @Override
+  public void onQueued() {
+    if (line == null || beforeJoining == null) {
+      advance();
+    } else {
+      callers.forEach(caller -> caller.whenNoItem.run());
+      await(line.session(), beforeJoining);
+    }
   }
 
   @Override

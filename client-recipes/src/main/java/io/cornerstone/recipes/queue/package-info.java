@@ -14,8 +14,9 @@
  *    handler from a lost session still runs it, and then reports that the process has survived.
  * 3. One ClaimChain takes the first of them that are still free. It attaches a key for each
  *    delivery to the session, so the items of a dead worker return.
- * 4. Without a free item, the consumer waits in the TakerLine, and Arrivals counts from the
- *    watch's events whose turn it is.
+ * 4. Without a free item, the consumer waits in the TakerLine. LinePlace brings it to the front,
+ *    by the rules of LineView. Only there it watches the queue, and Arrivals counts the free items.
+ *    If FleetSize is large, DelayedFront and Sweeps watch less, through a NarrowingWatch.
  * 5. Worker runs the handler in its Lanes. TakenItem then ends the delivery in one transaction,
  *    its Settlement: with the handler's writes, or as a GiveBack, which returns the item to the
  *    queue or makes it a dead letter, and stores its error. Replay returns dead letters in

@@ -78,7 +78,7 @@ class ConsumerCostTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {2, 20, 64})
+  @ValueSource(ints = {2, 16, 20, 64})
   void idleConsumersCostNoRequests(int consumers) {
     run(
         bench -> {
@@ -92,7 +92,9 @@ class ConsumerCostTest {
             bench.world.advance(Duration.ofSeconds(5));
           }
           assertThat(bench.handled).hasSize(10);
-          assertThat(bench.meter.requests).isLessThanOrEqualTo(10 * 9);
+          // Behind the front, a consumer also reads the line once on its way up.
+          int requestsMax = consumers <= LineView.FRONT ? 9 : 10;
+          assertThat(bench.meter.requests).isLessThanOrEqualTo(10L * requestsMax);
         });
   }
 

@@ -3,6 +3,7 @@ package io.cornerstone.recipes.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.fake.Eventually;
 import io.cornerstone.recipes.CoordinatedTimers;
@@ -17,10 +18,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A release with timers shares them with the present code. */
 @WithCluster
@@ -49,6 +54,47 @@ class ReleasedTimerHandlersIT {
       Eventually.holds(() -> runs.size() == 40);
       released.set("past", Instant.EPOCH);
       Eventually.holds(() -> runs.contains("past"));
+    }
+  }
+
+  /** Each handler is a consumer of its own, and only the first sixteen of ours watch the timers. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aLongLineOfBothReleasesRunsAllTimers(
+      boolean isReleaseFirst, TestCluster cluster, Client client) throws Exception {
+    String name = "line-" + isReleaseFirst;
+    KeyRange line = KeyRange.prefix(new TimerKeys(name).queue().takersInLine());
+    CompletableFuture<Void> mayEnd = new CompletableFuture<>();
+    try (Peer.Timers released = released(cluster, name);
+        Peer.Timers current = new TimersPeer(cluster.endpoints(), name)) {
+      Peer.Timers front = isReleaseFirst ? released : current;
+      Peer.Timers back = isReleaseFirst ? current : released;
+      for (int i = 1; i <= 36; i++) {
+        (i <= 16 ? front : back)
+            .onDue(
+                key -> {
+                  runs.add(key);
+                  mayEnd.join();
+                });
+        int consumers = i;
+        Eventually.holds(() -> client.kv().get(line).join().count() == consumers);
+      }
+
+      try {
+        for (int i = 0; i < 200; i++) {
+          back.set("burst" + i, Instant.now());
+        }
+        Eventually.holds(() -> runs.size() == 2 * 36); // Each lane of each consumer works.
+      } finally {
+        mayEnd.complete(null);
+      }
+      Eventually.holds(() -> runs.size() == 200);
+
+      front.close();
+      for (int i = 0; i < 200; i++) {
+        back.set("later" + i, Instant.now().plusMillis(100));
+      }
+      Eventually.holds(() -> Set.copyOf(runs).size() == 400);
     }
   }
 

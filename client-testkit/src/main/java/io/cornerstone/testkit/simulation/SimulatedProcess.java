@@ -29,6 +29,10 @@ public final class SimulatedProcess extends SimulatedMachine {
     this.executor = new ProcessExecutor(threads);
   }
 
+  ProcessThreads threads() {
+    return threads;
+  }
+
   /** Connects a new client of this process to a cluster. */
   public Client connect(SimulatedCluster cluster) {
     return connect(cluster, ClientConfig.DEFAULT);

@@ -16,6 +16,9 @@ public interface QueueHold extends Hold {
    */
   Optional<Bytes> body();
 
+  /** Reports that this process cannot read the item, so that it lets other consumers go first. */
+  void reportUndecodable();
+
   boolean hasSessionEnded();
 
   /** Returns the count that the item had before this delivery. */

@@ -6,7 +6,6 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.internal.environment.BackoffPolicy;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.JobClock;
-import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.schedule.DueTimes;
 import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleText;
@@ -55,7 +54,17 @@ public final class TimerWorker {
   private final Lanes<Delivery<Bytes>> lanes;
 
   /** One attempt at a run. */
-  public record Attempt(String key, Bytes payload, Instant scheduledAt, int number, Hold hold) {}
+  public record Attempt(
+      String key, Bytes payload, Instant scheduledAt, int number, QueueHold hold) {
+    public <T> T decode(Codec<T> codec) {
+      try {
+        return codec.decode(payload);
+      } catch (RuntimeException e) {
+        hold.reportUndecodable();
+        throw e;
+      }
+    }
+  }
 
   /** The code of the user. */
   public interface Handler {

@@ -1,0 +1,157 @@
+package io.cornerstone.recipes.queue;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.kv.GetOptions;
+import io.cornerstone.client.kv.GetOptions.SortOrder;
+import io.cornerstone.client.kv.GetOptions.SortTarget;
+import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.txn.Compare;
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.client.txn.Relation;
+import io.cornerstone.client.watch.WatchEvent;
+import io.cornerstone.recipes.internal.layout.ContenderNames;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What a waiting consumer knows of its line: the keys ahead of it, and the zone that follows from
+ * them. Pure.
+ *
+ * <p>Foreign keys in the folder do not count, since they would never leave. If they hide consumers
+ * from a read, the rank is too low, which costs events but delays no item.
+ */
+final class LineView {
+  /** The number of consumers that watch the queue. */
+  static final int FRONT = 16;
+
+  /** A consumer that has moved up follows the whole line if fewer than this are ahead of it. */
+  private static final int NEAR = 2 * FRONT;
+
+  private static final GetOptions NEWEST_FIRST =
+      GetOptions.DEFAULT.withSort(SortTarget.CREATE_REVISION, SortOrder.DESCENDING);
+
+  private final Bytes folder;
+  private final Bytes own;
+  private final long revision;
+  private final List<KeyValue> ahead = new ArrayList<>(); // The nearest comes first.
+  private final Set<Bytes> behind = new HashSet<>();
+  private final boolean isComplete;
+  private final boolean hasMovedUp;
+  private boolean isRemoved;
+
+  /** Tells what a consumer has to watch. */
+  enum Zone {
+    /** The consumer watches the queue. */
+    FRONT,
+
+    /** The consumer knows all keys ahead, and follows the deletions in the line. */
+    NEAR,
+
+    /** The consumer cannot reach the front before one of the {@link #nearest} keys is deleted. */
+    FAR
+  }
+
+  private LineView(Bytes folder, Bytes own, long revision, List<KeyValue> read, boolean isLater) {
+    this.folder = folder;
+    this.own = own;
+    this.revision = revision;
+    read.stream().filter(kv -> isConsumer(kv) && !kv.key().equals(own)).forEach(ahead::add);
+    this.isComplete = ahead.size() < (isLater ? NEAR : FRONT);
+    this.hasMovedUp = isLater;
+    this.isRemoved = isLater && read.stream().noneMatch(kv -> kv.key().equals(own));
+  }
+
+  /** The read that precedes the creation of the consumer's key, in the same transaction. */
+  static Op readAtEntry(Bytes folder) {
+    return Op.get(ContenderNames.range(folder), NEWEST_FIRST.withLimit(FRONT));
+  }
+
+  /** Takes the result of {@link #readAtEntry}. The caller then passes all changes of the line. */
+  static LineView atEntry(Bytes folder, Bytes own, long revision, List<KeyValue> read) {
+    return new LineView(folder, own, revision, read, false);
+  }
+
+  /** Reads the consumer's key, which has this create revision, and those just ahead of it. */
+  static Op readLater(Bytes folder, long createRevision) {
+    return Op.get(
+        ContenderNames.range(folder),
+        NEWEST_FIRST.withCreateRevision(0, createRevision).withLimit(NEAR + 1L));
+  }
+
+  /** Takes the result of {@link #readLater}. The caller then passes only deletions. */
+  static LineView later(Bytes folder, Bytes own, long revision, List<KeyValue> read) {
+    return new LineView(folder, own, revision, read, true);
+  }
+
+  private boolean isConsumer(KeyValue kv) {
+    return kv.value().isEmpty() && ContenderNames.isContender(folder, kv);
+  }
+
+  /** Follows the line. Ignores other keys, and the changes that the read has seen. */
+  void apply(List<WatchEvent> events) {
+    for (WatchEvent event : events) {
+      Bytes key = event.key();
+      if (event.modRevision() <= revision || !key.startsWith(folder)) {
+        continue;
+      }
+      if (!(event instanceof WatchEvent.Put put)) {
+        isRemoved |= key.equals(own);
+        behind.remove(key);
+        ahead.removeIf(kv -> kv.key().equals(key));
+      } else if (put.kv().version() == 1 && isConsumer(put.kv())) {
+        behind.add(key);
+      }
+    }
+  }
+
+  Zone zone() {
+    if (!isComplete) {
+      return Zone.FAR;
+    }
+    return ahead.size() < FRONT ? Zone.FRONT : Zone.NEAR;
+  }
+
+  /** The revision of the read. */
+  long revision() {
+    return revision;
+  }
+
+  /** The number of consumers ahead. In the zone {@code FAR}, there may be more. */
+  int rank() {
+    return ahead.size();
+  }
+
+  /** Whether the key of this consumer is gone. */
+  boolean isRemoved() {
+    return isRemoved;
+  }
+
+  /**
+   * Whether consumers may be waiting for a place at the front. One that has moved up does not see
+   * who joins, and assumes that.
+   */
+  boolean isCrowded() {
+    return hasMovedUp || ahead.size() + 1 + behind.size() > FRONT;
+  }
+
+  /** The keys that a consumer in the zone {@code FAR} watches. */
+  List<Bytes> nearest() {
+    return ahead.stream().limit(FRONT).map(KeyValue::key).toList();
+  }
+
+  /**
+   * The operations that remove the consumers ahead from the line; none unless this one is at the
+   * front. They spare a consumer that has joined again with the same key.
+   */
+  List<Op> evictions() {
+    return ahead.stream()
+        .filter(kv -> zone() == Zone.FRONT)
+        .<Op>map(
+            kv ->
+                Op.when(Compare.createRevision(kv.key(), Relation.EQUAL, kv.createRevision()))
+                    .then(Op.delete(kv.key())))
+        .toList();
+  }
+}
