@@ -2,10 +2,12 @@ package io.cornerstone.testkit.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.kv.Kv;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.testkit.simulation.RoutedClient.Route;
+import io.grpc.Status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +54,30 @@ class RedialSimulationTest {
           assertThat(hold.isHeld()).isTrue();
           assertThat(world.await(routed.client.kv().get("key")).first().orElseThrow().version())
               .isOne();
+        });
+  }
+
+  /** The member fails the first probes at once, as a proxy does, and works a moment later. */
+  @Test
+  void aProbeThatFailsEarlyIsRepeated() {
+    Simulation.run(
+        1,
+        world -> {
+          world.cluster(5).awaitLeader();
+          RoutedClient routed =
+              new RoutedClient(
+                  world,
+                  Route.ROUND_ROBIN,
+                  followers(world).get(0),
+                  ClientConfig.DEFAULT.withConnectTimeout(Duration.ofSeconds(20)));
+          world.await(routed.client.kv().get("any"));
+          routed.nextConnections = Optional.of(followers(world).get(1));
+          followers(world).get(1).pause(NO_NEW_CONNECTIONS);
+          routed.rewriteEnd = status -> Status.UNAVAILABLE;
+          reads(world, routed.client.kv(), 12);
+          assertThat(routed.handshakes).as("it has dialled again").isGreaterThan(1);
+          routed.rewriteEnd = status -> status;
+          world.await(routed.client.kv().get("any"));
         });
   }
 

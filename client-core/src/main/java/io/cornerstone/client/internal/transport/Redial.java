@@ -1,6 +1,7 @@
 package io.cornerstone.client.internal.transport;
 
 import io.cornerstone.client.internal.retry.Failure;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,9 +12,14 @@ import org.jspecify.annotations.Nullable;
  * <p>Runs on the client loop.
  */
 record Redial(Transport transport, Connection old, Connection fresh, long startedAt) {
+  private static final long PROBE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
   void start() {
     var unused = fresh.channel().getState(true);
-    long nanos = transport.config().connectTimeout().toNanos();
+    probe(transport.config().connectTimeout().toNanos());
+  }
+
+  private void probe(long nanos) {
     Probe.read(
         transport,
         old,
@@ -23,10 +29,24 @@ record Redial(Transport transport, Connection old, Connection fresh, long starte
           if (failure == null || !failure.mayRetry(false)) { // A refusal is an answer too.
             decide(null);
           } else {
-            long left = startedAt + nanos - transport.env().clock().nanos();
-            transport.pauses().begin(Math.max(0, left), () -> decide(failure));
+            long pause = Math.min(leftNanos(), PROBE_PAUSE_NANOS);
+            transport.pauses().begin(pause, () -> probeAgain(failure));
           }
         });
+  }
+
+  private void probeAgain(Failure last) {
+    long left = leftNanos();
+    if (left == 0 || fresh.endpoint().isConnected() || transport.isClosed()) {
+      decide(last);
+    } else {
+      probe(left);
+    }
+  }
+
+  private long leftNanos() {
+    long end = startedAt + transport.config().connectTimeout().toNanos();
+    return Math.max(0, end - transport.env().clock().nanos());
   }
 
   private void decide(@Nullable Failure ofOld) {
