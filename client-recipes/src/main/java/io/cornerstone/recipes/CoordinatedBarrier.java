@@ -6,6 +6,7 @@ import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.NameUse;
+import io.cornerstone.recipes.coordinator.internal.NoSession;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Timeouts;
 import io.cornerstone.recipes.internal.watch.RangeFollower;
@@ -81,7 +82,8 @@ public final class CoordinatedBarrier {
     try {
       context.waits().await(lowered, deadline.withAttempt());
     } catch (TimeoutException e) {
-      throw new TimeoutException(
+      throw NoSession.timeout(
+          context.sessions(),
           "barrier " + name + " was not lowered within " + Durations.text(timeout));
     }
   }

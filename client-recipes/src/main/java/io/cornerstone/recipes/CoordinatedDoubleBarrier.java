@@ -10,6 +10,7 @@ import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.NameUse;
+import io.cornerstone.recipes.coordinator.internal.NoSession;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Slot;
@@ -238,8 +239,9 @@ public final class CoordinatedDoubleBarrier {
             .formatted(name));
   }
 
-  private TimeoutException late(String step, Duration timeout) {
-    return new TimeoutException(
+  private TimeoutException late(String step, Duration timeout) throws InterruptedException {
+    return NoSession.timeout(
+        context.sessions(),
         "double barrier %s was not %s by all %s members within %s"
             .formatted(name, step, members, Durations.text(timeout)));
   }

@@ -7,6 +7,7 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.coordinator.internal.Context;
+import io.cornerstone.recipes.coordinator.internal.NoSession;
 import io.cornerstone.recipes.coordinator.internal.partitions.InOrderConsumer;
 import io.cornerstone.recipes.internal.commit.CallerTransactions.Recipe;
 import io.cornerstone.recipes.internal.commit.DeferredWrite;
@@ -102,9 +103,13 @@ public final class CoordinatedQueue<T> {
   public String put(T payload, ItemOptions options, Duration timeout)
       throws InterruptedException, TimeoutException {
     Bytes encoded = encode(payload);
-    return context
-        .waits()
-        .getTimed(producer.during(shared -> shared.submit(encoded, options, timeout)));
+    try {
+      return context
+          .waits()
+          .getTimed(producer.during(shared -> shared.submit(encoded, options, timeout)));
+    } catch (TimeoutException e) {
+      throw NoSession.timeout(context.sessions(), String.valueOf(e.getMessage()));
+    }
   }
 
   /** As {@link #putAfterCommit(Object, ItemOptions)}, with the default options. */

@@ -11,6 +11,7 @@ import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.coordinator.internal.Context;
+import io.cornerstone.recipes.coordinator.internal.NoSession;
 import io.cornerstone.recipes.internal.layout.OnceRecord;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
@@ -78,13 +79,13 @@ final class RunOnce {
         } else if (hasBegun) {
           throw e;
         } else if (deadline.leftNanos() == 0) {
-          throw late(deadline, e.getMessage());
+          throw new TimeoutException(late(deadline, e.getMessage()));
         }
       } catch (TimeoutException e) {
         if (hasBegun) {
           throw e;
         } else if (deadline.leftNanos() == 0) {
-          throw late(deadline, e.getMessage());
+          throw new TimeoutException(late(deadline, e.getMessage()));
         } else if (!isLogged) {
           LOG.info("waiting for {} to complete: {}", name, e.getMessage());
           isLogged = true;
@@ -98,10 +99,9 @@ final class RunOnce {
     return false;
   }
 
-  private TimeoutException late(Deadline deadline, @Nullable String obstacle) {
-    return new TimeoutException(
-        "%s was not complete within %s: %s"
-            .formatted(name, Durations.text(deadline.timeout()), obstacle));
+  private String late(Deadline deadline, @Nullable String obstacle) {
+    return "%s was not complete within %s: %s"
+        .formatted(name, Durations.text(deadline.timeout()), obstacle);
   }
 
   @SuppressWarnings("unchecked") // The work can only have thrown an E, or an unchecked exception.
@@ -124,7 +124,7 @@ final class RunOnce {
           .first()
           .isPresent();
     } catch (TimeoutException e) {
-      throw late(deadline, "the cluster does not answer");
+      throw NoSession.timeout(context.sessions(), late(deadline, "the cluster does not answer"));
     } finally {
       isOver.set(true);
     }

@@ -14,10 +14,18 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
 /** Explains why there is no session, for the message of a timeout. It sends no request. */
-final class NoSession {
+public final class NoSession {
   private static final Duration DIAGNOSIS_TIMEOUT = Duration.ofSeconds(1);
 
   private NoSession() {}
+
+  /** Returns a timeout with this message. It also names a failure that prevents a session. */
+  public static TimeoutException timeout(SessionKeeper sessions, String message)
+      throws InterruptedException {
+    String cause = sessions.current().isPresent() ? "" : cause(sessions);
+    return new TimeoutException(
+        cause.isEmpty() ? message : message + "; there is no session with the cluster" + cause);
+  }
 
   /**
    * Returns a colon and the cause; an empty text if nothing has failed yet. The endpoints come
