@@ -16,6 +16,7 @@ import io.cornerstone.server.ServerConfig;
 import io.cornerstone.testkit.cluster.ServerBinary;
 import io.cornerstone.testkit.cluster.ServerProcess;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -57,6 +61,33 @@ class PasswordRotationIT {
             "--auth-token=" + (hasJwts ? "jwt,sign-method=HS256,priv-key=" + key() : "simple"),
             "--bcrypt-cost=4")) {
       rotate(etcd.clientUrl());
+    }
+  }
+
+  /** A named pipe without a writer blocks its reader, as a file on a hung disk does. */
+  @Test
+  @EnabledOnOs({OS.LINUX, OS.MAC})
+  void aFileWhoseReadHangsLeavesTheLastPassword() throws Exception {
+    Path file = Files.writeString(directory.resolve("password"), "first\n");
+    AccessConfig access = AccessConfig.DEFAULT.withBcryptCost(4);
+    try (EmbeddedServer server = EmbeddedServer.start(ServerConfig.DEFAULT.withAccess(access))) {
+      server.ready().join();
+      ClientConfig config =
+          ClientConfig.DEFAULT
+              .withEndpoints(List.of(server.clientUrls().get(0).toString()))
+              .withCallTimeout(PATIENCE)
+              .withPasswordFile("root", file);
+      Files.delete(file);
+      assertThat(new ProcessBuilder("mkfifo", file.toString()).start().waitFor()).isZero();
+      try (Client root = Client.connect(config)) {
+        root.auth().roleAdd("root").join();
+        root.auth().userAdd("root", "first").join();
+        root.auth().userGrantRole("root", "root").join();
+        root.auth().enable().join();
+        assertThat(root.kv().get("any").join().first()).isEmpty();
+      } finally {
+        new RandomAccessFile(file.toFile(), "rw").close(); // Ends the read.
+      }
     }
   }
 
