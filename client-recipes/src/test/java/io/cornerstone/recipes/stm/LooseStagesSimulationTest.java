@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.fake.Tap;
+import io.cornerstone.client.stm.Stm;
 import io.cornerstone.client.stm.StmKey;
 import io.cornerstone.client.stm.Transaction;
 import java.io.IOException;
@@ -19,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** Bodies whose future does not include all their work, and bodies that throw. */
@@ -91,6 +94,39 @@ class LooseStagesSimulationTest {
                     .isNull();
               });
           assertThat(bank.balance(ANNA)).isEqualTo(1000 - loose.size());
+        });
+  }
+
+  @Test
+  void doesNotWaitForAReadThatHasTimedOut() {
+    simulate(
+        bank -> {
+          Stm neverAnswered =
+              Stm.of(
+                  new Tap(
+                      bank.client,
+                      call -> call.is("get") ? new CompletableFuture<>() : call.proceed()));
+          List<UnaryOperator<CompletableFuture<Optional<Long>>>> limits =
+              List.of(
+                  read -> read.completeOnTimeout(Optional.empty(), 1, TimeUnit.SECONDS),
+                  read -> read.orTimeout(1, TimeUnit.SECONDS).exceptionally(e -> Optional.empty()));
+          for (var limit : limits) {
+            var run =
+                neverAnswered.run(
+                    tx -> limit.apply(tx.get(ANNA)).thenAccept(hint -> tx.put(BERT, 1L)));
+            assertThat(bank.failureOf(run.orTimeout(2, TimeUnit.SECONDS))).isNull();
+          }
+          assertThat(bank.balance(BERT)).isEqualTo(1);
+
+          // A timeout runs all stages of its read before the body ends, as an answer does.
+          bank.world.await(
+              neverAnswered.run(
+                  tx -> {
+                    var read = limits.get(0).apply(tx.get(ANNA));
+                    var unused = read.thenRun(() -> tx.put(BERT, 2L));
+                    return read;
+                  }));
+          assertThat(bank.balance(BERT)).isEqualTo(2);
         });
   }
 

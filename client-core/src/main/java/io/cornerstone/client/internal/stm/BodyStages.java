@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -113,17 +114,23 @@ public final class BodyStages {
         });
   }
 
-  private <T> void deliver(Stage<T> read, Supplier<T> value) {
-    synchronized (this) {
-      runningStages++;
-      openReads.remove(read);
+  /** Completes a read or a stage, which runs the stages that depend on it. */
+  boolean runCompletion(BooleanSupplier completion) {
+    advance(() -> runningStages++);
+    try {
+      return completion.getAsBoolean();
+    } finally {
+      advance(() -> runningStages--);
     }
+  }
+
+  private <T> void deliver(Stage<T> read, Supplier<T> value) {
     try {
       read.complete(value.get());
     } catch (Throwable e) {
       read.completeExceptionally(e instanceof CompletionException ? e : new CompletionException(e));
     }
-    advance(() -> runningStages--);
+    advance(() -> openReads.remove(read));
   }
 
   /** Applies an event under the monitor, and makes the transitions that follow from it. */

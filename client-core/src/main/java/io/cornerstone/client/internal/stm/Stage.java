@@ -36,6 +36,21 @@ final class Stage<T> extends MailboxFuture<T> {
   }
 
   @Override
+  public boolean complete(T value) {
+    return body.runCompletion(() -> super.complete(value));
+  }
+
+  @Override
+  public boolean completeExceptionally(Throwable failure) {
+    return body.runCompletion(() -> super.completeExceptionally(failure));
+  }
+
+  @Override
+  public boolean cancel(boolean mayInterruptIfRunning) {
+    return body.runCompletion(() -> super.cancel(mayInterruptIfRunning));
+  }
+
+  @Override
   public Executor defaultExecutor() {
     return task -> body.runStage(this, task);
   }
