@@ -137,8 +137,10 @@ public final class Stm {
    * isolation that the outer one does not give. It then reads in a transaction of its own, and its
    * first write throws {@link IllegalStateException}.
    *
-   * <p>A call with another client, a call in a callback or in a {@code ForkJoinTask}, and a {@link
-   * #run} are transactions of their own. They commit in each attempt of the outer body.
+   * <p>A call with another client and a {@link #run} are transactions of their own, and commit in
+   * each attempt of the outer body. So is a call that the body reaches through a parallel stream, a
+   * {@code ForkJoinTask}, a callback, or a stage that is asynchronous or has had to wait, even on
+   * the same thread.
    *
    * @throws E the body's own exception; nothing was written
    * @throws ContendedException if every attempt had a conflict; nothing was written

@@ -9,6 +9,7 @@ import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.stm.Stm;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestClusterConfig;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -66,6 +67,13 @@ class UnrelatedCallsIT {
     } finally {
       pool.shutdownNow();
     }
+  }
+
+  /** If the caller's share joined, the commits of the other threads would conflict with it. */
+  @Test
+  void aCallInAParallelStreamCommitsAlone() throws Exception {
+    Consumer<Runnable> inStream = call -> List.of(call).parallelStream().forEach(Runnable::run);
+    assertThat(commitsAlone("stream", inStream)).isTrue();
   }
 
   @Test
