@@ -28,6 +28,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
@@ -220,6 +221,27 @@ class TransactionsIT {
     assertThat(cents()).isZero();
     assertThat(Thread.interrupted()).isFalse();
     assertThat(APP.isTaken("account")).isFalse();
+  }
+
+  @Test
+  void aStoppedMethodKeepsItsInterruptPastARollback() {
+    List<Boolean> isInterrupted = new ArrayList<>();
+    Runnable stopped =
+        () -> {
+          APP.lose(CurrentHold.get());
+          while (!Thread.currentThread().isInterrupted()) {
+            LockSupport.park();
+          }
+        };
+    Runnable body =
+        () -> {
+          assertThatThrownBy(() -> inCallersTransaction(stopped))
+              .isInstanceOf(HoldLostException.class);
+          isInterrupted.add(Thread.interrupted());
+        };
+
+    assertThatThrownBy(() -> work.locked("account", body)).isInstanceOf(HoldLostException.class);
+    assertThat(isInterrupted).containsExactly(true);
   }
 
   @Test

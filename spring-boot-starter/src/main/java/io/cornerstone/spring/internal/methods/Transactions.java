@@ -92,15 +92,34 @@ final class Transactions {
   }
 
   /** Refuses the commit of one transaction after one call has been stopped or has lost its hold. */
-  private record Guard(HeldCall call, boolean isCleanUp, Runnable atEnd)
-      implements TransactionSynchronization {
+  private static final class Guard implements TransactionSynchronization {
+    private final HeldCall call;
+    private final boolean isCleanUp;
+    private final Runnable atEnd;
+    private boolean hasTakenInterrupt;
+
+    Guard(HeldCall call, boolean isCleanUp, Runnable atEnd) {
+      this.call = call;
+      this.isCleanUp = isCleanUp;
+      this.atEnd = atEnd;
+    }
+
     @Override
     public void beforeCommit(boolean readOnly) {
       call.requireMayCommit(isCleanUp);
     }
 
+    /** On a virtual thread, the interrupt of the stop would close the socket of the rollback. */
+    @Override
+    public void beforeCompletion() {
+      hasTakenInterrupt = call.isStopped() && Thread.interrupted();
+    }
+
     @Override
     public void afterCompletion(int status) {
+      if (hasTakenInterrupt) {
+        Thread.currentThread().interrupt();
+      }
       if (status != STATUS_ROLLED_BACK) {
         call.markCommitted();
       }
