@@ -67,6 +67,14 @@ class InterruptedRollbackIT {
                     .isInstanceOf(HoldLostException.class)
                     .cause()
                     .hasMessageContaining("the transaction is rolled back");
+
+                // The connection is closed, so the rollback fails. Still, nothing has committed.
+                Consumer<Runnable> inStatement =
+                    stop -> {
+                      stop.run();
+                      db.execute("select pg_sleep(60)");
+                    };
+                assertThat(book(context, inStatement)).isInstanceOf(HoldLostException.class);
               });
 
       assertThat(db.queryForList("select * from bookings")).isEmpty();

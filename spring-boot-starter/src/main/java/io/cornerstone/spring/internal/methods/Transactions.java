@@ -97,6 +97,7 @@ final class Transactions {
     private final boolean isCleanUp;
     private final Runnable atEnd;
     private boolean hasTakenInterrupt;
+    private boolean hasAllowedCommit;
 
     Guard(HeldCall call, boolean isCleanUp, Runnable atEnd) {
       this.call = call;
@@ -106,7 +107,9 @@ final class Transactions {
 
     @Override
     public void beforeCommit(boolean readOnly) {
+      hasAllowedCommit = false; // The second check can refuse what the first has allowed.
       call.requireMayCommit(isCleanUp);
+      hasAllowedCommit = true;
     }
 
     /** On a virtual thread, the interrupt of the stop would close the socket of the rollback. */
@@ -120,7 +123,8 @@ final class Transactions {
       if (hasTakenInterrupt) {
         Thread.currentThread().interrupt();
       }
-      if (status != STATUS_ROLLED_BACK) {
+      // A rollback that has failed is unknown to Spring too, but has committed nothing.
+      if (status == STATUS_COMMITTED || (status == STATUS_UNKNOWN && hasAllowedCommit)) {
         call.markCommitted();
       }
       atEnd.run();
