@@ -28,6 +28,11 @@
  * coroutine takes it from thread to thread. Coroutines, futures and Monos wait for a lock through
  * {@code AsyncWait}, without a thread.
  *
+ * <p>A run under a hold has two executions, that of its activity and that of the watchdog, because
+ * a thread can hold a lock before and after a run, and closing must stop it then too. The watchdog
+ * creates its own, because it is reached through the public {@code Hold.call}, which cannot take
+ * one.
+ *
  * <p>The listener of a leader or a partition is two such tasks, which a {@code CallbackTerm} joins.
  * Work under a lock, and a {@code @LeaderOnly} call, runs on the caller's thread without a task. It
  * has an {@code Execution} too, from which {@code LockedRun} reads what the caller of a lock gets.
