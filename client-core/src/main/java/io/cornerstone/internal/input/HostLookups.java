@@ -2,11 +2,13 @@ package io.cornerstone.internal.input;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.grpc.EquivalentAddressGroup;
+import io.grpc.HttpConnectProxiedSocketAddress;
 import io.grpc.ProxiedSocketAddress;
 import io.grpc.ProxyDetector;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +20,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Looks up the hosts of channels. The JDK can neither limit nor interrupt a lookup. So each address
@@ -120,12 +123,30 @@ public final class HostLookups {
       InetSocketAddress target, ProxyDetector proxies) throws IOException {
     String name = target.getHostString();
     // For a name that it cannot parse, the detector only logs a warning.
-    ProxiedSocketAddress proxied = Endpoints.isIrregular(name) ? null : proxies.proxyFor(target);
+    ProxiedSocketAddress proxied = Endpoints.isIrregular(name) ? null : proxyFor(target, proxies);
     if (proxied != null) {
       return List.of(new EquivalentAddressGroup(proxied));
     }
     return Stream.of(InetAddress.getAllByName(name))
         .map(one -> new EquivalentAddressGroup(new InetSocketAddress(one, target.getPort())))
         .toList();
+  }
+
+  private static @Nullable ProxiedSocketAddress proxyFor(
+      InetSocketAddress target, ProxyDetector proxies) throws IOException {
+    ProxiedSocketAddress proxied;
+    try {
+      proxied = proxies.proxyFor(target);
+    } catch (UnknownHostException e) {
+      ProxiedHosts.note(target, "whose own name cannot be resolved (" + e.getMessage() + ")");
+      throw e;
+    }
+    ProxiedHosts.note(
+        target,
+        proxied instanceof HttpConnectProxiedSocketAddress http
+                && http.getProxyAddress() instanceof InetSocketAddress proxy
+            ? proxy.getHostString() + ":" + proxy.getPort()
+            : null);
+    return proxied;
   }
 }

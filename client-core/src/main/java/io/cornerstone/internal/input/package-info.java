@@ -11,7 +11,7 @@
  *       lists, and again when their files change.
  *   <li>{@code Endpoints}, {@code HostChannels}, {@code HostLookups}: lists of endpoints; host
  *       names within a deadline, also those that {@code java.net.URI} and gRPC refuse, such as
- *       {@code etcd_1}.
+ *       {@code etcd_1}. {@code ProxiedHosts} names the proxy of a host in failures.
  *   <li>{@code TokenText}, {@code TokenFile}: tokens of another issuer; {@code TokenText} also
  *       hides them in messages.
  *   <li>{@code PasswordFile}: a password that another program replaces.

@@ -58,4 +58,9 @@ public interface Effects {
 
   /** Tells the operator of a problem that the instances cannot solve. */
   void warn(String line);
+
+  /** Returns what to append to a problem, if the host knows why an address may be silent. */
+  default String silenceHint() {
+    return "";
+  }
 }

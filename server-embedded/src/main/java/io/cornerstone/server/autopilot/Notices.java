@@ -363,9 +363,9 @@ final class Notices {
     problem = line;
     isWarned = !isOrdinary;
     if (isOrdinary) {
-      effects.inform(line);
+      effects.inform(line + effects.silenceHint());
     } else {
-      effects.warn(line);
+      effects.warn(line + effects.silenceHint());
     }
   }
 }

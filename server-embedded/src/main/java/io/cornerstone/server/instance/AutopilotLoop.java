@@ -337,6 +337,8 @@ public final class AutopilotLoop {
   }
 
   private final class Shell implements Effects {
+    private final ProxyHint proxy = new ProxyHint();
+
     @Override
     public void save(InstanceState state) {
       try {
@@ -370,6 +372,7 @@ public final class AutopilotLoop {
       } else if (cause instanceof Host.PortRefusedException) {
         autopilot.portRefused(url, now());
       }
+      proxy.callEnded(url, cause);
       step(() -> autopilot.answered(url, question, answer, now()));
       if (question.awaitsNews() && rest != null) {
         tick(); // At rest, the leader's answers take the place of the timer.
@@ -479,6 +482,11 @@ public final class AutopilotLoop {
     @Override
     public void warn(String line) {
       log.warn("{}: name={}", line, self.name());
+    }
+
+    @Override
+    public String silenceHint() {
+      return proxy.text();
     }
   }
 }

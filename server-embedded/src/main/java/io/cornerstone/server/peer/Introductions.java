@@ -1,6 +1,7 @@
 package io.cornerstone.server.peer;
 
 import io.cornerstone.internal.environment.Waiting;
+import io.cornerstone.internal.input.ProxiedHosts;
 import io.cornerstone.server.peer.wire.IntroduceCall;
 import io.cornerstone.server.peer.wire.Introduction;
 import io.cornerstone.server.peer.wire.PeerGrpc;
@@ -93,7 +94,10 @@ public record Introductions(List<ClusterIntroduction> answers, List<String> fail
         failures.add(
             status.getCode() == Status.Code.FAILED_PRECONDITION
                 ? urls.get(i) + " refused: " + status.getDescription()
-                : urls.get(i) + " did not answer: " + status.getCode());
+                : urls.get(i)
+                    + " did not answer: "
+                    + status.getCode()
+                    + ProxiedHosts.hint(urls.get(i).toString()));
       }
     }
     return new Introductions(List.copyOf(answers), List.copyOf(failures));

@@ -1,6 +1,7 @@
 package io.cornerstone.server.peer;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.cornerstone.internal.input.ProxiedHosts;
 import io.cornerstone.protocol.library.ConnectDeadline;
 import io.cornerstone.server.env.PeerMeter;
 import io.cornerstone.server.env.SerialExecutor;
@@ -69,6 +70,13 @@ final class PeerChannel {
     synchronized (lock) {
       return ClientInterceptors.intercept(
           channel, MetadataUtils.newAttachHeadersInterceptor(headers.get()));
+    }
+  }
+
+  /** See {@link ProxiedHosts#hint(String)}. */
+  String proxyHint() {
+    synchronized (lock) {
+      return ProxiedHosts.hint(urls.get(urlIndex).toString());
     }
   }
 

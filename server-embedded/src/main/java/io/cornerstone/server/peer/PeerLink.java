@@ -60,6 +60,7 @@ final class PeerLink {
   private boolean isCalled; // Whether the peer has ever opened its own stream.
   private boolean isClosed;
   private @Nullable String lastRefusal;
+  private int nudgesUntilProxyWarning = 20; // Zero after the first connection.
 
   private volatile boolean isOpen;
 
@@ -199,6 +200,7 @@ final class PeerLink {
     if (isClosed || isOpen || exchange != attempt) {
       return;
     }
+    reportProxy();
     if (attempt.nudgesLeft > 0 && --attempt.nudgesLeft == 0) {
       channel.replace();
       attempt.cancel("the peer has called, but does not answer this attempt");
@@ -214,6 +216,7 @@ final class PeerLink {
       opened.frames = channel.offers().accept(opened.number, () -> turns.execute(this::flush));
       isOpen = true;
       lastRefusal = null;
+      nudgesUntilProxyWarning = 0;
       meter.connected(member, true);
       log.info(
           "peer connected: peer={} frames={}", Long.toHexString(member), opened.frames != null);
@@ -258,6 +261,15 @@ final class PeerLink {
       } else {
         log.warn(line, Long.toHexString(member), reason);
       }
+    }
+  }
+
+  /** Warns once if a peer behind the JVM's proxy has never answered. */
+  private void reportProxy() {
+    final boolean isDue = nudgesUntilProxyWarning > 0 && --nudgesUntilProxyWarning == 0;
+    final String hint = isDue ? channel.proxyHint() : "";
+    if (!hint.isEmpty()) {
+      log.warn("cannot reach a peer{}: peer={}", hint, Long.toHexString(member));
     }
   }
 

@@ -2,6 +2,7 @@ package io.cornerstone.client.internal.transport;
 
 import io.cornerstone.client.internal.address.Address;
 import io.cornerstone.client.internal.retry.Failure;
+import io.cornerstone.internal.input.ProxiedHosts;
 import io.cornerstone.protocol.StatusCode;
 import io.grpc.Status;
 import java.io.IOException;
@@ -25,7 +26,10 @@ final class Statuses {
   static Failure failure(Address address, boolean sent, Status status) {
     String text = text(status);
     if (!sent) {
-      return Failure.of(false, code(status), ConnectFailures.explain(address, status).orElse(text));
+      String proxy =
+          address instanceof Address.Tcp tcp ? ProxiedHosts.hint(tcp.host(), tcp.port()) : "";
+      return Failure.of(
+          false, code(status), ConnectFailures.explain(address, status).orElse(text) + proxy);
     }
     if (lacksService(status)) {
       // The request was not applied, and another endpoint may be right.
