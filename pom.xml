@@ -54,11 +54,13 @@
     <it.included/>
     <!-- 1: only the JVM's first compiler, which is faster for short runs. 4: also the optimizing one. -->
     <test.compilers>1</test.compilers>
+    <!-- The processors that the JVM of the tests sees; -1 for those of the machine. -->
+    <test.processors>-1</test.processors>
     <!-- Otherwise Surefire walks the stack for each line of output, to tell classes apart that never run at the same time. -->
     <surefire.stackTraceMaxFrames>0</surefire.stackTraceMaxFrames>
     <!-- Each TLS context puts its key into a key store in memory; encrypting it there takes longer than the handshakes. -->
     <!-- A heap that need not grow, and huge pages on Linux, save a tenth of the time. -->
-    <test.jvm>-Xms512m -Xmn256m -Xmx1g -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compilers} -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -Dorg.slf4j.simpleLogger.showDateTime=true -Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS</test.jvm>
+    <test.jvm>-Xms512m -Xmn256m -Xmx1g -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compilers} -XX:ActiveProcessorCount=${test.processors} -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -Dorg.slf4j.simpleLogger.showDateTime=true -Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS</test.jvm>
 
     <!-- Libraries -->
     <grpc.version>1.85.1</grpc.version>
