@@ -46,6 +46,7 @@ import io.cornerstone.client.view.Namespace;
 import io.cornerstone.client.watch.Watch;
 import io.cornerstone.internal.environment.LastingData;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.TimerThread;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.protocol.library.LibraryCheck;
 import java.time.Duration;
@@ -315,5 +316,6 @@ public final class GrpcClient implements Client, LastingData.Source {
       own.close();
     }
     threads.awaitEnd(THREADS_WAIT_NANOS);
+    TimerThread.endIfIdle();
   }
 }

@@ -4,14 +4,15 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Registration;
 import java.time.Duration;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,54 +22,41 @@ import org.slf4j.LoggerFactory;
  * is no alternative, because any code in the JVM can block it. Thread-safe.
  *
  * <p>The thread runs no code of the user. A task that may reach such code, through a stage or an
- * executor, moves to a relay thread. The threads end when no timer is pending and no client or
- * member is open.
+ * executor, moves to a relay thread. The threads end within a second when no timer is pending, and
+ * the next timer starts a new instance.
  */
-public final class TimerThread {
+public final class TimerThread implements Runnable {
   private static final Logger LOG = LoggerFactory.getLogger(TimerThread.class);
-  private static final long RELAY_IDLE_SECONDS = 1;
+  private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long END_WAIT_MILLIS = 1000;
+
+  /** 73 years, so that differences of times do not overflow. */
+  private static final long DELAY_NANOS_MAX = Long.MAX_VALUE / 4;
 
   private static final Object LOCK = new Object();
 
   @GuardedBy("LOCK")
-  private static @Nullable TimerThread running;
+  private static final NavigableSet<Timer> PENDING = new TreeSet<>();
 
-  /** The pending timers and the open clients and members. */
   @GuardedBy("LOCK")
-  private int uses;
+  private static long timersCreated;
 
-  private final ScheduledThreadPoolExecutor timers;
-  private final ThreadPoolExecutor relays;
-  private volatile @Nullable Thread thread;
+  /** Written under the lock. */
+  private static volatile @Nullable TimerThread running;
 
-  /** Marks the thread of the timers. */
-  private static final ThreadLocal<@Nullable TimerThread> CURRENT = new ThreadLocal<>();
+  private final Thread thread = CleanThreads.createShared("cornerstone-timer", this);
 
-  private TimerThread() {
-    timers = new ScheduledThreadPoolExecutor(1, this::newThread);
-    timers.setRemoveOnCancelPolicy(true);
-    relays =
-        new ThreadPoolExecutor(
-            0,
-            Integer.MAX_VALUE,
-            RELAY_IDLE_SECONDS,
-            TimeUnit.SECONDS,
-            new SynchronousQueue<>(),
-            task -> CleanThreads.createShared("cornerstone-timer-relay", task));
-  }
+  /** When the thread looks at the timers again, unless it is woken. */
+  @GuardedBy("LOCK")
+  private long wakeAtNanos = System.nanoTime() + IDLE_NANOS;
 
-  private Thread newThread(Runnable worker) {
-    Thread created =
-        CleanThreads.createShared(
-            "cornerstone-timer",
-            () -> {
-              CURRENT.set(this);
-              worker.run();
-            });
-    thread = created;
-    return created;
-  }
+  @GuardedBy("LOCK")
+  private boolean isRunningTask;
+
+  /** Accessed only by the thread. */
+  private @Nullable ExecutorService relays;
+
+  private TimerThread() {}
 
   /**
    * Runs a task on the thread after a delay, unless the result is closed before. The task must be
@@ -76,21 +64,35 @@ public final class TimerThread {
    */
   @CanIgnoreReturnValue
   public static Registration schedule(Duration delay, Runnable task) {
-    Use use = new Use();
-    try {
-      Future<?> timer =
-          use.owner.timers.schedule(
-              () -> use.runLast(task), TimeUnit.NANOSECONDS.convert(delay), TimeUnit.NANOSECONDS);
-      return () -> {
-        if (use.claim()) {
-          timer.cancel(false);
-          use.owner.release();
+    return schedule(delay, task, /* isRelayed= */ false);
+  }
+
+  private static Registration schedule(Duration delay, Runnable task, boolean isRelayed) {
+    long nanos = Math.max(0, Math.min(TimeUnit.NANOSECONDS.convert(delay), DELAY_NANOS_MAX));
+    synchronized (LOCK) {
+      TimerThread owner = running;
+      if (owner == null) {
+        owner = new TimerThread();
+        try {
+          owner.thread.start();
+        } catch (OutOfMemoryError noThread) {
+          return scheduleOnJdkThread(nanos, task);
         }
-      };
-    } catch (RuntimeException | Error e) {
-      use.owner.release();
-      throw e;
+        running = owner;
+      }
+      Timer timer = new Timer(System.nanoTime() + nanos, timersCreated++, task, isRelayed);
+      PENDING.add(timer);
+      owner.wakeBy(timer.dueNanos);
+      return timer;
     }
+  }
+
+  /** The last resort of a process that has reached its limit of threads. */
+  private static Registration scheduleOnJdkThread(long nanos, Runnable task) {
+    CompletableFuture<Void> due = new ParkingFuture<>();
+    var unused = due.thenRun(() -> runLogged(task));
+    var unusedToo = due.completeOnTimeout(null, nanos, TimeUnit.NANOSECONDS);
+    return () -> due.cancel(false);
   }
 
   /** As {@link CompletableFuture#orTimeout}. After a timeout, the stages run on a relay thread. */
@@ -110,15 +112,20 @@ public final class TimerThread {
   private static <T extends @Nullable Object> CompletableFuture<T> limit(
       CompletableFuture<T> future, Duration timeout, Runnable whenLate) {
     if (!future.isDone()) {
-      Registration timer = schedule(timeout, () -> runOutside(whenLate));
+      Registration timer = schedule(timeout, whenLate, /* isRelayed= */ true);
       var unused = future.whenComplete((value, failure) -> timer.close());
     }
     return future;
   }
 
   /** Whether the caller runs on the thread of the timers. */
-  public static boolean isCurrent() {
-    return CURRENT.get() != null;
+  static boolean isCurrent() {
+    return current() != null;
+  }
+
+  private static @Nullable TimerThread current() {
+    TimerThread owner = running;
+    return owner != null && owner.thread.equals(Thread.currentThread()) ? owner : null;
   }
 
   /**
@@ -127,13 +134,111 @@ public final class TimerThread {
    * once.
    */
   public static void runOutside(Runnable task) {
-    TimerThread current = CURRENT.get();
-    if (current == null) {
+    TimerThread owner = current();
+    if (owner == null) {
       task.run();
-      return;
+    } else {
+      owner.relay(task);
     }
+  }
+
+  /** Ends the thread now if it is idle. A client or member calls this when it closes. */
+  public static void endIfIdle() {
+    TimerThread owner;
+    synchronized (LOCK) {
+      owner = running;
+      if (owner == null || owner.isRunningTask || !PENDING.isEmpty()) {
+        return;
+      }
+      running = null;
+    }
+    LockSupport.unpark(owner.thread);
     try {
-      current.relays.execute(() -> runLogged(task));
+      owner.thread.join(END_WAIT_MILLIS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  @GuardedBy("LOCK")
+  private void wakeBy(long nanos) {
+    if (nanos - wakeAtNanos < 0) {
+      wakeAtNanos = nanos;
+      LockSupport.unpark(thread);
+    }
+  }
+
+  @Override
+  public void run() {
+    while (runNext()) {
+      // Each task has a frame of its own, so it does not stay in memory during the next wait.
+    }
+    if (relays != null) {
+      relays.shutdown();
+    }
+  }
+
+  private boolean runNext() {
+    Timer due = awaitDue();
+    if (due == null) {
+      return false;
+    }
+    if (due.isRelayed) {
+      relay(due.task);
+    } else {
+      runLogged(due.task);
+    }
+    return true;
+  }
+
+  /** Returns null if the thread must end. It allocates nothing, so a full heap cannot end it. */
+  private @Nullable Timer awaitDue() {
+    while (true) {
+      long sleepNanos;
+      synchronized (LOCK) {
+        isRunningTask = false;
+        if (!equals(running)) {
+          return null;
+        }
+        long now = System.nanoTime();
+        if (!PENDING.isEmpty()) {
+          wakeAtNanos = PENDING.first().dueNanos;
+          if (wakeAtNanos - now <= 0) {
+            return takeFirst(now);
+          }
+        } else if (wakeAtNanos - now <= 0) {
+          running = null;
+          return null;
+        }
+        sleepNanos = wakeAtNanos - now;
+      }
+      LockSupport.parkNanos(this, sleepNanos);
+      boolean unused = Thread.interrupted(); // An interrupt would end each later sleep.
+    }
+  }
+
+  @GuardedBy("LOCK")
+  private Timer takeFirst(long now) {
+    Timer first = PENDING.first();
+    PENDING.remove(first);
+    isRunningTask = true;
+    wakeAtNanos = now + IDLE_NANOS; // The end of the thread, unless there are further timers.
+    return first;
+  }
+
+  private void relay(Runnable task) {
+    try {
+      if (relays == null) {
+        relays =
+            new ThreadPoolExecutor(
+                0,
+                Integer.MAX_VALUE,
+                IDLE_NANOS,
+                TimeUnit.NANOSECONDS,
+                new SynchronousQueue<>(),
+                worker -> CleanThreads.createShared("cornerstone-timer-relay", worker));
+      }
+      relays.execute(() -> runLogged(task));
     } catch (OutOfMemoryError noThread) {
       runLogged(task); // Otherwise no timeout would fire until the process has a thread again.
     }
@@ -142,78 +247,41 @@ public final class TimerThread {
   private static void runLogged(Runnable task) {
     try {
       task.run();
-    } catch (RuntimeException | Error e) {
-      LOG.error("the task of a timer failed", e);
-    }
-  }
-
-  /**
-   * Keeps the thread alive until the result is closed, so that timers still work when the process
-   * has reached its limit of threads. The last close waits for the end of the thread, because a
-   * container would report it as leaked.
-   */
-  public static Registration keepAlive() {
-    Use use = new Use();
-    return () -> {
-      if (use.claim() && use.owner.release()) {
-        use.owner.awaitEnd();
+    } catch (Throwable failure) {
+      try {
+        LOG.error("the task of a timer failed", failure);
+      } catch (Throwable noLog) {
+        // The heap may be full. The other timers must go on.
       }
-    };
-  }
-
-  private static TimerThread acquire() {
-    synchronized (LOCK) {
-      TimerThread timer = running;
-      if (timer == null) {
-        timer = new TimerThread();
-        timer.timers.prestartCoreThread();
-        running = timer;
-      }
-      timer.uses++;
-      return timer;
     }
   }
 
-  /** Returns whether that was the last use. */
-  @CanIgnoreReturnValue
-  private boolean release() {
-    synchronized (LOCK) {
-      if (--uses > 0) {
-        return false;
-      }
-      running = null;
-    }
-    timers.shutdown();
-    relays.shutdown();
-    return true;
-  }
+  private static final class Timer implements Registration, Comparable<Timer> {
+    final long dueNanos;
+    final long number;
+    final Runnable task;
+    final boolean isRelayed;
 
-  private void awaitEnd() {
-    Thread ending = thread;
-    try {
-      if (ending != null && !isCurrent()) {
-        ending.join(END_WAIT_MILLIS);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  /** One reason for the thread to live. The party that claims it releases it. */
-  private static final class Use {
-    final TimerThread owner = acquire();
-    private final AtomicBoolean isClaimed = new AtomicBoolean();
-
-    boolean claim() {
-      return !isClaimed.getAndSet(true);
+    Timer(long dueNanos, long number, Runnable task, boolean isRelayed) {
+      this.dueNanos = dueNanos;
+      this.number = number;
+      this.task = task;
+      this.isRelayed = isRelayed;
     }
 
-    void runLast(Runnable task) {
-      if (claim()) {
-        try {
-          runLogged(task);
-        } finally {
-          owner.release();
+    @Override
+    public int compareTo(Timer other) {
+      int byTime = Long.signum(dueNanos - other.dueNanos);
+      return byTime != 0 ? byTime : Long.compare(number, other.number);
+    }
+
+    /** The thread outlives its last timer, or each short timer would start a new one. */
+    @Override
+    public void close() {
+      synchronized (LOCK) {
+        TimerThread owner = running;
+        if (PENDING.remove(this) && PENDING.isEmpty() && owner != null) {
+          owner.wakeBy(System.nanoTime() + IDLE_NANOS);
         }
       }
     }

@@ -7,9 +7,11 @@ import io.cornerstone.client.internal.callback.Callbacks;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
@@ -44,6 +46,25 @@ class TimerThreadTest {
   }
 
   @Test
+  void timersFireInTheOrderOfTheirTimesUnlessTheyAreClosed() {
+    List<String> fired = new CopyOnWriteArrayList<>();
+    CompletableFuture<Boolean> last = new CompletableFuture<>();
+    try (Registration unused =
+        TimerThread.schedule(ChronoUnit.FOREVER.getDuration(), () -> fired.add("never"))) {
+      TimerThread.schedule(
+          Duration.ZERO,
+          () -> {
+            TimerThread.schedule(Duration.ofMillis(-1), () -> fired.add("first"));
+            TimerThread.schedule(Duration.ZERO, () -> fired.add("closed")).close();
+            TimerThread.schedule(Duration.ZERO, () -> fired.add("second"));
+            TimerThread.schedule(SOON, () -> last.complete(true));
+          });
+      last.join();
+    }
+    assertThat(fired).containsExactly("first", "second");
+  }
+
+  @Test
   void failedTaskDoesNotStopLaterOnes() {
     CompletableFuture<Boolean> later = new CompletableFuture<>();
     TimerThread.schedule(
@@ -73,7 +94,7 @@ class TimerThreadTest {
     }
   }
 
-  /** Starts the thread in two ways, and waits for its end after each. */
+  /** Starts the thread twice. It ends by itself, and then on request. */
   public static final class Lifetime implements Callable<String> {
     private static final InheritableThreadLocal<String> USER = new InheritableThreadLocal<>();
 
@@ -88,10 +109,12 @@ class TimerThreadTest {
       pending.close();
       first.join();
 
-      Registration client = TimerThread.keepAlive();
+      Registration next = TimerThread.schedule(Duration.ofDays(1), () -> {});
       Thread second = timerThread();
+      TimerThread.endIfIdle();
       boolean isKept = second.equals(timerThread());
-      client.close();
+      next.close();
+      TimerThread.endIfIdle();
       second.join();
       return "value %s, system loader %s, kept %s".formatted(value.join(), hasSystemLoader, isKept);
     }

@@ -1,5 +1,7 @@
 package io.cornerstone.testkit.wire;
 
+import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.Waiting;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -36,7 +38,7 @@ public final class TcpProxy implements AutoCloseable {
   private final AtomicInteger accepted = new AtomicInteger();
   private final ExecutorService threads = Executors.newCachedThreadPool(TcpProxy::daemon);
   private volatile @Nullable ServerSocket listener;
-  private CompletableFuture<Void> accepting = CompletableFuture.completedFuture(null);
+  private CompletableFuture<Void> accepting = ParkingFuture.completedFuture(null);
   private Socket placeholder = new Socket();
 
   /** The lanes of a connection. */
@@ -110,7 +112,7 @@ public final class TcpProxy implements AutoCloseable {
     listener = null;
     if (open != null) {
       close(open);
-      accepting.join(); // The kernel keeps the port listening until accept() has returned.
+      Waiting.join(accepting); // The kernel keeps the port listening until accept() has returned.
       keepPort();
     }
     cut();
@@ -147,7 +149,7 @@ public final class TcpProxy implements AutoCloseable {
 
   private synchronized void listen(ServerSocket open) {
     listener = open;
-    accepting = CompletableFuture.runAsync(() -> acceptAll(open), threads);
+    accepting = ParkingFuture.runAsync(() -> acceptAll(open), threads);
   }
 
   private void acceptAll(ServerSocket open) {

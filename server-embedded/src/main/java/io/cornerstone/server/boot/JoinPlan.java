@@ -1,5 +1,6 @@
 package io.cornerstone.server.boot;
 
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.protocol.Member;
 import io.cornerstone.server.datadir.InitialCluster;
@@ -122,7 +123,7 @@ record JoinPlan(
   private void pause() {
     final CompletableFuture<Void> over = new CompletableFuture<>();
     timer.schedule(PAUSE, () -> over.complete(null));
-    over.join();
+    Waiting.join(over);
   }
 
   private void checkMembers(ClusterIntroduction cluster) throws IOException {

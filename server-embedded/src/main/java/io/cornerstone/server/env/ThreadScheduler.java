@@ -22,9 +22,6 @@ public final class ThreadScheduler implements Scheduler {
   private final BiConsumer<String, Throwable> onUncaught;
   private final Object lock = new Object();
 
-  /** An executor that cannot start its thread needs a timer to try again. */
-  private final Runnable releaseTimers = TimerThread.keepAlive()::close;
-
   @GuardedBy("lock")
   private final List<ThreadExecutor> executors = new ArrayList<>();
 
@@ -90,6 +87,6 @@ public final class ThreadScheduler implements Scheduler {
     }
     all.forEach(ThreadExecutor::stop);
     all.forEach(ThreadExecutor::close);
-    releaseTimers.run();
+    TimerThread.endIfIdle();
   }
 }

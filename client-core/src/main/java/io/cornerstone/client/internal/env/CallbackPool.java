@@ -1,5 +1,6 @@
 package io.cornerstone.client.internal.env;
 
+import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.TimerThread;
 import io.cornerstone.protocol.batch.Wakeups;
 import java.time.Duration;
@@ -40,6 +41,7 @@ final class CallbackPool extends ThreadPoolExecutor {
   private final AtomicBoolean isLooking = new AtomicBoolean();
   private final AtomicBoolean hasWarned = new AtomicBoolean();
   private volatile boolean isClosing;
+  private volatile Registration nextLook = () -> {};
 
   CallbackPool(ThreadFactory threads) {
     super(THREADS, THREADS, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
@@ -60,6 +62,7 @@ final class CallbackPool extends ThreadPoolExecutor {
   @Override
   public void shutdown() {
     isClosing = true;
+    nextLook.close();
     while (!isShutdown()) {
       Runnable task = tasks.poll();
       if (task == null) {
@@ -105,7 +108,11 @@ final class CallbackPool extends ThreadPoolExecutor {
   private void lookLater() {
     if (!getQueue().isEmpty() && isLooking.compareAndSet(false, true)) {
       long done = finished.sum();
-      TimerThread.schedule(Duration.ofMillis(LOOK_MILLIS), () -> look(done));
+      Registration timer = TimerThread.schedule(Duration.ofMillis(LOOK_MILLIS), () -> look(done));
+      nextLook = timer;
+      if (isClosing) {
+        timer.close();
+      }
     }
   }
 

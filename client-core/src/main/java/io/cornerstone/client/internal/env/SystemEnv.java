@@ -1,8 +1,6 @@
 package io.cornerstone.client.internal.env;
 
-import io.cornerstone.client.Registration;
 import io.cornerstone.client.internal.callback.SerialTasks;
-import io.cornerstone.internal.environment.TimerThread;
 import io.cornerstone.protocol.batch.Wakeups;
 import java.security.SecureRandom;
 import java.util.HashSet;
@@ -76,16 +74,11 @@ public final class SystemEnv {
     SecureRandom secure = new SecureRandom();
     ThreadPoolExecutor lookups = lookupPool(threads, BLOCKING_THREADS);
     ClientClock replaced = REPLACED_CLOCKS.isEmpty() ? null : clockOf(endpoints);
-    Registration timers = TimerThread.keepAlive();
+
     return new Env(
         replaced == null ? System::nanoTime : replaced,
         replaced == null ? System::currentTimeMillis : wallMillisOf(replaced),
-        new SystemLoop(
-            threads,
-            () -> {
-              endIdleThreads(lookups);
-              timers.close();
-            }),
+        new SystemLoop(threads, () -> endIdleThreads(lookups)),
         lookups,
         new SplittableRandom(secure.nextLong()),
         () -> Math.max(1, secure.nextLong() & Long.MAX_VALUE),

@@ -4,6 +4,7 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.election.Election;
 import io.cornerstone.recipes.election.Leader;
 import io.cornerstone.recipes.internal.contention.Contenders;
@@ -139,7 +140,7 @@ public final class Holders {
    */
   static CompletableFuture<Optional<String>> instanceOf(Client client, Optional<Leader> oldest) {
     if (oldest.isEmpty()) {
-      return CompletableFuture.completedFuture(Optional.empty());
+      return ParkingFuture.completedFuture(Optional.empty());
     }
     return client
         .kv()

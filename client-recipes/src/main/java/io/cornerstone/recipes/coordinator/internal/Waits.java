@@ -3,6 +3,7 @@ package io.cornerstone.recipes.coordinator.internal;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.coordinator.internal.quota.QuotaCheck;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
@@ -43,7 +44,7 @@ public final class Waits {
    * The last read that a caller has given up on. While it has no answer, later reads would get none
    * either, so their callers do not wait.
    */
-  private volatile CompletableFuture<?> lateRead = CompletableFuture.completedFuture(null);
+  private volatile CompletableFuture<?> lateRead = ParkingFuture.completedFuture(null);
 
   /**
    * A blocking call that needs a session.
@@ -75,7 +76,7 @@ public final class Waits {
 
   /** Fails an asynchronous wait if the cluster does not answer during the shutdown. */
   void failInOutage(CompletableFuture<?> wait) {
-    CompletableFuture<Void> outage = new CompletableFuture<>();
+    CompletableFuture<Void> outage = new ParkingFuture<>();
     var unused =
         outage.whenComplete((never, cancelled) -> wait.completeExceptionally(outages.failure()));
     OutageCheck.Watch watch = outages.watch(outage);
@@ -168,7 +169,7 @@ public final class Waits {
       if (deadline.await(start)) {
         await(start);
       }
-    } catch (InterruptedException | RuntimeException e) {
+    } catch (InterruptedException | RuntimeException | Error e) {
       started.close();
       throw e;
     }
@@ -185,7 +186,7 @@ public final class Waits {
 
   private Session session(Deadline deadline) throws InterruptedException, TimeoutException {
     // One check covers the whole loop, since each single wait ends before a check could.
-    try (OutageCheck.Watch watch = outages.watch(new CompletableFuture<>())) {
+    try (OutageCheck.Watch watch = outages.watch(new ParkingFuture<>())) {
       return session(deadline, watch);
     }
   }
@@ -206,7 +207,7 @@ public final class Waits {
                 + NoSession.cause(sessions));
       }
       Blocking.get(client, client.diagnose()); // Fails if the client is closed.
-      CompletableFuture<Boolean> opened = new CompletableFuture<>();
+      CompletableFuture<Boolean> opened = new ParkingFuture<>();
       Timeouts.complete(
           client, opened, false, Collections.min(List.of(deadline.left(), PROBE_INTERVAL)));
       Registration listening =

@@ -1,6 +1,7 @@
 package io.cornerstone.spring.internal.testing;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.spring.CornerstoneConnectionDetails;
 import io.cornerstone.spring.test.AutoConfigureTestCluster;
@@ -85,7 +86,7 @@ final class ContextCluster extends MapPropertySource {
       try (Client client = clients.get()) {
         for (String entry : entries) {
           String[] parts = entry.split("=", 2);
-          client.kv().put(parts[0], parts[1]).join();
+          Waiting.join(client.kv().put(parts[0], parts[1]));
         }
       }
     }
