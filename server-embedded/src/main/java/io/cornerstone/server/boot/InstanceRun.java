@@ -4,6 +4,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.internal.environment.LastingData;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.TimerThread;
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.RefusedException;
@@ -234,7 +235,9 @@ public final class InstanceRun {
   /** Ends the instance, or waits for the end if another thread has begun it. */
   private void end(Runnable stopParts) {
     if (!isEnding.compareAndSet(false, true) || !supervisor.dismiss()) {
-      Waiting.awaitUninterruptibly(stopped(), END_WAIT_MAX.toNanos());
+      Waiting.join(
+          TimerThread.completeOnTimeout(
+              stopped().exceptionally(failure -> null), null, END_WAIT_MAX));
       return;
     }
     try {
