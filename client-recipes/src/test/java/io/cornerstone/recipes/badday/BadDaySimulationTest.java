@@ -250,7 +250,7 @@ class BadDaySimulationTest {
         row,
         false,
         day -> {
-          if (Set.of("schedule", "partitions").contains(row.title())) {
+          if (Set.of("schedule", "partitions", "partitions, listener").contains(row.title())) {
             assertThatThrownBy(() -> row.start().run(day.app))
                 .isInstanceOf(IllegalStateException.class);
           } else {

@@ -99,6 +99,7 @@ record Row(String title, Kind kind, Start start, Input input) {
   static List<Row> workers() {
     return List.of(
         task("lead", app -> app.coordinator.lead(NAME, hold -> app.workForever())),
+        task("lead, listener", app -> app.coordinator.lead(NAME, new BackgroundWork(app))),
         task(
             "runEvery",
             app -> app.coordinator.runEvery(NAME, PERIOD, hold -> app.work(app.current))),
@@ -110,6 +111,9 @@ record Row(String title, Kind kind, Start start, Input input) {
         task(
             "partitions",
             app -> app.coordinator.partitions(NAME, 1, (partition, hold) -> app.workForever())),
+        task(
+            "partitions, listener",
+            app -> app.coordinator.partitions(NAME, 1, new BackgroundWork(app))),
         fed(
             "queue",
             Kind.HANDLER,
