@@ -1,11 +1,15 @@
 package io.cornerstone.recipes.queue;
 
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.client.txn.Txn;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.internal.contention.RefusedDeletion;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.shared.Describer;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Chooses the {@link GiveBack} for each way in which one delivery can end without an
@@ -36,6 +40,18 @@ record GiveBacks(QueueSpec<?> spec, Session session, int deliveries) {
     Duration backoff = spec.backoff(deliveries, Environment.of(session.client()).random());
     String error = cause instanceof HoldLostException && isOverdue ? TIMED_OUT : textOf(cause);
     return new GiveBack(isFinal(cause), spec.dueMillis(backoff), failure(error));
+  }
+
+  /**
+   * Finishes a delivery whose return the cluster has refused. No worker tries again, so the
+   * deletion of its key is repeated here. Nobody could take the item while that key exists.
+   */
+  void refused(Delivery<?> delivery, Throwable refusal, CompletableFuture<Void> finished) {
+    if (finished.complete(null) && !Failures.isClientClosed(refusal)) {
+      Txn deletion =
+          session.client().txn().when(delivery.compares()).then(Op.delete(delivery.key()));
+      RefusedDeletion.repeat(session, delivery.key(), deletion::commit);
+    }
   }
 
   /** In an outage each item fails many times, so only a dead letter gets the whole text. */

@@ -448,7 +448,7 @@ final class TakenItem<T> extends AbstractHold
     } else {
       if (next.kind() != Kind.ACK) {
         ackDoubt = null;
-        steps.deliver(() -> finished.complete(null)); // No worker tries again.
+        steps.deliver(() -> giveBacks.refused(this, failure, finished));
       } else if (doubt != null) {
         ackDoubt = doubt;
       }

@@ -90,6 +90,10 @@ class BadDaySimulationTest {
           day.site.pass(5);
           if (row.kind().runsInCaller()) {
             assertThat(day.site.leasedKeys()).as("keys that are left").isZero();
+          } else if (row.kind() == Kind.HANDLER) {
+            assertThat(day.site.values())
+                .as("inputs that were handled, and are still stored")
+                .noneMatch(value -> day.app.done.stream().anyMatch(value::endsWith));
           }
           day.expectItWorks("after");
         });
@@ -197,6 +201,30 @@ class BadDaySimulationTest {
           if (!row.kind().runsInCaller()) {
             day.expectDone("meanwhile");
           }
+        });
+  }
+
+  /** The old instance and its session live on, so no expiry cleans up after it. */
+  @ParameterizedTest
+  @MethodSource("io.cornerstone.recipes.badday.Row#workers")
+  void anotherInstanceTakesOverFromOneThatStopsDuringARefusal(Row row) {
+    cell(
+        row,
+        true,
+        day -> {
+          Instance old = day.app;
+          var session = old.coordinator.sessions().current().orElseThrow();
+          day.site.world.await(day.begin("first"));
+          day.site.revoke();
+          day.finish();
+          CompletableFuture<?> stopped = old.onThread(day.started::close);
+          day.site.pass(2);
+          day.site.grant();
+          day.site.world.await(stopped);
+          day.app = new Instance(day.site, "new", "app", 0);
+          day.started = row.start().run(day.app);
+          day.expectDone(row.kind() == Kind.HANDLER ? "first" : day.app.current);
+          assertThat(session.isAlive()).isTrue();
         });
   }
 

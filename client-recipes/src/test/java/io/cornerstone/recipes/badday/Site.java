@@ -10,6 +10,7 @@ import io.cornerstone.testkit.simulation.SimulatedMember;
 import io.cornerstone.testkit.simulation.SimulatedProcess;
 import io.cornerstone.testkit.simulation.World;
 import java.time.Duration;
+import java.util.List;
 
 /** A cluster, and what its operator does to the application. */
 final class Site {
@@ -82,6 +83,12 @@ final class Site {
     world.await(admin.kv().put("other", ""));
     world.await(admin.kv().compact(world.await(admin.kv().put("other", "")).revision()));
     world.heal();
+  }
+
+  List<String> values() {
+    return world.await(admin.kv().get(KeyRange.prefix(Row.NAME))).kvs().stream()
+        .map(kv -> kv.value().utf8())
+        .toList();
   }
 
   long leasedKeys() {
