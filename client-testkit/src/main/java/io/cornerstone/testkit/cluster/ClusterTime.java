@@ -8,6 +8,7 @@ import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.member.RunningMember;
+import io.cornerstone.testkit.host.MemberAddress;
 import io.cornerstone.testkit.seam.MemberFaults.World;
 import io.cornerstone.testkit.seam.MovableTime;
 import io.cornerstone.testkit.wire.Effect;
@@ -87,7 +88,7 @@ public final class ClusterTime {
     cluster.awaitApplied(member -> reaches(lanes, leading, member));
     Duration total = ahead.plus(by);
     ahead = total;
-    movedEndpoints.addAll(cluster.endpoints());
+    cluster.endpoints().forEach(url -> movedEndpoints.addAll(MemberAddress.spellingsOf(url)));
     JobClock.setAhead(movedEndpoints, total);
   }
 

@@ -95,7 +95,7 @@ final class JvmMembers implements MemberGroup {
     JvmMember member =
         new JvmMember(cluster.tls() ? MemberTls.config(plain) : plain, new MemberFaults(world));
     members.add(member);
-    RunningTime.shareWithClientsOf(member.endpoint());
+    MemberAddress.spellingsOf(member.endpoint()).forEach(RunningTime::shareWithClientsOf);
     RunningTime.shareWithClientsOf(member.ownEndpoint());
     return member;
   }
@@ -140,7 +140,8 @@ final class JvmMembers implements MemberGroup {
     try {
       MemberGroup.forAll(members, JvmMember::kill); // Faster than handing over the leadership.
     } finally {
-      members.forEach(member -> RunningTime.forget(member.endpoint()));
+      members.forEach(
+          member -> MemberAddress.spellingsOf(member.endpoint()).forEach(RunningTime::forget));
       members.forEach(member -> RunningTime.forget(member.ownEndpoint()));
       fronts.close();
       Directories.delete(directory);

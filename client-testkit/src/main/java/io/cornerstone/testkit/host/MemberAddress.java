@@ -3,6 +3,7 @@ package io.cornerstone.testkit.host;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Name and ports of a member. Clients and other members connect to its fronts: the ports of
@@ -39,6 +40,13 @@ public record MemberAddress(
   /** Returns the URL that the member advertises to the other members. */
   public String peerFrontUrl() {
     return url(peerFront);
+  }
+
+  /** Returns the ways in which a test may write the endpoint of a member on this machine. */
+  public static List<String> spellingsOf(String endpoint) {
+    return Stream.of(endpoint, endpoint.replace("127.0.0.1", "localhost"))
+        .flatMap(url -> Stream.of(url, url + "/", url.substring(url.indexOf("//") + 2)))
+        .toList();
   }
 
   private static String url(int port) {

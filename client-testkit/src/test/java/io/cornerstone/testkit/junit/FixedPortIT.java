@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
+import io.cornerstone.internal.environment.JobClock;
 import io.cornerstone.testkit.cluster.Backend;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestClusterConfig;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that have the address of their server written into them. */
 class FixedPortIT {
@@ -64,6 +66,19 @@ class FixedPortIT {
       cluster.restartAll();
 
       assertThat(client.kv().withTimeout(TestCluster.PATIENCE).get("a").join().count()).isOne();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"127.0.0.1:%d", "localhost:%d", "http://localhost:%d/"})
+  void theMovedTimeReachesClientsOf(String endpoint) {
+    int port = TestPorts.some(1).get(0);
+    TestClusterConfig config = TestClusterConfig.DEFAULT.withBackend(new Backend.InJvm());
+    try (TestCluster cluster = TestCluster.start(config.withClientPort(port));
+        Client client = Client.connect(endpoint.formatted(port))) {
+      cluster.time().advance(Duration.ofHours(1));
+
+      assertThat(JobClock.ahead(client)).hasHours(1);
     }
   }
 
