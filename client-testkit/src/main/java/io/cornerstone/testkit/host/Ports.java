@@ -48,7 +48,8 @@ public final class Ports {
     } catch (IOException e) {
       throw new IllegalStateException(
           ("the test cluster cannot listen on its client port %d (%s): stop the program that uses"
-                  + " the port, such as a local etcd, and run tests with this port one at a time")
+                  + " the port, such as a local etcd. Only one test cluster can have it, so run such"
+                  + " tests one at a time, and give no method or @Nested class a second cluster")
               .formatted(port, e.getMessage()),
           e);
     }

@@ -120,6 +120,17 @@ class FixedPortIT {
   }
 
   @Test
+  void aPortOfAnotherTestClusterIsExplained() {
+    TestClusterConfig config =
+        TestClusterConfig.DEFAULT
+            .withBackend(new Backend.InJvm())
+            .withClientPort(TestPorts.some(1).get(0));
+    try (TestCluster unused = TestCluster.start(config)) {
+      assertThatThrownBy(() -> TestCluster.start(config)).hasMessageContaining("@Nested");
+    }
+  }
+
+  @Test
   void refusesWhatCannotHaveThePort() {
     assertThatThrownBy(() -> TestClusterConfig.DEFAULT.withClientPort(65_536))
         .hasMessageContaining("from 1 to 65535");
