@@ -159,11 +159,13 @@
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/INDEX.LIST</exclude>
                     <exclude>META-INF/*.properties</exclude>
+                    <exclude>META-INF/maven/**</exclude>
                     <exclude>META-INF/native-image/**</exclude>
                     <exclude>META-INF/proguard/**</exclude>
                     <exclude>META-INF/services/reactor.*</exclude>
                     <exclude>META-INF/versions/**</exclude>
-                    <!-- This adapter would take the relocated Resilience4j. -->
+                    <!-- These adapters would take the relocated libraries. -->
+                    <exclude>io/cornerstone/client/json/Gson*</exclude>
                     <exclude>io/cornerstone/client/resilience4j/**</exclude>
                   </excludes>
                 </filter>
