@@ -26,8 +26,8 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p><b>Threads.</b> All methods but {@link #close()} return without waiting for the network.
  * Listeners and the stages of futures run on the callback executor ({@link #callbackExecutor()}),
- * never on a thread of the network. A thread that only waits for a call, with {@code join} or
- * {@code get}, is woken directly.
+ * never on a thread of the network. They may block, unless you have set your own executor. A thread
+ * that only waits for a call, with {@code join} or {@code get}, is woken directly.
  *
  * <p><b>Deadlines.</b> Each call has a deadline that covers all its retries: {@link
  * ClientConfig#callTimeout()}, or that of {@code withTimeout}. Cancelling the returned future also
@@ -82,7 +82,10 @@ public interface Client extends Keyspace, AutoCloseable {
   /** Users, roles and permissions. */
   Auth auth();
 
-  /** The server's lock service. */
+  /**
+   * The server's lock service, which cannot report the loss of a lock. For a lock in your
+   * application, use {@code Coordinator.lock} of {@code cornerstone-client-recipes}.
+   */
   LockService lockService();
 
   /** The server's election service. */

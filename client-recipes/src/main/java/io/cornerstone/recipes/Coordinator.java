@@ -50,8 +50,9 @@ import java.util.function.Consumer;
  * }</pre>
  *
  * <p>What it returns lives as long as it does, across outages and lost sessions. Calls block, can
- * be interrupted, and throw the exceptions of the cluster unwrapped. Do not block in listeners.
- * After {@link #close}, calls that would start something throw {@link IllegalStateException}.
+ * be interrupted, and throw the exceptions of the cluster unwrapped. Listeners may block, unless
+ * the client has a callback executor of your own. After {@link #close}, calls that would start
+ * something throw {@link IllegalStateException}.
  *
  * <p>Anything can be looked up for each use, and names that are no longer used take bounded memory.
  * A lookup of a service or configuration reads the cluster, so keep those in fields.

@@ -127,6 +127,10 @@ public final class CoordinatorOptions {
    * Sets where the threads for jobs, handlers and tasks come from, such as {@code
    * Thread.ofVirtual().factory()}. Each piece of work gets a new thread, which the coordinator
    * names after it. By default, the coordinator reuses daemon threads of its own.
+   *
+   * <p>Work has the context class loader of the thread that called {@code onItem}, {@code lead},
+   * {@code runEvery} or {@code partitions}. A scheduled job has that of the thread that created the
+   * coordinator.
    */
   public CoordinatorOptions withThreadFactory(ThreadFactory threadFactory) {
     requireNonNull(threadFactory, "threadFactory");

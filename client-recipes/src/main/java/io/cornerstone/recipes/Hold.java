@@ -121,8 +121,8 @@ public interface Hold extends Guard, AutoCloseable {
 
   /**
    * Releases the hold as {@link #release} does, and waits for it, at most as long as the client's
-   * call timeout; the release continues in the background after that. Must not be called on the
-   * callback executor: use {@link #release} there.
+   * call timeout; the release continues in the background after that. Use {@link #release} where
+   * you must not block, as on a callback executor of your own.
    *
    * @throws java.util.concurrent.CompletionException if the cluster refuses the release
    */

@@ -29,7 +29,7 @@ public final class LeaderTask implements AutoCloseable {
     /**
      * This instance leads from now on, until {@link #onRevoked} is called. The call is interrupted
      * if the leadership must end before it has returned. {@link #onRevoked} follows however this
-     * call ends.
+     * call ends, even if it throws. That differs from {@link Partitions.Listener#onAssigned}.
      *
      * @param hold the leadership; releasing it is the same as {@link LeaderTask#resign}
      * @throws Exception is logged, and the instance resigns after {@link #onRevoked}. If that

@@ -47,7 +47,8 @@ public final class Partitions implements AutoCloseable {
     /**
      * Starts the work for a partition. It is interrupted if the partition is revoked meanwhile. If
      * it throws, {@link #onRevoked} does not follow, and it is called again after a pause. So it
-     * must stop what it has started before it throws.
+     * must stop what it has started before it throws. That differs from {@link
+     * LeaderTask.Listener#onElected}.
      */
     void onAssigned(int partition, PartitionHold hold) throws Exception;
 

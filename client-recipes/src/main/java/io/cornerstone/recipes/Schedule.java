@@ -48,8 +48,17 @@ public final class Schedule {
    * Monday is 1; for an expression of Quartz, use {@link #quartz}.
    *
    * <p>On the day of a clock change, a fixed time is due exactly once: at the change if the clock
-   * skips it, and in the first pass if the clock repeats it. An expression for every hour or minute
-   * keeps its pace.
+   * skips it, and in the first pass if the clock repeats it. An expression with all hours, all
+   * minutes or a step of minutes keeps its pace, so it is due in both passes. A list such as {@code
+   * 0,30} counts as fixed times.
+   *
+   * <p>If both the day of month and the day of week are restricted, an expression of five fields is
+   * due when one of them matches: {@code 0 0 13 * FRI} is due on each 13th and on each Friday. Both
+   * must match if there are six fields, or if one of the two starts with {@code *}. Kubernetes
+   * differs in the last case.
+   *
+   * <p>A step starts again with each minute, hour or day. A step of 17 minutes means the minutes 0,
+   * 17, 34 and 51. For equal gaps, use {@link #every(Duration)}.
    *
    * @throws IllegalArgumentException if the expression is wrong; the message names the field
    */
@@ -66,9 +75,12 @@ public final class Schedule {
    * wraps around. Clock changes are handled as in {@link #cron}, not as in Quartz.
    *
    * <p>A list with {@code #}, such as {@code MON#1,FRI}, is due on each of its days. Quartz differs
-   * there, so it logs a warning.
+   * there, so it logs a warning. A single long name such as {@code MONDAY} means {@code MON}, and
+   * {@code 0/0} means {@code 0}. {@code 31W} is not due in a month without a 31st.
    *
-   * @throws IllegalArgumentException if the expression is wrong
+   * @throws IllegalArgumentException if the expression is wrong, or has a part that Quartz ignores:
+   *     a step after a name, as in {@code MON/2}, or a range from a long name, as in {@code
+   *     MONDAY-FRIDAY}
    */
   public static Schedule quartz(String expression, ZoneId zone) {
     String fields = QuartzSpelling.plain(fieldsOf(expression));

@@ -33,7 +33,11 @@ public final class Jackson3Codec {
     return of(Defaults.MAPPER, type);
   }
 
-  /** A codec with the application's mapper. */
+  /**
+   * A codec with the application's mapper, whose settings apply. Disable {@code
+   * FAIL_ON_NULL_FOR_PRIMITIVES} in it, or it cannot read older values after you have added a
+   * primitive field.
+   */
   public static <T> Codec<T> of(ObjectMapper mapper, Class<T> type) {
     requireNonNull(mapper, "mapper");
     return codec(mapper, mapper.constructType(requireNonNull(type, "type")));

@@ -19,8 +19,8 @@ import java.util.concurrent.CompletableFuture;
  * }</pre>
  *
  * <p>The lock is held until it is unlocked or its lease ends. The service does not notify the owner
- * when the lease ends, so guard writes with the owner's key. The recipes have a lock that notifies
- * its owner.
+ * when the lease ends, so guard writes with the owner's key. {@code Coordinator.lock} of {@code
+ * cornerstone-client-recipes} notifies its owner.
  */
 public interface LockService {
   /**

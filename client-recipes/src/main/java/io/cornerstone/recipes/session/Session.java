@@ -486,8 +486,7 @@ public final class Session implements AutoCloseable {
 
   /**
    * Ends the session as {@link #closeAsync} does, and waits for it, at most as long as the client's
-   * call timeout. Must not be called on the callback executor: use {@link #closeAsync} there.
-   * Idempotent.
+   * call timeout. Use {@link #closeAsync} on a callback executor of your own. Idempotent.
    */
   @Override
   public void close() {
