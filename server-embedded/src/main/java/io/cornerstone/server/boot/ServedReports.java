@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The called end of a {@link ReportStream}. Thread-safe. */
+/** The server side of a {@link ReportStream}. Thread-safe. */
 final class ServedReports implements StreamObserver<BytesValue> {
   private final ServerCallStreamObserver<BytesValue> out;
   private final BiFunction<BytesValue, Runnable, CompletableFuture<BytesValue>> handler;

@@ -98,7 +98,7 @@ class MembershipPlannerTest extends Instances {
   }
 
   @Test
-  void aLeaverIsNotLetGoOnTheStrengthOfAVoterThatHasLeftUnnoticed() {
+  void leavingVoterWaitsWhileAnotherIsUnreachable() {
     pass(2);
     reachable.remove("c"); // It was let go by an earlier leader.
     all.get(1).autopilot.leave(now);
