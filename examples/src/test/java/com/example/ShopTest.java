@@ -24,7 +24,8 @@ class ShopTest {
     CoordinatorOptions options = CoordinatorOptions.DEFAULT.withSessionTtl(Duration.ofSeconds(2));
 
     try (Coordinator first = Coordinator.of(connection, options);
-        Coordinator second = Coordinator.of(cluster.newClient())) {
+        Client secondConnection = cluster.newClient();
+        Coordinator second = Coordinator.of(secondConnection)) {
       first.queue("orders", Codec.UTF8).put("a lamp");
       Shop.open(
           first,

@@ -5,7 +5,9 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.stm.Stm;
 import io.cornerstone.client.stm.StmKey;
+import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.LeaderTask;
 import io.cornerstone.recipes.Schedule;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +16,23 @@ import java.time.ZoneId;
 /** The code of {@code README.md}. */
 abstract class ReadmePage {
   abstract void bill(Instant day);
+
+  @SuppressWarnings("MissingOverride") // As on the page.
+  void leader(Coordinator coordinator) throws Exception {
+    LeaderTask task =
+        coordinator.lead(
+            "leaders/consumer",
+            new LeaderTask.Listener() {
+              public void onElected(CoordinatedHold hold) {
+                System.out.println("I start the consumer");
+              }
+
+              public void onRevoked(CoordinatedHold hold) {
+                System.out.println("I stop the consumer");
+              }
+            });
+    task.awaitLeadership(Duration.ofSeconds(30)); // lead returns at once, and Hello would end.
+  }
 
   void job(Coordinator coordinator) throws Exception {
     coordinator.schedule(
