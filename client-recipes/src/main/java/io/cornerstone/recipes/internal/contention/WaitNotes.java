@@ -8,6 +8,7 @@ import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.layout.WaitNote;
+import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.shared.Describer;
 import io.cornerstone.recipes.session.Session;
 import java.util.LinkedHashMap;
@@ -28,7 +29,8 @@ public final class WaitNotes {
   /** Keeps a note beside each of the awaited locks until the result is closed. Does not block. */
   public static Registration write(Session session, List<String> awaited, WaitNote note) {
     Describer describer = Describer.of(session);
-    Bytes value = note.encode(describer.note(session, RecipeKind.LOCK));
+    var description = describer.note(session, RecipeKind.LOCK);
+    Bytes value = note.encode(description);
     List<ContenderKey> keys =
         awaited.stream()
             .filter(describer::mayDescribe)
@@ -41,7 +43,15 @@ public final class WaitNotes {
     Executor answers = session.client().callbackExecutor();
     var unused =
         ContenderKey.enter(keys, List.of(), failure -> closed.isDone(), answers)
-            .whenComplete((done, failure) -> closed.thenRun(() -> JointDeletion.abandon(keys)));
+            .exceptionally(
+                failure -> {
+                  // An ordinary note knows better, since it can tell a denial of the lock itself.
+                  if (description.isEmpty() && Failures.isDenied(failure)) {
+                    awaited.forEach(describer::refused);
+                  }
+                  return null;
+                })
+            .runAfterBoth(closed, () -> JointDeletion.abandon(keys));
     return () -> closed.complete(null);
   }
 

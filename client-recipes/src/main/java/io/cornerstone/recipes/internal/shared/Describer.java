@@ -70,6 +70,12 @@ public final class Describer {
     return refusedNames.size() < REFUSED_MAX && !refusedNames.contains(name);
   }
 
+  public void refused(String name) {
+    if (refusedNames.size() < REFUSED_MAX) {
+      refusedNames.add(name);
+    }
+  }
+
   /** The note of one key, to be written and deleted with it. */
   public final class Draft {
     private final Subject subject;
@@ -108,9 +114,7 @@ public final class Describer {
     /** Records that a request with this note was denied. */
     public void refused() {
       mayExist = false;
-      if (refusedNames.size() < REFUSED_MAX) {
-        refusedNames.add(subject.name());
-      }
+      Describer.this.refused(subject.name());
     }
   }
 }
