@@ -14,6 +14,7 @@ import io.cornerstone.recipes.internal.contention.JointAcquirer;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
 import io.cornerstone.recipes.internal.contention.QueueRule;
 import io.cornerstone.recipes.internal.contention.ReleaseRequests;
+import io.cornerstone.recipes.internal.contention.WaitNotes;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.session.Session;
@@ -174,6 +175,7 @@ public final class Mutex {
       if (!kv.lease().equals(session.leaseId()) || !session.isInherited(suffix)) {
         continue;
       }
+      WaitNotes.deleteAll(session, name);
       ContenderKey place = ContenderKey.existing(session, prefix, kv.key());
       if (i == 0) {
         held = Optional.of(new OwnedKey(place, kv.createRevision()));

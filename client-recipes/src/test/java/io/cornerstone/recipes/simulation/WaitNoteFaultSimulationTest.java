@@ -14,8 +14,13 @@ import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CoordinatorOptions;
+import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.lock.MultiLock;
+import io.cornerstone.recipes.lock.Mutex;
+import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
@@ -107,6 +112,31 @@ class WaitNoteFaultSimulationTest {
           pair.world.heal();
 
           assertNoteHasGone(pair, revision);
+        });
+  }
+
+  @Test
+  void goesWhenTheNextProcessResumesTheLock() {
+    Pair.run(
+        pair -> {
+          Session first = pair.world.await(Session.open(pair.annasTap.client(), WAIT));
+          CoordinatedHold unusedHold = pair.bert.lock("a").acquire(WAIT);
+          var unusedRequest = new MultiLock(first, List.of("a", "b")).acquire();
+          pair.world.advance(MOMENT);
+          var unusedRival = onThread(pair.bert, () -> pair.bert.locks("b", "c").run(hold -> {}));
+          while (pair.keys(NOTES + first.leaseId().hex()) == 0) {
+ pair.world.advance(MOMENT);
+}
+          pair.annasProcess.kill();
+
+          Session next = pair.world.await(Session.resume(pair.admin, first.leaseId()));
+          for (String name : List.of("a", "b")) {
+            pair.world.await(new Mutex(next, name).resume()).ifPresent(Hold::release);
+          }
+
+          pair.world.advance(SECOND);
+          assertThat(pair.keys(NOTES + first.leaseId().hex())).isZero();
+          assertThat(pair.keys("a!about/waits-" + first.leaseId().hex())).isZero();
         });
   }
 

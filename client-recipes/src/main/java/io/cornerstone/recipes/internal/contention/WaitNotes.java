@@ -55,6 +55,12 @@ public final class WaitNotes {
     return () -> closed.complete(null);
   }
 
+  /** Deletes the notes of a resumed session, which its previous process may have left. */
+  public static void deleteAll(Session session, String awaited) {
+    var own = KeyRange.prefix(WaitNote.prefix(awaited).utf8() + session.leaseId().hex() + "-");
+    var unused = session.client().kv().delete(own);
+  }
+
   /** Reads the notes of some locks, of the locks that their waiters hold, and so on. */
   static CompletableFuture<Map<String, List<WaitNote>>> read(Session session, List<String> names) {
     return read(session, names.stream(), new LinkedHashMap<>());
