@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.IndeterminateException;
+import io.cornerstone.client.KeyRange;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
@@ -15,6 +16,7 @@ import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.internal.layout.WaitNote;
 import io.cornerstone.recipes.lock.MultiLock;
 import io.cornerstone.recipes.lock.Mutex;
 import io.cornerstone.recipes.session.Session;
@@ -125,8 +127,8 @@ class WaitNoteFaultSimulationTest {
           pair.world.advance(MOMENT);
           var unusedRival = onThread(pair.bert, () -> pair.bert.locks("b", "c").run(hold -> {}));
           while (pair.keys(NOTES + first.leaseId().hex()) == 0) {
- pair.world.advance(MOMENT);
-}
+            pair.world.advance(MOMENT);
+          }
           pair.annasProcess.kill();
 
           Session next = pair.world.await(Session.resume(pair.admin, first.leaseId()));
@@ -155,6 +157,25 @@ class WaitNoteFaultSimulationTest {
           waitInVain(quiet);
 
           assertThat(Collections.frequency(pair.annasTap.calls, "commit")).isOne();
+        });
+  }
+
+  @Test
+  void doesNotGrowWithTheHoldsThatAThreadHasHandedOn() {
+    Pair.run(
+        pair -> {
+          for (int i = 0; i < 2 * MultiLock.NAMES_MAX; i++) {
+            CoordinatedHold unused = pair.anna.lock("order/" + i).acquire(WAIT);
+          }
+          holdBoth(pair, pair.anna);
+          var unused =
+              Environment.of(pair.admin).after(MOMENT, () -> pair.world.isolate(pair.annasProcess));
+
+          waitInVain(pair.anna);
+
+          var note = pair.world.await(pair.admin.kv().get(KeyRange.prefix(NOTES))).kvs().get(0);
+          assertThat(WaitNote.decode(note.value()).orElseThrow().held())
+              .hasSize(MultiLock.NAMES_MAX);
         });
   }
 }

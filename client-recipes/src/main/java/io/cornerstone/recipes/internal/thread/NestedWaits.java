@@ -23,7 +23,7 @@ public final class NestedWaits {
   /** A lock that is free is usually acquired sooner, and then costs no note. */
   private static final Duration DELAY = Duration.ofMillis(10);
 
-  private static final int HELD_MAX = 1_000;
+  private static final int HELD_MAX = 100;
 
   private final Session session;
 
