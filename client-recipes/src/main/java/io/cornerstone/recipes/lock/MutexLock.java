@@ -113,7 +113,7 @@ public final class MutexLock implements Lock {
     }
 
     @Override
-    public Registration announceWait() {
+    public Registration beginWait() {
       return NestedWaits.of(session).await(List.of(name));
     }
 

@@ -165,20 +165,14 @@ public final class ClusterLock implements LockSource<Acquisition> {
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
-    requireNoSelfWait();
-    Registration announced = announceWait();
-    try (announced) {
+    Registration wait = beginWait();
+    try (wait) {
       DetachedHold hold =
           send(deadline::left, deadline.withAttempt(), DetachedHold::new)
               .orElseThrow(TimeoutException::new);
       context.openHolds().add(this, hold);
       return hold;
     }
-  }
-
-  @Override
-  public Registration announceWait() {
-    return report(NestedWaits::await);
   }
 
   /** Requests for several names wait only for plain locks, so other kinds are not reported. */
@@ -266,13 +260,14 @@ public final class ClusterLock implements LockSource<Acquisition> {
   }
 
   @Override
-  public void requireNoSelfWait() {
+  public Registration beginWait() {
     AsyncEntry held = AsyncEntry.findHere(this);
     if (held != null && !(held.isShared() && isShared())) {
       throw new IllegalStateException(
           "a blocking call would wait forever for %s, which its coroutine holds; use withLockSuspending for both, or neither"
               .formatted(title()));
     }
+    return report(NestedWaits::await);
   }
 
   @Override

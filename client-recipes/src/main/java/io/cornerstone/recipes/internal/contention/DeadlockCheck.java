@@ -1,6 +1,5 @@
 package io.cornerstone.recipes.internal.contention;
 
-import com.google.common.collect.Iterables;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.GetOptions;
@@ -61,8 +60,6 @@ final class DeadlockCheck implements Registration {
   private List<String> notedNames = List.of(); // In the own note.
   private List<KeyValue> lastHolders = List.of();
   private long stalledAtNanos; // When the last holders were first seen.
-
-  private record Seen(Map<String, List<WaitNote>> notes, List<KeyValue> heads) {}
 
   private enum State {
     NEW,
@@ -134,8 +131,8 @@ final class DeadlockCheck implements Registration {
       pause(PAUSE_NANOS_MAX);
     } else {
       blocksRequest = hasUnread || waiters.stream().anyMatch(ContenderNames::isOneOfSeveral);
-      var notes = WaitNotes.read(session, names(queue -> true));
-      whenRead(notes.thenCombine(readHeads(), Seen::new), this::decide);
+      var noted = WaitNotes.read(session, names(queue -> true));
+      whenRead(readHeads(), heads -> whenRead(noted, notes -> decide(heads, notes)));
     }
   }
 
@@ -159,10 +156,10 @@ final class DeadlockCheck implements Registration {
         .toList();
   }
 
-  private void decide(Seen seen) {
+  private void decide(List<KeyValue> heads, Map<String, List<WaitNote>> notes) {
     List<String> headed = names(QueuePosition::hasRoom);
     Set<String> stuck = new HashSet<>();
-    headed.forEach(name -> addStuck(name, seen.notes(), stuck));
+    headed.forEach(name -> addStuck(name, notes, stuck));
     if (!Collections.disjoint(stuck, names(queue -> !queue.hasRoom()))) {
       giveWay.run();
       return;
@@ -176,11 +173,8 @@ final class DeadlockCheck implements Registration {
       ownNote.put(
           WaitNotes.write(session, names(queue -> true), new WaitNote(headed, createRevision)));
     }
-    List<KeyValue> holders = new ArrayList<>(seen.heads());
-    for (WaitNote note : Iterables.concat(seen.notes().values())) {
-      holders.removeIf(head -> head.createRevision() == note.request());
-    }
-    onHolders(holders);
+    var waiting = notes.values().stream().flatMap(List::stream).map(WaitNote::request).toList();
+    onHolders(heads.stream().filter(head -> !waiting.contains(head.createRevision())).toList());
   }
 
   /** Adds a lock, and all locks that are not released before their holders have got it. */

@@ -4,7 +4,6 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Op;
-import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.layout.WaitNote;
@@ -79,7 +78,7 @@ public final class WaitNotes {
     }
     List<Op> reads =
         unread.stream().<Op>map(name -> Op.get(KeyRange.prefix(WaitNote.prefix(name)))).toList();
-    CompletableFuture<TxnResult> response = session.client().txn().then(reads).commit();
+    var response = session.client().txn().then(reads).commit();
     return response
         .thenCompose(
             seen -> {

@@ -41,9 +41,8 @@ public final class JointThreadLock<A> implements BlockingLock<A> {
     if (isHeldByCaller()) {
       return enterAgain();
     }
-    source.requireNoSelfWait();
-    Registration announced = source.announceWait();
-    try (announced) {
+    Registration wait = source.beginWait();
+    try (wait) {
       return own(source.acquire(deadline));
     }
   }

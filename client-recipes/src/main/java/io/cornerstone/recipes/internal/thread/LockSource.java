@@ -32,11 +32,8 @@ public interface LockSource<A> extends BlockingLock<A> {
   /** Whether no acquisition can succeed any longer. */
   boolean isClosed();
 
-  /** Throws if the calling thread runs work that holds this lock without owning a thread. */
-  default void requireNoSelfWait() {}
-
-  /** See {@link NestedWaits#await}. */
-  Registration announceWait();
+  /** As {@link NestedWaits#await}. Throws if the caller's own coroutine holds this lock. */
+  Registration beginWait();
 
   /** Waits for other threads of this process, as {@link Blocking#await} does. */
   default void awaitTurn(CompletableFuture<?> turn, Deadline deadline)

@@ -65,21 +65,16 @@ public final class ThreadLock<A> implements Lock, BlockingLock<A> {
       }
       return count(owner);
     }
-    source.requireNoSelfWait();
-    Registration announced = source.announceWait();
-    try (announced) {
-      return acquireInTurn(deadline);
-    }
-  }
-
-  private A acquireInTurn(Deadline deadline) throws InterruptedException, TimeoutException {
-    if (!isShared) {
-      source.awaitTurn(owners.gate.enter(), deadline);
-    }
-    try {
-      return own(source.acquire(deadline));
-    } finally {
-      passOnUnlessOwned();
+    Registration wait = source.beginWait();
+    try (wait) {
+      if (!isShared) {
+        source.awaitTurn(owners.gate.enter(), deadline);
+      }
+      try {
+        return own(source.acquire(deadline));
+      } finally {
+        passOnUnlessOwned();
+      }
     }
   }
 
