@@ -1,8 +1,5 @@
 package io.cornerstone.recipes.coordinator.internal.partitions;
 
-import io.cornerstone.client.Bytes;
-import io.cornerstone.client.KeyRange;
-import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.recipes.internal.layout.PartitionKeys;
 import io.cornerstone.recipes.internal.layout.PartitionKeys.Member;
@@ -34,7 +31,6 @@ final class Assignment {
   private final List<Member> members;
 
   private final @Nullable Owner[] owners;
-  private @Nullable Bytes foreignKey;
 
   /**
    * No partition may be claimed while this is true. Either an owner has another count, or a failed
@@ -49,22 +45,12 @@ final class Assignment {
    */
   record Share(Member member, int size, int owned, List<Integer> due) {}
 
-  Assignment(PartitionKeys keys, int count, Collection<KeyValue> stored, long revision) {
+  Assignment(int count, List<Member> oldestFirst, Collection<Owner> owners, long revision) {
     this.count = count;
     this.revision = revision;
-    this.members = keys.membersAmong(stored);
+    this.members = oldestFirst;
     this.owners = new Owner[count];
-    KeyRange ownerKeys = keys.owners();
-    for (KeyValue kv : stored) {
-      if (ownerKeys.contains(kv.key())) {
-        keys.owner(kv).ifPresentOrElse(this::put, () -> foreignKey = kv.key());
-      }
-    }
-  }
-
-  /** Returns a key in the range of the owners that does not have the form of an owner's key. */
-  Optional<Bytes> foreignKey() {
-    return Optional.ofNullable(foreignKey);
+    owners.forEach(this::put);
   }
 
   long revision() {

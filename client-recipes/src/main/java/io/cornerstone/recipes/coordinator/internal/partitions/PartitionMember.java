@@ -58,7 +58,7 @@ public final class PartitionMember {
   private final PartitionWork work;
   private final SerialExecutor steps;
   private final Evictions evictions;
-  private final Events events = new Events();
+  private final Events events;
   private final List<Registration> subscriptions = new ArrayList<>();
   private final Slot registration = new Slot();
   private final Slot closing = new Slot();
@@ -102,9 +102,10 @@ public final class PartitionMember {
             count,
             context.lifecycle().closeTimeout());
     this.work = work;
+    this.events = new Events();
     this.steps = new SerialExecutor(Environment.of(context.client()));
     this.evictions = new Evictions(store, steps, events::replan);
-    this.assignment = new Assignment(store.keys(), count, List.of(), 0);
+    this.assignment = new Assignment(count, List.of(), List.of(), 0);
     this.activeCount = count;
   }
 
@@ -297,7 +298,9 @@ public final class PartitionMember {
             () -> store.client().kv().get(store.keys().membersAndOwners()),
             failure -> session.state().isFinal()),
         found -> {
-          learn(new Assignment(store.keys(), store.count(), found.kvs(), found.revision()));
+          Roster roster = new Roster(store.keys());
+          found.kvs().forEach(kv -> roster.update(kv.key(), kv));
+          learn(roster.assignment(store.count(), found.revision()));
           beginReleasing();
         },
         failure -> beginReleasing());
@@ -309,10 +312,16 @@ public final class PartitionMember {
   }
 
   private final class Events implements RangeFollower.Listener, Ownership.Parent {
+    // The follower owns these fields. Its calls come one after the other.
+    private final Roster roster = new Roster(store.keys());
+    private final List<Bytes> changed = new ArrayList<>();
     private boolean isForeignKeyLogged;
-
-    /** The follower owns this revision. Its calls come one after the other. */
     private long revision;
+
+    @Override
+    public void onChanged(Bytes key) {
+      changed.add(key);
+    }
 
     @Override
     public void onRevision(long revision) {
@@ -321,11 +330,13 @@ public final class PartitionMember {
 
     @Override
     public void onKeys(Map<Bytes, KeyValue> keys) {
-      Assignment next = new Assignment(store.keys(), store.count(), keys.values(), revision);
-      if (!isForeignKeyLogged && next.foreignKey().isPresent()) {
+      changed.forEach(key -> roster.update(key, keys.get(key)));
+      changed.clear();
+      Assignment next = roster.assignment(store.count(), revision);
+      if (!isForeignKeyLogged && roster.foreignKey().isPresent()) {
         isForeignKeyLogged = true;
         LOG.warn(
-            "a foreign key can stop all moves of partitions; delete {}", next.foreignKey().get());
+            "a foreign key can stop all moves of partitions; delete {}", roster.foreignKey().get());
       }
       steps.execute(
           () -> {

@@ -7,6 +7,7 @@
  *
  * <ol>
  *   <li>{@code PartitionMember} keeps the key of this instance, and follows all members and owners.
+ *       {@code Roster} decodes each of their keys once.
  *   <li>{@code Assignment} is pure: it derives each member's share from the list of members. There
  *       is no leader and no stored plan.
  *   <li>{@code Ownership} gives up and claims partitions in batches, with one request at a time.
