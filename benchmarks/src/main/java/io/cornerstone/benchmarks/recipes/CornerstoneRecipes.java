@@ -3,45 +3,49 @@ package io.cornerstone.benchmarks.recipes;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
+import io.cornerstone.client.Registration;
 import io.cornerstone.client.cache.Cache;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.recipes.CoordinatedAccess;
+import io.cornerstone.recipes.CoordinatedHold;
+import io.cornerstone.recipes.CoordinatedQueue;
+import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.LeaderTask;
 import io.cornerstone.recipes.election.Election;
-import io.cornerstone.recipes.lock.CohortMutex;
-import io.cornerstone.recipes.lock.Mutex;
-import io.cornerstone.recipes.lock.Semaphore;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.session.Session;
-import io.cornerstone.recipes.session.SessionKeeper;
-import io.cornerstone.recipes.sync.Counter;
-import io.cornerstone.recipes.sync.ShardedCounter;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Our recipes under the load of {@link RecipeComparison}, with the default settings except for the
- * timeout.
+ * timeout. Each line uses the {@link Coordinator} if that has a call for it. It has none to take
+ * single items or batches, and none for a cache.
  */
 public final class CornerstoneRecipes implements RecipeClient {
-  private static final Duration TTL = Duration.ofSeconds(10);
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
+  private final Coordinator coordinator;
   private final Client client;
-  private final Session session;
-  private @Nullable SessionKeeper keeper;
 
   CornerstoneRecipes(String endpoint) {
-    this.client =
-        Client.connect(
+    this.coordinator =
+        Coordinator.connect(
             ClientConfig.DEFAULT
                 .withEndpoints(List.of(endpoint))
                 .withCallTimeout(TIMEOUT)
                 .withConnectTimeout(TIMEOUT));
-    this.session = Session.open(client, TTL).join();
+    this.client = coordinator.client();
+    CompletableFuture<Session> opened = new CompletableFuture<>();
+    try (Registration unused = coordinator.sessions().onSession(opened::complete)) {
+      opened.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+    }
   }
 
   /** Runs the load for {@link RecipeComparison}. */
@@ -51,46 +55,56 @@ public final class CornerstoneRecipes implements RecipeClient {
 
   @Override
   public Step lock(String name) {
-    Mutex mutex = new Mutex(session, name);
-    return () -> mutex.acquire().join().release().join();
+    return hold(coordinator.lock(name));
   }
 
   @Override
   public Step lockOfThreads(String name) {
-    CohortMutex mutex = new CohortMutex(session, name);
-    return () -> mutex.acquire().join().release().join();
+    return hold(coordinator.cohortLock(name));
   }
 
   @Override
   public Step semaphore(String name, int permits) {
-    Semaphore semaphore = new Semaphore(session, name, permits);
-    return () -> semaphore.acquire().join().release().join();
+    return hold(coordinator.semaphore(name, permits));
+  }
+
+  private static Step hold(CoordinatedAccess access) {
+    return () -> access.run(TIMEOUT, hold -> {});
   }
 
   @Override
   public Step counter(String name) {
-    Counter counter = new Counter(client, name);
-    return () -> counter.increment().join();
+    return coordinator.counter(name)::increment;
   }
 
   @Override
   public Step shardedCounter(String name, int clients) {
-    ShardedCounter counter = new ShardedCounter(client, name, clients);
-    return () -> counter.increment().join();
+    return coordinator.shardedCounter(name, clients)::increment;
   }
 
   @Override
   public Step queue(String name) {
-    WorkQueue<Bytes> queue = open(name);
+    CoordinatedQueue<Bytes> queue = coordinator.queue(name, Codec.BYTES);
     return () -> {
-      queue.put(Bytes.EMPTY).join();
-      queue.take().join().ack().join();
+      queue.put(Bytes.EMPTY);
+      queue.async().take().join().ack().join();
     };
   }
 
   @Override
+  public Step producer(String name) {
+    CoordinatedQueue<Bytes> queue = coordinator.queue(name, Codec.BYTES);
+    return () -> queue.put(Bytes.EMPTY);
+  }
+
+  @Override
+  public void consume(String name, Runnable onItem) {
+    coordinator.queue(name, Codec.BYTES).onItem(1, item -> onItem.run());
+  }
+
+  @Override
   public Backlog backlog(String name) {
-    WorkQueue<Bytes> queue = open(name);
+    WorkQueue<Bytes> queue = coordinator.queue(name, Codec.BYTES).async();
     return new Backlog() {
       @Override
       public void put(int count) {
@@ -112,14 +126,21 @@ public final class CornerstoneRecipes implements RecipeClient {
     };
   }
 
-  private WorkQueue<Bytes> open(String name) {
-    keeper = SessionKeeper.start(client, TTL);
-    return new WorkQueue<>(keeper, name, Codec.BYTES);
-  }
-
   @Override
-  public void campaign(String name) {
-    new Election(client, name).campaign(session, "").join();
+  public void campaign(String name) throws InterruptedException {
+    CountDownLatch elected = new CountDownLatch(1);
+    coordinator.lead(
+        name,
+        new LeaderTask.Listener() {
+          @Override
+          public void onElected(CoordinatedHold hold) {
+            elected.countDown();
+          }
+
+          @Override
+          public void onRevoked(CoordinatedHold hold) {}
+        });
+    elected.await();
   }
 
   @Override
@@ -145,10 +166,6 @@ public final class CornerstoneRecipes implements RecipeClient {
 
   @Override
   public void close() {
-    if (keeper != null) {
-      keeper.close();
-    }
-    session.close();
-    client.close();
+    coordinator.close();
   }
 }

@@ -38,6 +38,12 @@ public interface RecipeClient extends AutoCloseable {
   /** Returns a step that puts an item into a queue, takes one and acknowledges it. */
   Step queue(String name);
 
+  /** Returns a step that puts an item into a queue. */
+  Step producer(String name);
+
+  /** Handles the items of a queue one at a time in the background, until the client is closed. */
+  void consume(String name, Runnable onItem);
+
   Backlog backlog(String name);
 
   /** Takes part in an election and returns when this client leads. */

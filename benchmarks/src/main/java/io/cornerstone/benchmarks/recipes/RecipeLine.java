@@ -15,6 +15,8 @@ enum RecipeLine {
   SHARDED("sharded counter, 8 clients"),
   SHARDED_THREADS("sharded counter, 8 clients with 8 threads each"),
   QUEUE("queue, put, take and ack by 8 clients"),
+  CONSUMERS_16("queue, 8 producers and 16 waiting consumers"),
+  CONSUMERS_100("queue, 8 producers and 100 waiting consumers"),
   DRAIN("queue, drained in batches by 8 clients"),
   ELECTION("election, from the end of a leader to the next"),
   CACHE("cache changes, 100 nodes to 100 clients");

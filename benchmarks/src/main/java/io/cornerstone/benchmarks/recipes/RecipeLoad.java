@@ -96,6 +96,8 @@ public final class RecipeLoad implements AutoCloseable {
           case SHARDED_THREADS ->
               steps(time, CLIENTS, THREADS, client -> client.shardedCounter(name, CLIENTS));
           case QUEUE -> steps(time, CLIENTS, 1, client -> client.queue(name));
+          case CONSUMERS_16 -> consumers(time, name, 16);
+          case CONSUMERS_100 -> consumers(time, name, 100);
           case DRAIN -> drain(time, name);
           case ELECTION -> election(time, name);
           case CACHE -> cache(time, name);
@@ -151,6 +153,28 @@ public final class RecipeLoad implements AutoCloseable {
     } finally {
       ended.release();
     }
+  }
+
+  /**
+   * The producers put the next item when one has reached its handler. So there are never more items
+   * than producers, and most consumers wait.
+   */
+  private Map<Metric, Double> consumers(Duration time, String name, int count) throws Exception {
+    Semaphore room = new Semaphore(CLIENTS);
+    connect(count).forEach(consumer -> consumer.consume(name, room::release));
+    return steps(
+        time,
+        CLIENTS,
+        1,
+        client -> {
+          Step put = client.producer(name);
+          return () -> {
+            if (!room.tryAcquire(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+              throw new IllegalStateException("the consumers have stalled");
+            }
+            put.run();
+          };
+        });
   }
 
   /** Fills a queue and drains it, again and again. Only the time for draining counts. */

@@ -25,8 +25,8 @@ record RecipePlan(
       """
       Usage: RecipeComparison
         --lines A,B             lock-1, lock-8, lock-64, lock-threads, orders, orders-threads,
-                                semaphore, counter, sharded, sharded-threads, queue, drain,
-                                election, cache (all)
+                                semaphore, counter, sharded, sharded-threads, queue,
+                                consumers-16, consumers-100, drain, election, cache (all)
         --contestants A,B       cornerstone, etcd, curator (all)
         --rounds N              the table shows the medians (3)
         --warm-up SECONDS       for each line, before the first round (10)

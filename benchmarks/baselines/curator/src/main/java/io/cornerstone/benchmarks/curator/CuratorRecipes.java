@@ -3,6 +3,8 @@ package io.cornerstone.benchmarks.curator;
 import io.cornerstone.benchmarks.recipes.RecipeClient;
 import io.cornerstone.benchmarks.recipes.RecipeLoad;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import org.apache.curator.RetryPolicy;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
@@ -28,6 +30,7 @@ public final class CuratorRecipes implements RecipeClient {
 
   private final CuratorFramework client;
   private @Nullable LeaderLatch latch;
+  private @Nullable Future<Void> consumer;
 
   CuratorRecipes(String endpoint) throws InterruptedException {
     this.client =
@@ -88,6 +91,27 @@ public final class CuratorRecipes implements RecipeClient {
       queue.offer(new byte[0]);
       queue.take();
     };
+  }
+
+  @Override
+  public Step producer(String name) {
+    SimpleDistributedQueue queue = new SimpleDistributedQueue(client, name);
+    return () -> queue.offer(new byte[0]);
+  }
+
+  @Override
+  public void consume(String name, Runnable onItem) {
+    SimpleDistributedQueue queue = new SimpleDistributedQueue(client, name);
+    FutureTask<Void> loop =
+        new FutureTask<>(
+            () -> {
+              while (true) {
+                queue.take();
+                onItem.run();
+              }
+            });
+    consumer = loop;
+    new Thread(loop, "consumer").start();
   }
 
   /** Curator's queue has no calls for batches. The items have the names that it gives them. */
@@ -168,6 +192,9 @@ public final class CuratorRecipes implements RecipeClient {
   public void close() throws Exception {
     if (latch != null) {
       latch.close();
+    }
+    if (consumer != null && !consumer.cancel(true)) {
+      consumer.get(); // It has failed during the measurement.
     }
     client.close();
   }
