@@ -1,0 +1,186 @@
+package io.cornerstone.recipes.fleet;
+
+import static io.cornerstone.recipes.fleet.FleetRecipe.*;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.SimulatedEtcd;
+import io.cornerstone.testkit.simulation.SimulatedMember;
+import io.cornerstone.testkit.simulation.Simulation;
+import io.cornerstone.testkit.simulation.Traffic.Counts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Counts what each recipe costs in a small and in a large fleet, and prints the table. The limits
+ * are the same for each size, except for the recipes that inform every instance.
+ */
+class FleetCostTest {
+  private static final List<Integer> SIZES =
+      Boolean.getBoolean("cornerstone.long") ? List.of(10, 100, 500) : List.of(10, 100);
+
+  private static final int REPLACEMENTS = 5;
+
+  /** The most that a phase may cost, as a constant and a part for each instance of the fleet. */
+  record Limit(int requests, int requestsEach, int events, int eventsEach, int bytesEach) {
+    private static final int REQUEST_BYTES = 3_000; // With its response, and its watchers.
+    private static final int EVENT_BYTES = 200;
+    private static final int PROBE_BYTES = 100; // Of each instance, in a whole phase.
+
+    Limit(int requests, int requestsEach, int events, int eventsEach) {
+      this(requests, requestsEach, events, eventsEach, 0);
+    }
+
+    void check(String phase, Counts counts, int size, int units) {
+      int requestsMax = requests + requestsEach * size;
+      int eventsMax = events + eventsEach * size;
+      assertThat(counts.requests()).as("requests, " + phase).isLessThanOrEqualTo(requestsMax);
+      assertThat(counts.events()).as("events, " + phase).isLessThanOrEqualTo(eventsMax);
+      assertThat(counts.bytes())
+          .as("bytes, " + phase)
+          .isLessThanOrEqualTo(
+              requestsMax * REQUEST_BYTES
+                  + eventsMax * EVENT_BYTES
+                  + bytesEach * size
+                  + PROBE_BYTES * size / units);
+    }
+  }
+
+  /**
+   * @param unit for one unit of work
+   * @param replacement for one instance that starts and one that closes
+   * @param outage for each instance, after all have lost their sessions
+   */
+  record Row(FleetRecipe recipe, Limit unit, Limit replacement, Limit outage) {
+    @Override
+    public String toString() {
+      return recipe.toString();
+    }
+  }
+
+  private static Limit flat(int requests, int events) {
+    return new Limit(requests, 0, events, 0);
+  }
+
+  private static Limit informing(int requests, int eventsEach) {
+    return new Limit(requests, 0, 4, eventsEach);
+  }
+
+  static Stream<Row> table() {
+    Limit ofSession = flat(4, 0);
+    Limit ofLock = flat(5, 3);
+    Limit ofConsumer = flat(32, 70);
+    Limit ofLine = flat(6, 10);
+    return Stream.of(
+        new Row(LOCK, flat(5, 4), flat(12, 8), ofLock),
+        new Row(SEMAPHORE, flat(10, 25), flat(14, 25), ofLock),
+        new Row(READ_WRITE_LOCK, flat(5, 4), flat(12, 8), ofLock),
+        new Row(LEADER, flat(6, 4), flat(12, 8), ofLock),
+        new Row(QUEUE, flat(6, 100), ofConsumer, ofLine),
+        new Row(QUEUE_OF_ONE_LANE, flat(12, 100), ofConsumer, ofLine),
+        // A read returns the deliveries that the others have begun since the last one.
+        new Row(QUEUE_WITH_BACKLOG, new Limit(12, 0, 100, 0, 300), ofConsumer, ofLine),
+        new Row(DELAYED_ITEMS, flat(13, 200), ofConsumer, ofLine),
+        new Row(TIMERS, flat(7, 200), ofConsumer, ofLine),
+        new Row(TIMERS_OF_ONE_LANE, flat(13, 200), ofConsumer, ofLine),
+        new Row(RATE_LIMITER, flat(3, 0), ofSession, ofSession),
+        new Row(COUNTER, flat(3, 0), ofSession, ofSession),
+        new Row(ONCE, flat(9, 10), ofSession, ofSession),
+        new Row(BARRIER, flat(2, 1), ofSession, ofSession),
+        new Row(DOUBLE_BARRIER, flat(9, 2), ofSession, ofSession),
+        // These recipes inform every instance.
+        new Row(
+            OBSERVED_LEADER,
+            new Limit(6, 1, 4, 2),
+            new Limit(14, 1, 10, 2),
+            new Limit(10, 0, 4, 2)),
+        new Row(JOB, informing(5, 6), informing(6, 3), informing(4, 3)),
+        new Row(DISCOVERY, new Limit(8, 1, 4, 2), new Limit(14, 1, 4, 3), new Limit(8, 1, 4, 3)),
+        new Row(TOPIC, informing(2, 1), informing(5, 0), informing(4, 0)),
+        new Row(CONFIGURATION, informing(2, 1), informing(5, 0), informing(4, 0)),
+        // Work in a partition costs nothing, but each instance follows all members and owners.
+        new Row(PARTITIONS, flat(0, 0), new Limit(60, 0, 1_000, 20), new Limit(30, 0, 1_000, 10)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("table")
+  void theCostDoesNotGrowWithTheFleet(Row row) {
+    for (int size : SIZES) {
+      Simulation.run(
+          1,
+          world -> {
+            SimulatedEtcd.only(); // The requests are counted.
+            new Run(row, new Fleet(world), size).measure();
+          });
+    }
+  }
+
+  private static final class Run {
+    private final Row row;
+    private final Fleet fleet;
+    private final int size;
+    private final FleetRecipe.Use use;
+    private final List<Coordinator> instances = new ArrayList<>();
+
+    Run(Row row, Fleet fleet, int size) {
+      this.row = row;
+      this.fleet = fleet;
+      this.size = size;
+      this.use = new FleetRecipe.Use(fleet, instances);
+    }
+
+    void measure() throws Exception {
+      for (int i = 0; i < size; i++) {
+        add();
+      }
+      fleet.advance(1_000);
+      row.recipe().work(use); // The first unit also creates keys that last.
+      fleet.advance(12_000); // Waiters change their watches, and idle producers delete their keys.
+      var unused = fleet.traffic.take();
+
+      fleet.advance(4_000);
+      check("rest", flat(0, 0), 1);
+
+      int units = row.recipe().work(use);
+      fleet.advance(1_000);
+      check("unit", row.unit(), units);
+
+      for (int i = 0; i < REPLACEMENTS; i++) {
+        add();
+        instances.remove(0).close();
+        fleet.advance(500);
+      }
+      check("replacement", row.replacement(), REPLACEMENTS);
+
+      outage();
+      check("outage", row.outage(), size);
+      row.recipe().work(use);
+    }
+
+    private void add() throws Exception {
+      Coordinator instance = Coordinator.of(fleet.start().client());
+      instances.add(instance);
+      row.recipe().join(use, instance);
+      fleet.advance(10);
+    }
+
+    /** The member keeps the old sessions for one more TTL. */
+    private void outage() {
+      SimulatedMember member = fleet.cluster.members().get(0);
+      member.kill();
+      fleet.advance(11_000);
+      var unused = fleet.traffic.take();
+      member.restart();
+      fleet.advance(15_000);
+    }
+
+    private void check(String phase, Limit limit, int units) {
+      Counts counts = fleet.traffic.take().per(units);
+      System.out.printf("%-22s %4d %-12s %s%n", row, size, phase, counts);
+      limit.check(phase + " of " + size, counts, size, units);
+    }
+  }
+}
