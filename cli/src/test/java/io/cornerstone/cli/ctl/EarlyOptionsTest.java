@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 class EarlyOptionsTest {
-  private static final CommandLine TREE =
+  private final CommandLine tree =
       CommandTree.of(
           new Context(
               Console.of(InputStream.nullInputStream(), System.out, System.err, Map.of()),
@@ -55,7 +55,22 @@ class EarlyOptionsTest {
     assertThat(moved(line)).isEqualTo(line);
   }
 
-  private static String moved(String line) {
-    return String.join(" ", EarlyOptions.moved(TREE, List.of(line.split(" "))));
+  @ParameterizedTest
+  @CsvSource({
+    "--user compact get a, compact",
+    "--user user get a, user",
+    "role --user del list, del"
+  })
+  void aValueMayBeTheNameOfACommand(String line, String value) {
+    CommandLine.ParseResult parsed = tree.parseArgs(moved(line).split(" "));
+
+    assertThat(parsed.asCommandLineList())
+        .flatMap(command -> command.getParseResult().matchedOptions())
+        .flatMap(CommandLine.Model.OptionSpec::stringValues)
+        .containsExactly(value);
+  }
+
+  private String moved(String line) {
+    return String.join(" ", EarlyOptions.moved(tree, List.of(line.split(" "))));
   }
 }

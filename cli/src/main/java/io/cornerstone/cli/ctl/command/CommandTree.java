@@ -49,6 +49,7 @@ public final class CommandTree {
     return line.setExpandAtFiles(false)
         .setOptionsCaseInsensitive(false)
         .setOverwrittenOptionsAllowed(true)
+        .setAllowSubcommandsAsOptionParameters(true)
         .registerConverter(Duration.class, CommandTree::duration)
         .setUsageHelpWidth(100);
   }
