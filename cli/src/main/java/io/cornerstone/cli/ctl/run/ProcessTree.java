@@ -5,26 +5,48 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** Ends a process together with its descendants. */
 final class ProcessTree {
   private static final Duration KILL_TIME = Duration.ofSeconds(1);
   private static final long LOOK_MILLIS = 20;
 
-  private ProcessTree() {}
+  private final ProcessHandle root;
+  private List<ProcessHandle> listed;
+
+  ProcessTree(ProcessHandle root) {
+    this.root = root;
+    this.listed = List.of(root);
+  }
+
+  /**
+   * Lists the descendants while the root still has them. A signal to a whole group of processes can
+   * end the root before {@link #terminate} is called.
+   */
+  void list() {
+    List<ProcessHandle> all = withDescendants(List.of(root));
+    if (!running(List.of(root)).isEmpty()) {
+      listed = all;
+    }
+  }
+
+  /** Whether a process of the latest list still runs. */
+  boolean isRunning() {
+    return !running(listed).isEmpty();
+  }
 
   /**
    * Sends SIGTERM to all, and SIGKILL to those that are left after {@code grace}.
    *
    * @return the processes that still run, such as those of another user
    */
-  static List<ProcessHandle> terminate(ProcessHandle root, Duration grace)
-      throws InterruptedException {
+  List<ProcessHandle> terminate(Duration grace) throws InterruptedException {
     // The list comes first, because a process whose parent has ended is no longer a descendant.
-    List<ProcessHandle> all = withDescendants(List.of(root));
+    List<ProcessHandle> all = withDescendants(running(listed));
     all.forEach(ProcessHandle::destroy);
     List<ProcessHandle> left = withDescendants(awaitEnd(all, grace));
     left.forEach(ProcessHandle::destroyForcibly);
@@ -33,10 +55,13 @@ final class ProcessTree {
 
   /** Parents come first. A script would otherwise see its child end, and run its next line. */
   private static List<ProcessHandle> withDescendants(List<ProcessHandle> roots) {
-    return roots.stream()
-        .flatMap(root -> Stream.concat(Stream.of(root), root.descendants()))
-        .distinct()
-        .toList();
+    Set<ProcessHandle> all = new LinkedHashSet<>();
+    for (ProcessHandle one : roots) {
+      if (all.add(one)) { // Each search reads all processes of the machine.
+        one.descendants().forEach(all::add);
+      }
+    }
+    return List.copyOf(all);
   }
 
   /** Returns the processes that have not ended in time. Only a parent can wait without polling. */
@@ -44,13 +69,16 @@ final class ProcessTree {
       throws InterruptedException {
     long deadline = System.nanoTime() + time.toNanos();
     while (true) {
-      List<ProcessHandle> running =
-          processes.stream().filter(one -> one.isAlive() && !isZombie(one)).toList();
+      List<ProcessHandle> running = running(processes);
       if (running.isEmpty() || System.nanoTime() - deadline >= 0) {
         return running;
       }
       TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
     }
+  }
+
+  private static List<ProcessHandle> running(List<ProcessHandle> processes) {
+    return processes.stream().filter(one -> one.isAlive() && !isZombie(one)).toList();
   }
 
   /** In a container without an init process, an orphan that has ended counts as alive for ever. */
