@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * A balancer on loopback that passes each new connection to the next target. Like a NAT, it forgets
  * a connection that was idle for 30 s, and sends no reset.
  */
-final class RoundRobinRelay implements AutoCloseable {
+public final class RoundRobinRelay implements AutoCloseable {
   static final Duration IDLE_MAX = Duration.ofSeconds(30);
 
   private final ServerSocket listener;
@@ -31,13 +31,13 @@ final class RoundRobinRelay implements AutoCloseable {
   private volatile long bytesPerSecond = Long.MAX_VALUE;
 
   /** Listens on 127.0.0.host. Port 0 means any. */
-  RoundRobinRelay(int host, int port, List<String> targets) throws IOException {
+  public RoundRobinRelay(int host, int port, List<String> targets) throws IOException {
     this.listener = new ServerSocket(port, 50, InetAddress.getByName("127.0.0." + host));
     this.targets = targets;
     var unused = threads.submit(this::acceptAll);
   }
 
-  int port() {
+  public int port() {
     return listener.getLocalPort();
   }
 
@@ -46,7 +46,7 @@ final class RoundRobinRelay implements AutoCloseable {
     this.bytesPerSecond = bytesPerSecond;
   }
 
-  int accepted() {
+  public int accepted() {
     return accepted.get();
   }
 

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.kv.Kv;
+import io.cornerstone.it.connect.RoundRobinRelay;
 import io.cornerstone.protocol.KVGrpc;
 import io.cornerstone.protocol.LockGrpc;
 import io.cornerstone.protocol.LockRequest;
@@ -17,6 +19,8 @@ import io.cornerstone.protocol.WatchResponse;
 import io.cornerstone.server.LimitConfig;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestClusterConfig;
+import io.cornerstone.testkit.fault.Direction;
+import io.cornerstone.testkit.fault.FaultProxy;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -25,7 +29,9 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -68,6 +74,35 @@ class ClientFloodIT extends ProxyFixture {
       socket.close();
     }
     until("room for as many watchers", () -> fitsWatchers(other, watchers - 1));
+  }
+
+  /** Further connections go to another server, so that a close of the first one frees no room. */
+  @Test
+  void aClientKeepsItsStalledConnectionIfNewOnesAreRefused() throws IOException {
+    String full = closing(TestCluster.start(SMALL_MEMBER)).endpoints().get(0);
+    FaultProxy link =
+        closing(FaultProxy.before(closing(TestCluster.start(ONE)).endpoints().get(0)));
+    List<String> targets = new ArrayList<>(Collections.nCopies(OPEN_MAX, full));
+    targets.set(0, link.endpoint());
+    RoundRobinRelay balancer = closing(new RoundRobinRelay(1, 0, targets));
+    Client client = closing(Client.connect("127.0.0.1:" + balancer.port()));
+    Kv patient = client.kv().withTimeout(Proxies.PATIENCE);
+    patient.get("key").join();
+    RawClient flooding = client(full);
+    floodWatchers(flooding.watches());
+    flood(flooding.with("padding", "p".repeat(7000))::keepAlives);
+    floodConnections(full);
+    until("a refusal of a gRPC connection", () -> isRefusedWithReason(full));
+
+    link.stall(Direction.TO_SERVER);
+    assertThat(client.kv().withTimeout(Duration.ofMillis(3100)).get("key"))
+        .failsWithin(Proxies.PATIENCE);
+    var write = patient.put("key", "once");
+    until("a second try", () -> balancer.accepted() > 2);
+    link.heal();
+
+    write.join();
+    assertThat(patient.get("key").join().first().orElseThrow().version()).isOne();
   }
 
   @Test

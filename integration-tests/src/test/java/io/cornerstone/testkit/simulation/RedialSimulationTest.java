@@ -1,8 +1,12 @@
 package io.cornerstone.testkit.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
+import io.cornerstone.client.Credentials;
+import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.kv.Kv;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Hold;
@@ -16,8 +20,9 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A server stalls, and then serves its old connections but no new ones, as at its limit. */
+/** The member behind one address stalls, and the client tries a new connection. */
 class RedialSimulationTest {
   private static final Duration STEP = Duration.ofMillis(500);
   private static final Duration NO_NEW_CONNECTIONS = Duration.ofSeconds(40);
@@ -79,6 +84,76 @@ class RedialSimulationTest {
           routed.rewriteEnd = status -> status;
           world.await(routed.client.kv().get("any"));
         });
+  }
+
+  /** With access control, the new member refuses the probe. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theWriteAfterAFailedReadGoesToTheNewMember(boolean hasAccessControl) {
+    Simulation.run(
+        1,
+        world -> {
+          RoutedClient routed = connected(world);
+          Client client = hasAccessControl ? administrator(world, routed.client) : routed.client;
+          followers(world).get(0).pause(NO_NEW_CONNECTIONS);
+          world.await(failedRead(client));
+          world.await(client.kv().withTimeout(STEP).put("key", "once"));
+        });
+  }
+
+  @Test
+  void aServerThatRefusesConnectionsForAWhileIsFoundWhenItListens() {
+    Simulation.run(
+        1,
+        world -> {
+          RoutedClient routed = connected(world);
+          stall(world, routed, 40, true);
+          world.await(failedRead(routed.client));
+          CompletableFuture<?> write = routed.client.kv().put("key", "once");
+          world.advance(Duration.ofSeconds(3));
+          routed.nextConnections = Optional.of(followers(world).get(2));
+          world.advance(STEP);
+          assertThat(write).isCompleted();
+        });
+  }
+
+  @Test
+  void aCallThatWaitsForARedialEndsAtItsDeadlineOrWithTheClient() {
+    Simulation.run(
+        1,
+        world -> {
+          RoutedClient routed = connected(world);
+          stall(world, routed, 40, false);
+          world.await(failedRead(routed.client));
+          CompletableFuture<?> hasty = routed.client.kv().withTimeout(STEP).put("key", "never");
+          CompletableFuture<?> patient = routed.client.kv().put("key", "never");
+          world.advance(STEP.multipliedBy(2));
+          assertThat(List.of(hasty.isDone(), patient.isDone())).containsExactly(true, false);
+          routed.client.close();
+          world.advance(STEP);
+          for (CompletableFuture<?> write : List.of(hasty, patient)) {
+            assertThatThrownBy(() -> write.getNow(null))
+                .cause()
+                .isExactlyInstanceOf(EtcdException.class);
+          }
+        });
+  }
+
+  /** Lasts long enough to cause a redial. */
+  private static CompletableFuture<?> failedRead(Client client) {
+    return client.kv().withTimeout(Duration.ofSeconds(4)).get("any").exceptionally(e -> null);
+  }
+
+  private static Client administrator(World world, Client anybody) {
+    world.await(anybody.auth().roleAdd("root"));
+    world.await(anybody.auth().userAdd("root", "secret"));
+    world.await(anybody.auth().userGrantRole("root", "root"));
+    world.await(anybody.auth().enable());
+    ClientConfig root = ClientConfig.DEFAULT.withCredentials(new Credentials("root", "secret"));
+    Client client =
+        new RoutedClient(world, Route.ROUND_ROBIN, followers(world).get(0), root).client;
+    world.await(client.kv().get("any"));
+    return client;
   }
 
   private static RoutedClient connected(World world) {

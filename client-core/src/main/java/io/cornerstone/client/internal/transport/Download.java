@@ -131,7 +131,12 @@ final class Download<Q, P, R> {
   }
 
   private void open(Q request) {
-    Stream stream = new Stream(pool.pick(), request);
+    Endpoint endpoint = pool.pick();
+    if (Redial.defers(
+        endpoint, transport.config().connectTimeout().toNanos(), () -> begin(request))) {
+      return;
+    }
+    Stream stream = new Stream(endpoint, request);
     stream.start();
     current = stream;
     if (abandoned) {

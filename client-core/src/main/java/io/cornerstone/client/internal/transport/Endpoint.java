@@ -39,8 +39,9 @@ public final class Endpoint {
   private volatile boolean wasCalled;
   private volatile boolean isRetired;
   private volatile Connection connection;
+  volatile @Nullable Redial redial; // In progress. Set with the pool's lock held.
 
-  /** The current channel, and earlier ones that may still have calls. */
+  /** The current channel, a candidate, and earlier ones that may still have calls. */
   private final List<ManagedChannel> channels = new CopyOnWriteArrayList<>();
 
   /**
@@ -67,26 +68,21 @@ public final class Endpoint {
     this.connection = dial(null);
   }
 
-  private Connection dial(@Nullable SocketAddress failed) {
+  Connection dial(@Nullable SocketAddress failed) {
     ManagedChannel channel = dialer.dial(failed);
     channels.removeIf(ManagedChannel::isTerminated);
     channels.add(channel);
     return new Connection(this, channel, clock);
   }
 
-  /** Gives new calls a new connection, and returns it. The caller holds the pool's lock. */
-  Connection redial() {
-    connection = dial(connection.remote());
-    return connection;
-  }
-
-  /** See {@link EndpointPool#goBackUnlessReady}. The caller holds the pool's lock. */
-  boolean goBackUnlessReady(Connection fresh, Connection old) {
-    if (isRetired || connection != fresh || fresh.remote() != null || isConnected()) {
-      return false;
+  /** Returns whether the winner has replaced the connection. Runs on the client loop. */
+  boolean endRedial(Connection winner) {
+    boolean replaces = winner != connection && !isRetired;
+    if (replaces) {
+      connection = winner;
     }
-    connection = old;
-    return true;
+    redial = null;
+    return replaces;
   }
 
   Address address() {

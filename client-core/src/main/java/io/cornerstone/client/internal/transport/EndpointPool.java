@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * pause ends first. So a call never fails only because all endpoints have failed before. A member
  * in this JVM gets all calls while it is healthy.
  *
- * <p>An address may stand for several members. So when no endpoint is healthy, one that fails gets
+ * <p>An address may stand for several members. So when no endpoint is healthy, one that fails tries
  * a new connection, as often as the {@link RedialLimit} allows.
  *
  * <p>Thread-safe. The lock protects changes; readers use an immutable list.
@@ -55,8 +55,8 @@ final class EndpointPool {
     /** An endpoint has failed and is avoided from now on. */
     void onFailed();
 
-    /** A connection has a successor, and a {@link Redial} must decide between them. */
-    void onRedialed(Connection old, Connection fresh);
+    /** A connection needs a {@link Redial}. Called with the pool's lock held. */
+    void onRedial(Connection old);
   }
 
   private static final Listener NOBODY =
@@ -68,7 +68,7 @@ final class EndpointPool {
         public void onFailed() {}
 
         @Override
-        public void onRedialed(Connection old, Connection fresh) {}
+        public void onRedial(Connection old) {}
       };
 
   private final ClientConfig config;
@@ -350,42 +350,29 @@ final class EndpointPool {
       long since = endpoint.avoid(failures, startedAt, clock.nanos() + pause, failure.text());
       endpoint.resolveIfConnected();
       log(endpoint, failure, isConnectFailure(endpoint, failure));
-      owner.redial(connection, since).ifPresent(fresh -> listener.onRedialed(connection, fresh));
+      owner.redial(connection, since);
       listener.onFailed();
     } else if (failure.kind() == FailureKind.REFUSED) {
       endpoint.succeeded(); // The member answered, so it works.
     }
   }
 
-  private Optional<Connection> redial(Connection failed, long failingSince) {
+  private void redial(Connection failed, long failingSince) {
     Endpoint endpoint = failed.endpoint();
     // A channel without a connection dials by itself, and tries each address.
     if (!(endpoint.address() instanceof Address.Tcp) || !endpoint.isConnected() || hasHealthy()) {
-      return Optional.empty();
+      return;
     }
     lock.lock();
     try {
-      boolean isInUse = !closed && failed.isCurrent() && endpoints.contains(endpoint);
-      return isInUse && redials.tryAcquire(clock.nanos(), failingSince)
-          ? Optional.of(endpoint.redial())
-          : Optional.empty();
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  /** Takes a redial back if its connection is not ready, and returns whether it did. */
-  boolean goBackUnlessReady(Connection fresh, Connection old) {
-    lock.lock();
-    try {
-      if (!fresh.endpoint().goBackUnlessReady(fresh, old)) {
-        return false;
+      boolean isInUse = !closed && endpoints.contains(endpoint);
+      boolean isDue = endpoint.redial == null && failed.isCurrent();
+      if (isInUse && isDue && redials.tryAcquire(clock.nanos(), failingSince)) {
+        listener.onRedial(failed);
       }
     } finally {
       lock.unlock();
     }
-    fresh.channel().shutdownNow(); // Without the lock, because its calls may end on this thread.
-    return true;
   }
 
   /** Reports the failure of a request that the member has left unanswered for this time. */

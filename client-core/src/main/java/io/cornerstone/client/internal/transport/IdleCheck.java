@@ -51,7 +51,11 @@ final class IdleCheck {
     if (state == ConnectivityState.TRANSIENT_FAILURE) {
       // gRPC reveals the cause only to a call, which fails without being sent.
       Probe.checkToken(
-          transport, endpoint, null, transport.config().connectTimeout(), this::report);
+          transport,
+          endpoint.connection(),
+          null,
+          transport.config().connectTimeout(),
+          this::report);
     } else if (now() - due >= 0) {
       Status late = Status.UNAVAILABLE.withDescription(ConnectFailures.TIMEOUT);
       report(Statuses.failure(endpoint.address(), false, late));

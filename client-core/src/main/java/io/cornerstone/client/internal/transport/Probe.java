@@ -106,19 +106,19 @@ final class Probe<Q, P> extends ClientCall.Listener<P> {
   }
 
   /**
-   * Checks whether a member accepts a token.
+   * Checks whether a member accepts a token, with a read that needs no majority.
    *
    * @param then called on the client loop, with the failure of the read or null
    */
   static void checkToken(
       Transport transport,
-      Endpoint endpoint,
+      Connection connection,
       @Nullable String token,
       Duration timeout,
       Consumer<@Nullable Failure> then) {
     new Probe<>(
             transport,
-            endpoint.connection(),
+            connection,
             KVGrpc.getRangeMethod(),
             new SentMark(),
             (answer, failure) -> then.accept(failure))

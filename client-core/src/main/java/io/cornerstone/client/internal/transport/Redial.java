@@ -1,61 +1,73 @@
 package io.cornerstone.client.internal.transport;
 
 import io.cornerstone.client.internal.retry.Failure;
-import java.util.concurrent.TimeUnit;
+import io.cornerstone.protocol.StatusCode;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides between a connection that fails and the new one of its endpoint. Meanwhile calls wait
- * unsent in the new channel. If that is not ready within the connect timeout, or when the old
- * connection answers a probe, it is dropped, and those calls are retried on the old connection.
- *
- * <p>Runs on the client loop.
+ * Probes a connection that fails and a candidate to replace it. The first to answer stays, or the
+ * old one after the connect timeout. A handshake is no answer: a server at its limit completes it,
+ * and refuses each call. Runs on the client loop.
  */
-record Redial(Transport transport, Connection old, Connection fresh, long startedAt) {
-  private static final long PROBE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+record Redial(Transport transport, Connection old, Connection candidate, Pauses deferred) {
+  private static final long PROBE_PAUSE_NANOS = Duration.ofMillis(100).toNanos();
+  private static final Failure SILENCE =
+      Failure.of(true, StatusCode.UNAVAILABLE, "neither this connection nor a new one serves");
+
+  /**
+   * Whether a call must wait for a redial, since a write that was sent could not move. If so,
+   * {@code retry} runs on the client loop after the redial or the given time. Thread-safe.
+   */
+  static boolean defers(Endpoint endpoint, long nanosMax, Runnable retry) {
+    Redial redial = endpoint.redial;
+    if (redial != null) {
+      redial.transport.env().loop().execute(() -> redial.deferred.begin(nanosMax, retry));
+    }
+    return redial != null;
+  }
 
   void start() {
-    var unused = fresh.channel().getState(true);
-    probe(transport.config().connectTimeout().toNanos());
+    transport.pauses().begin(transport.config().connectTimeout().toNanos(), () -> end(null));
+    probe(old);
+    probe(candidate);
   }
 
-  private void probe(long nanos) {
-    Probe.read(
-        transport,
-        old,
-        nanos,
-        new SentMark(),
-        (answer, failure) -> {
-          if (failure == null || !failure.mayRetry(false)) { // A refusal is an answer too.
-            decide(null);
-          } else {
-            long pause = Math.min(leftNanos(), PROBE_PAUSE_NANOS);
-            transport.pauses().begin(pause, () -> probeAgain(failure));
-          }
-        });
-  }
-
-  private void probeAgain(Failure last) {
-    long left = leftNanos();
-    if (left == 0 || fresh.endpoint().isConnected() || transport.isClosed()) {
-      decide(last);
+  private void probe(Connection one) {
+    if (old.endpoint().redial != this) {
+      return;
+    }
+    Duration timeout = transport.config().connectTimeout();
+    if (one == old) {
+      Probe.read(transport, old, timeout.toNanos(), new SentMark(), (answer, f) -> heard(old, f));
     } else {
-      probe(left);
+      candidate.channel().resetConnectBackoff();
+      Probe.checkToken(transport, candidate, null, timeout, f -> heard(candidate, f));
     }
   }
 
-  private long leftNanos() {
-    long end = startedAt + transport.config().connectTimeout().toNanos();
-    return Math.max(0, end - transport.env().clock().nanos());
+  private void heard(Connection one, @Nullable Failure failure) {
+    if (failure == null || !failure.mayRetry(false)) { // A refusal is an answer too.
+      end(one);
+    } else {
+      transport.pauses().begin(PROBE_PAUSE_NANOS, () -> probe(one));
+    }
   }
 
-  private void decide(@Nullable Failure ofOld) {
-    if (!transport.pool().goBackUnlessReady(fresh, old)) {
+  private void end(@Nullable Connection winner) {
+    if (old.endpoint().redial != this) {
+      return;
+    }
+    if (old.endpoint().endRedial(winner == candidate ? candidate : old)) {
       old.retire();
-    } else if (ofOld == null) {
-      old.succeeded();
     } else {
-      transport.pool().failed(old, ofOld, startedAt); // May dial again.
+      candidate.channel().shutdownNow();
     }
+    if (winner == old) {
+      old.succeeded();
+    } else if (winner == null) {
+      transport.pool().failed(old, SILENCE, transport.env().clock().nanos()); // May dial again.
+    }
+    deferred.close();
   }
 }

@@ -207,7 +207,13 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
       transport.tokens().login(this::loggedIn);
       return;
     }
-    Stream stream = new Stream(transport.pool().pick());
+    Endpoint endpoint = transport.pool().pick();
+    if (Redial.defers(
+        endpoint, transport.config().connectTimeout().toNanos(), this::endpointsKnown)) {
+      reopening = true;
+      return;
+    }
+    Stream stream = new Stream(endpoint);
     current = stream;
     opened++;
     stream.start();

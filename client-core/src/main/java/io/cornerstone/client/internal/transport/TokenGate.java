@@ -63,7 +63,8 @@ final class TokenGate {
   private void check() {
     int covered = waiting.size();
     Duration timeout = transport.config().callTimeout();
-    Probe.checkToken(transport, endpoint, token, timeout, failure -> checked(covered, failure));
+    Probe.checkToken(
+        transport, endpoint.connection(), token, timeout, failure -> checked(covered, failure));
   }
 
   private void checked(int covered, @Nullable Failure failure) {

@@ -164,7 +164,8 @@ final class Tokens {
     if (!isChecking && !loggingIn && token.equals(current) && !transport.isClosed()) {
       isChecking = true;
       Duration timeout = transport.config().connectTimeout();
-      Probe.checkToken(transport, endpoint, token, timeout, failure -> checked(token, failure));
+      Probe.checkToken(
+          transport, endpoint.connection(), token, timeout, failure -> checked(token, failure));
     }
   }
 

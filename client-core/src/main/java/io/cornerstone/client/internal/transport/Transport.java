@@ -247,8 +247,11 @@ public final class Transport {
     }
 
     @Override
-    public void onRedialed(Connection old, Connection fresh) {
-      env.loop().execute(new Redial(Transport.this, old, fresh, env.clock().nanos())::start);
+    public void onRedial(Connection old) {
+      Connection candidate = old.endpoint().dial(old.remote());
+      Redial redial = new Redial(Transport.this, old, candidate, new Pauses(env.loop()));
+      old.endpoint().redial = redial;
+      env.loop().execute(redial::start);
     }
 
     @Override

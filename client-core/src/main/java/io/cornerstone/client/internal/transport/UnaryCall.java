@@ -145,6 +145,9 @@ final class UnaryCall<Q, P, R> {
     // Not at the first refusal: another member may be frozen, which leaves a write indeterminate.
     Endpoint endpoint =
         wasRefusedAsBusy && left <= timeoutNanos / 2 ? pool.pick(attempts) : pool.pick();
+    if (Redial.defers(endpoint, left, () -> prepared(null))) {
+      return;
+    }
     String token = withoutToken ? null : transport.tokens().current();
     Attempt<Q, P> attempt =
         new Attempt<>(transport, endpoint, token, attemptNanos(left), this::closed);
