@@ -10,6 +10,7 @@ import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.kv.Kv;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Hold;
+import io.cornerstone.testkit.simulation.AnyAddressSimulationTest.Trouble;
 import io.cornerstone.testkit.simulation.RoutedClient.Route;
 import io.grpc.Status;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The member behind one address stalls, and the client tries a new connection. */
@@ -94,10 +96,33 @@ class RedialSimulationTest {
         1,
         world -> {
           RoutedClient routed = connected(world);
-          Client client = hasAccessControl ? administrator(world, routed.client) : routed.client;
+          Client client =
+              hasAccessControl ? administrator(world, routed.client).client : routed.client;
           followers(world).get(0).pause(NO_NEW_CONNECTIONS);
           world.await(failedRead(client));
           world.await(client.kv().withTimeout(STEP).put("key", "once"));
+        });
+  }
+
+  /**
+   * The client drops its token, and the refusal of a probe without one must not look like health.
+   */
+  @ParameterizedTest
+  @EnumSource
+  void aHolderWithALoginLeavesAMemberThatFails(Trouble trouble) {
+    Simulation.run(
+        1,
+        world -> {
+          RoutedClient routed = administrator(world, connected(world).client);
+          routed.keepsStreams = trouble == Trouble.SILENT;
+          Hold hold = world.await(Coordinator.of(routed.client).lock("a").async().acquire());
+          trouble.begin(world, followers(world).get(0));
+          world.advance(Duration.ofSeconds(30));
+          assertThat(hold.isHeld()).isTrue();
+          if (trouble == Trouble.HUNG) { // Only a write reveals a disk that hangs.
+            world.await(routed.client.kv().put("other", "value").exceptionally(e -> null));
+          }
+          world.await(routed.client.kv().put("key", "value"));
         });
   }
 
@@ -144,16 +169,15 @@ class RedialSimulationTest {
     return client.kv().withTimeout(Duration.ofSeconds(4)).get("any").exceptionally(e -> null);
   }
 
-  private static Client administrator(World world, Client anybody) {
+  private static RoutedClient administrator(World world, Client anybody) {
     world.await(anybody.auth().roleAdd("root"));
     world.await(anybody.auth().userAdd("root", "secret"));
     world.await(anybody.auth().userGrantRole("root", "root"));
     world.await(anybody.auth().enable());
     ClientConfig root = ClientConfig.DEFAULT.withCredentials(new Credentials("root", "secret"));
-    Client client =
-        new RoutedClient(world, Route.ROUND_ROBIN, followers(world).get(0), root).client;
-    world.await(client.kv().get("any"));
-    return client;
+    RoutedClient routed = new RoutedClient(world, Route.ROUND_ROBIN, followers(world).get(0), root);
+    world.await(routed.client.kv().get("any"));
+    return routed;
   }
 
   private static RoutedClient connected(World world) {
