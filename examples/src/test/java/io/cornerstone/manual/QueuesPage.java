@@ -4,7 +4,6 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.CoordinatedQueue;
 import io.cornerstone.recipes.queue.DeadLetter;
-import io.cornerstone.recipes.queue.ItemOptions;
 import io.cornerstone.recipes.queue.PermanentFailureException;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
@@ -29,13 +28,6 @@ abstract class QueuesPage extends Surroundings {
         Worker.start(queue, 4, job -> List.of(Op.put("thumbnails/7", shrink(job.payload()))))) {
       shutdown.await();
     }
-  }
-
-  void example2() throws Exception {
-    ItemOptions soon =
-        ItemOptions.DEFAULT.withDelay(Duration.ofSeconds(30)).withDeduplicationKey("album 3");
-    String id = queue.submit("index album 3", soon).join(); // A second call returns the same id.
-    boolean wasWaiting = queue.cancel(id).join();
   }
 
   void failures() {

@@ -4,8 +4,6 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.CoordinatedTimers;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.TimerStatus;
-import io.cornerstone.recipes.queue.QueueOptions;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
@@ -21,13 +19,6 @@ abstract class TimersPage extends Surroundings {
     reminders.set("tenant-3", Schedule.cron("0 6 * * *", zone), "report");
     reminders.cancel("order-7");
     reminders.onDue(4, timer -> remind(timer.key(), timer.payload(), timer.scheduledAt()));
-  }
-
-  void timeout() {
-    QueueOptions limited = QueueOptions.DEFAULT.withTimeout(Duration.ofMinutes(2));
-    coordinator
-        .timers("reminders", Codec.UTF8, limited)
-        .onDue(4, timer -> remind(timer.key(), timer.payload(), timer.scheduledAt()));
   }
 
   void read(CoordinatedTimers<String> reminders) throws InterruptedException {

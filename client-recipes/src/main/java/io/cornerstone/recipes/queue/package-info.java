@@ -1,7 +1,7 @@
 /*
  * The path of an item through the implementation
  *
- * internal.layout.QueueKeys has the keys (docs/internals/work.md) and ItemIds the ids, also for
+ * internal.layout.QueueKeys has the keys (docs/internals/queues.md) and ItemIds the ids, also for
  * cli.
  *
  * 1. Producer collects the puts of one queue object. A PutBatch stores them in one transaction,

@@ -3,7 +3,7 @@
  *
  * <h2>A scheduled job</h2>
  *
- * <p>{@code JobKeys} has the keys ({@code docs/internals/work.md}), and {@code
+ * <p>{@code JobKeys} has the keys ({@code docs/internals/jobs.md}), and {@code
  * coordinator.internal.cron} the expressions.
  *
  * <ol>

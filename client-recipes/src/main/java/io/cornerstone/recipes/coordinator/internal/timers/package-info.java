@@ -3,7 +3,7 @@
  *
  * <h2>A timer</h2>
  *
- * <p>{@code internal.layout.TimerKeys} has the keys ({@code docs/internals/work.md}). A timer is
+ * <p>{@code internal.layout.TimerKeys} has the keys ({@code docs/internals/queues.md}). A timer is
  * one {@code TimerState}, which is pure, and at most one item of a queue.
  *
  * <ol>
