@@ -299,6 +299,7 @@ public final class ClientConfig {
    * @throws IllegalArgumentException if the file cannot be read, is empty or has several lines
    */
   public ClientConfig withPasswordFile(String user, Path file) {
+    requireNonNull(user, "user");
     String password = PasswordFile.read(requireNonNull(file, "file"));
     Draft draft = withCredentials(new Credentials(user, password)).draft();
     draft.passwordFile = file;
