@@ -212,7 +212,8 @@ public final class Console {
     CompletableFuture<Integer> exit = inBackground("ctl-command", () -> awaitExit(process));
     try {
       ProcessTree tree = new ProcessTree(process.toHandle());
-      List<ProcessHandle> left = isStopped(tree, exit, stop) ? tree.terminate(GRACE) : List.of();
+      List<ProcessHandle> left =
+          isStopped(process, tree, exit, stop) ? tree.terminate(GRACE) : List.of();
       left.forEach(one -> err.println("Warning: process " + one.pid() + " could not be ended"));
       return left.contains(process.toHandle()) ? Failure.ERROR : exit.get();
     } catch (ExecutionException e) {
@@ -225,7 +226,8 @@ public final class Console {
   }
 
   /** Waits until a command must be terminated, or has ended by itself. */
-  private boolean isStopped(ProcessTree tree, CompletableFuture<?> exit, CompletableFuture<?> stop)
+  private boolean isStopped(
+      Process process, ProcessTree tree, CompletableFuture<?> exit, CompletableFuture<?> stop)
       throws InterruptedException, ExecutionException {
     CompletableFuture<?> any = CompletableFuture.anyOf(exit, stopRequest, stop);
     while (!completesSoon(any)) {
@@ -233,8 +235,11 @@ public final class Console {
         tree.list();
       }
     }
+    if (process.isAlive() && tree.list()) {
+      return true;
+    }
     // A signal to the whole group ends a script sooner than the JVM reports it.
-    return !exit.isDone() || (tree.isRunning() && completesSoon(stopRequest));
+    return process.waitFor() != 0 && tree.isRunning() && completesSoon(stopRequest);
   }
 
   private static boolean completesSoon(CompletableFuture<?> event)

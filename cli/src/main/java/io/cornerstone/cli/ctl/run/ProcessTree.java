@@ -26,12 +26,16 @@ final class ProcessTree {
   /**
    * Lists the descendants while the root still has them. A signal to a whole group of processes can
    * end the root before {@link #terminate} is called.
+   *
+   * @return whether the root still runs; if not, the previous list stays
    */
-  void list() {
+  boolean list() {
     List<ProcessHandle> all = withDescendants(List.of(root));
-    if (!running(List.of(root)).isEmpty()) {
-      listed = all;
+    if (running(List.of(root)).isEmpty()) {
+      return false;
     }
+    listed = all;
+    return true;
   }
 
   /** Whether a process of the latest list still runs. */
