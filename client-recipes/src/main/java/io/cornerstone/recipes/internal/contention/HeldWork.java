@@ -6,6 +6,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.TimerThread;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.context.Execution;
@@ -229,10 +230,12 @@ public final class HeldWork {
       slack = Collections.min(List.of(slack, session.remaining().minus(sessionMargin)));
     }
     if (slack.isNegative() || slack.isZero()) {
-      stop();
+      TimerThread.runOutside(this::stop); // An interrupt can close a channel of the user.
       return;
     }
-    timer.put(environment.timer(slack, this::check));
+    // A hold without a session may be the user's, whose methods can block.
+    Runnable next = session == null ? () -> TimerThread.runOutside(this::check) : this::check;
+    timer.put(environment.timer(slack, next));
   }
 
   boolean isCaller() {

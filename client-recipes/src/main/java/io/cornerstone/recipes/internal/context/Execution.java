@@ -5,6 +5,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.TimerThread;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.HoldTimeoutException;
 import io.cornerstone.recipes.internal.plumbing.Threads;
@@ -214,7 +215,9 @@ public final class Execution {
     Registration timer =
         due.isDone()
             ? () -> {}
-            : environment.timer(margin.dividedBy(MARGIN_SHARE), () -> due.complete(null));
+            : environment.timer(
+                margin.dividedBy(MARGIN_SHARE),
+                () -> TimerThread.runOutside(() -> due.complete(null)));
     var unused = due.thenRun(timer::close).thenRun(this::interrupt);
   }
 
