@@ -6,6 +6,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullUnmarked;
 
@@ -51,7 +52,7 @@ public class ParkingFuture<T> extends CompletableFuture<T> {
 
   /** As {@link #copy}, for a future of any class. Cancelling the result does not reach it. */
   public static <U> CompletableFuture<U> following(CompletionStage<U> source) {
-    return completedFuture(true).thenCompose(any -> source);
+    return completedFuture(source).thenCompose(Function.identity());
   }
 
   @Override

@@ -18,7 +18,7 @@ public abstract class SystemEnvironment implements Environment {
   private static final long IDLE_SECONDS = 1;
 
   /** The user may supply the callback executor, so a callback is not known by its thread. */
-  private static final ThreadLocal<Boolean> IS_IN_CALLBACK = ThreadLocal.withInitial(() -> false);
+  private static final ThreadLocal<Boolean> IS_IN_CALLBACK = new ThreadLocal<>();
 
   private final LeaseWork leaseWork = new LeaseWork(this);
   private final EventLoopWarning eventLoops = new EventLoopWarning();
@@ -98,7 +98,7 @@ public abstract class SystemEnvironment implements Environment {
 
   @Override
   public final boolean mayBlock() {
-    return !IS_IN_CALLBACK.get();
+    return IS_IN_CALLBACK.get() == null;
   }
 
   @Override
