@@ -15,6 +15,7 @@ import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Listeners;
 import io.cornerstone.recipes.internal.plumbing.OpeningFailure;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
+import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.plumbing.Timeouts;
 import io.cornerstone.recipes.internal.watch.Handover;
 import java.time.Duration;
@@ -84,7 +85,7 @@ public final class SessionKeeper implements AutoCloseable {
   private boolean hasWarned; // Since the last session was opened.
   private CompletableFuture<Session> lastOpening = new ParkingFuture<>();
   private @Nullable Session previous; // The last session that was lost.
-  private Registration pause = () -> {};
+  private Registration pause = new Slot();
 
   /** The revocation of the lost lease waits for this, while it is not complete. */
   private CompletableFuture<Void> handedOver = ParkingFuture.completedFuture(null);

@@ -26,6 +26,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** One kind of lock or permits in the cluster, acquired with the sessions of a coordinator. */
 public final class ClusterLock implements LockSource<Acquisition> {
@@ -176,13 +177,9 @@ public final class ClusterLock implements LockSource<Acquisition> {
   }
 
   /** Requests for several names wait only for plain locks, so other kinds are not reported. */
-  private Registration report(BiFunction<NestedWaits, List<String>, Registration> event) {
-    return context
-        .sessions()
-        .current()
-        .filter(session -> use == NameUse.LOCK)
-        .map(session -> event.apply(NestedWaits.of(session), names))
-        .orElse(() -> {});
+  private @Nullable NestedWaits nestedWaits() {
+    Session session = use == NameUse.LOCK ? context.sessions().current().orElse(null) : null;
+    return session == null ? null : NestedWaits.of(session);
   }
 
   /** Takes over a hold and the claim of its names. */
@@ -206,7 +203,10 @@ public final class ClusterLock implements LockSource<Acquisition> {
               .waits()
               .withSession(limit, session -> await(request(session, timeout.get()), limit))
               .map(hold -> keeper.keep(context, title(), hold, claim));
-      acquired.ifPresent(kept -> held.put(report(NestedWaits::hold)));
+      NestedWaits waits = acquired.isPresent() ? nestedWaits() : null;
+      if (waits != null) {
+        held.put(waits.hold(names));
+      }
       return acquired;
     } finally {
       if (acquired.isEmpty()) {
@@ -267,7 +267,8 @@ public final class ClusterLock implements LockSource<Acquisition> {
           "a blocking call would wait forever for %s, which its coroutine holds; use withLockSuspending for both, or neither"
               .formatted(title()));
     }
-    return report(NestedWaits::await);
+    NestedWaits waits = nestedWaits();
+    return waits == null ? new Slot() : waits.await(names);
   }
 
   @Override
