@@ -8,17 +8,20 @@ import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Credentials;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.kv.Kv;
+import io.cornerstone.protocol.PutRequest;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.testkit.simulation.AnyAddressSimulationTest.Trouble;
 import io.cornerstone.testkit.simulation.RoutedClient.Route;
 import io.grpc.Status;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -164,6 +167,39 @@ class RedialSimulationTest {
         });
   }
 
+  @Test
+  void aWriteThatIsCancelledWhileItWaitsIsNeverSent() {
+    Simulation.run(
+        1,
+        world -> {
+          RoutedClient routed = connected(world);
+          stall(world, routed, 7, false);
+          world.await(failedRead(routed.client));
+          routed.client.kv().put("cancelled", "never").cancel(true);
+          world.await(routed.client.kv().put("key", "once"));
+          assertThat(routed.count(PutRequest.class)).isOne();
+        });
+  }
+
+  /** With a connect timeout of ten seconds or more, one redial follows another without a gap. */
+  @Test
+  void aSnapshotDoesNotWaitForRedialsWithoutEnd(@TempDir Path directory) {
+    Simulation.run(
+        1,
+        world -> {
+          RoutedClient routed =
+              connected(world, ClientConfig.DEFAULT.withConnectTimeout(Duration.ofSeconds(10)));
+          stall(world, routed, 40, false);
+          world.await(failedRead(routed.client));
+          CompletableFuture<?> snapshot =
+              routed.client.maintenance().withTimeout(STEP).snapshot(directory.resolve("file"));
+          world.advance(STEP.multipliedBy(3));
+          assertThatThrownBy(() -> snapshot.getNow(null))
+              .cause()
+              .isExactlyInstanceOf(EtcdException.class);
+        });
+  }
+
   /** Lasts long enough to cause a redial. */
   private static CompletableFuture<?> failedRead(Client client) {
     return client.kv().withTimeout(Duration.ofSeconds(4)).get("any").exceptionally(e -> null);
@@ -181,8 +217,13 @@ class RedialSimulationTest {
   }
 
   private static RoutedClient connected(World world) {
+    return connected(world, ClientConfig.DEFAULT);
+  }
+
+  private static RoutedClient connected(World world, ClientConfig config) {
     world.cluster(5).awaitLeader();
-    RoutedClient routed = new RoutedClient(world, Route.ROUND_ROBIN, followers(world).get(0));
+    RoutedClient routed =
+        new RoutedClient(world, Route.ROUND_ROBIN, followers(world).get(0), config);
     world.await(routed.client.kv().get("any"));
     return routed;
   }

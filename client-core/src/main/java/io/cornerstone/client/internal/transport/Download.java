@@ -40,6 +40,7 @@ final class Download<Q, P, R> {
   private final ClientFuture<R> future;
   private volatile @Nullable Stream current;
   private volatile boolean abandoned;
+  private volatile boolean mayAwaitRedial = true;
 
   /** See {@link Transport#follow}. Null for a finite stream; not changed after the start. */
   private @Nullable Supplier<CompletableFuture<?>> accessCheck;
@@ -115,12 +116,11 @@ final class Download<Q, P, R> {
       open(request);
       return;
     }
-    long nanosMax = Math.min(silenceMaxNanos, transport.config().callTimeout().toNanos());
     Prerequisites.await(
         transport,
         pool,
         true,
-        nanosMax,
+        waitNanosMax(),
         failure -> {
           if (failure == null) {
             open(request);
@@ -130,11 +130,17 @@ final class Download<Q, P, R> {
         });
   }
 
+  private long waitNanosMax() {
+    return Math.min(silenceMaxNanos, transport.config().callTimeout().toNanos());
+  }
+
   private void open(Q request) {
     Endpoint endpoint = pool.pick();
-    if (Redial.defers(
-        endpoint, transport.config().connectTimeout().toNanos(), () -> begin(request))) {
-      return;
+    if (mayAwaitRedial) {
+      mayAwaitRedial = isEndless(); // A finite stream has a time limit, and redials may never end.
+      if (Redial.defers(endpoint, waitNanosMax(), () -> begin(request))) {
+        return;
+      }
     }
     Stream stream = new Stream(endpoint, request);
     stream.start();
