@@ -199,7 +199,7 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
   private void open() {
     if (transport.pool().isEmpty()) {
       reopening = true;
-      transport.discovery().await(this::endpointsKnown);
+      transport.discovery().await(this::reopen);
       return;
     }
     if (transport.tokens().isNeeded()) {
@@ -208,8 +208,7 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
       return;
     }
     Endpoint endpoint = transport.pool().pick();
-    if (Redial.defers(
-        endpoint, transport.config().connectTimeout().toNanos(), this::endpointsKnown)) {
+    if (Redial.defers(endpoint, transport.config().connectTimeout().toNanos(), this::reopen)) {
       reopening = true;
       return;
     }
@@ -223,7 +222,7 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
     handler.onOpened();
   }
 
-  private void endpointsKnown() {
+  private void reopen() {
     reopening = false;
     if (handler.users() > 0) {
       ensureOpen();
@@ -345,18 +344,7 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
     failures++;
     long pause = atOnce ? 0 : transport.backoff().pauseNanos(failures);
     reopening = true;
-    reopenTimer =
-        transport
-            .env()
-            .loop()
-            .schedule(
-                pause,
-                () -> {
-                  reopening = false;
-                  if (handler.users() > 0) {
-                    ensureOpen();
-                  }
-                });
+    reopenTimer = transport.env().loop().schedule(pause, this::reopen);
   }
 
   private long now() {
