@@ -59,28 +59,16 @@ final class EndpointPool {
     void onRedial(Connection old);
   }
 
-  private static final Listener NOBODY =
-      new Listener() {
-        @Override
-        public void onDue(Endpoint endpoint) {}
-
-        @Override
-        public void onFailed() {}
-
-        @Override
-        public void onRedial(Connection old) {}
-      };
-
   private final ClientConfig config;
   private final ClientClock clock;
   private final BackoffPolicy backoff;
   private final @Nullable Network network;
+  private final Listener listener;
   private final RedialLimit redials;
   private final AtomicInteger next = new AtomicInteger();
   private final ReentrantLock lock = new ReentrantLock();
   private volatile List<Endpoint> endpoints = List.of();
   private volatile Set<String> excluded = Set.of();
-  private volatile Listener listener = NOBODY;
   private volatile ChannelWrapper wrapper = ChannelWrapper.NONE;
   private volatile @Nullable ManagedChannel local;
   private volatile Map<Address, ChannelCredentials> peerTls = Map.of();
@@ -110,17 +98,17 @@ final class EndpointPool {
    * @param network replaces the sockets; null to use them
    */
   EndpointPool(
-      ClientConfig config, ClientClock clock, BackoffPolicy backoff, @Nullable Network network) {
+      ClientConfig config,
+      ClientClock clock,
+      BackoffPolicy backoff,
+      @Nullable Network network,
+      Listener listener) {
     this.config = config;
     this.clock = clock;
     this.backoff = backoff;
     this.network = network;
-    this.redials = new RedialLimit(clock.nanos());
-  }
-
-  /** Sets the listener. */
-  void setListener(Listener listener) {
     this.listener = listener;
+    this.redials = new RedialLimit(clock.nanos());
   }
 
   /** Sets the wrapper of the channels, before the first address is used. */
@@ -140,10 +128,9 @@ final class EndpointPool {
 
   /** A pool with this endpoint only. */
   EndpointPool only(Endpoint endpoint) {
-    EndpointPool one = new EndpointPool(config, clock, backoff, network);
+    EndpointPool one = new EndpointPool(config, clock, backoff, network, listener);
     one.endpoints = List.of(endpoint);
     one.owner = this;
-    one.listener = listener;
     one.isLogged = endpoints.contains(endpoint);
     return one;
   }

@@ -60,7 +60,7 @@ public final class Transport {
     this.deadlines = new Deadlines(env.clock(), env.loop());
     this.backoff = new BackoffPolicy(config.backoffFirst(), config.backoffMax(), env.random());
     this.pauses = new Pauses(env.loop());
-    this.pool = new EndpointPool(config, env.clock(), backoff, env.network());
+    this.pool = new EndpointPool(config, env.clock(), backoff, env.network(), new HealthListener());
     pool.setWrapper(env.wrapper());
     // Parses all endpoints before a channel is opened, so that a malformed one leaks nothing.
     List<EndpointSpec> specs =
@@ -88,7 +88,6 @@ public final class Transport {
    * call.
    */
   public void start() {
-    pool.setListener(new HealthListener());
     discovery.start();
     if (localSync != null) {
       localSync.update(); // Before the loop runs, so that the first call knows all endpoints.

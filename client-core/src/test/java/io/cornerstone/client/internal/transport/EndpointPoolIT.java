@@ -25,13 +25,26 @@ import org.junit.jupiter.api.io.TempDir;
 class EndpointPoolIT {
   private static final ClientConfig CONFIG = ClientConfig.DEFAULT;
 
+  private static final EndpointPool.Listener NOBODY =
+      new EndpointPool.Listener() {
+        @Override
+        public void onDue(Endpoint endpoint) {}
+
+        @Override
+        public void onFailed() {}
+
+        @Override
+        public void onRedial(Connection old) {}
+      };
+
   private final AtomicLong nanos = new AtomicLong();
   private final EndpointPool pool =
       new EndpointPool(
           CONFIG,
           nanos::get,
           new BackoffPolicy(CONFIG.backoffFirst(), CONFIG.backoffMax(), new SplittableRandom(1)),
-          null);
+          null,
+          NOBODY);
 
   @Test
   void endsTheThreadOfARemovedUnixSocket(@TempDir Path directory) {
