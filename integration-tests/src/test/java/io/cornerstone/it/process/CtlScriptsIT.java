@@ -161,28 +161,10 @@ class CtlScriptsIT {
     }
   }
 
-  /**
-   * A terminal, systemd and timeout signal all processes, so the script can end before ctl acts.
-   */
-  @Test
-  void aStopEndsTheChildrenOfAScriptThatTheSameSignalHasEnded() {
-    String script = "sleep 60 >/dev/null & sleep 3; echo $$ $!; wait";
-    try (CtlInProcess.Running holder = ctl.start("lock", "group", "--", "sh", "-c", script)) {
-      String[] ids = firstLine(holder);
-      running(ids[0]).orElseThrow().destroy();
-      Until.holds("the script ends", PATIENCE, () -> running(ids[0]).isEmpty(), () -> "it runs");
-
-      assertThat(holder.stop()).isEqualTo(143);
-      Optional<ProcessHandle> child = running(ids[1]);
-      child.ifPresent(ProcessHandle::destroy);
-      assertThat(child).isEmpty();
-    }
-  }
-
   @Test
   void aCommandThatEndsByItselfKeepsItsChildren() {
-    String script = "sleep 60 >/dev/null & echo $!; sleep 1.5"; // Until ctl has listed the child.
-    CommandResult result = ctl.run("", Map.of(), "lock", "kept", "--", "sh", "-c", script);
+    CommandResult result =
+        ctl.run("", Map.of(), "lock", "kept", "--", "sh", "-c", "sleep 60 >/dev/null & echo $!");
 
     Optional<ProcessHandle> child = running(result.out().strip());
     child.ifPresent(ProcessHandle::destroy);

@@ -18,8 +18,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -211,9 +209,9 @@ public final class Console {
     Process process = builder.start();
     CompletableFuture<Integer> exit = inBackground("ctl-command", () -> awaitExit(process));
     try {
-      ProcessTree tree = new ProcessTree(process.toHandle());
+      CompletableFuture.anyOf(exit, stopRequest, stop).get();
       List<ProcessHandle> left =
-          isStopped(process, tree, exit, stop) ? tree.terminate(GRACE) : List.of();
+          exit.isDone() ? List.of() : ProcessTree.terminate(process.toHandle(), GRACE);
       left.forEach(one -> err.println("Warning: process " + one.pid() + " could not be ended"));
       return left.contains(process.toHandle()) ? Failure.ERROR : exit.get();
     } catch (ExecutionException e) {
@@ -222,33 +220,6 @@ public final class Console {
       process.destroy();
       Thread.currentThread().interrupt();
       throw new Failure(Failure.INTERRUPTED, "interrupted");
-    }
-  }
-
-  /** Waits until a command must be terminated, or has ended by itself. */
-  private boolean isStopped(
-      Process process, ProcessTree tree, CompletableFuture<?> exit, CompletableFuture<?> stop)
-      throws InterruptedException, ExecutionException {
-    CompletableFuture<?> any = CompletableFuture.anyOf(exit, stopRequest, stop);
-    while (!completesSoon(any)) {
-      if (handlesStop) {
-        tree.list();
-      }
-    }
-    if (process.isAlive() && tree.list()) {
-      return true;
-    }
-    // A signal to the whole group ends a script sooner than the JVM reports it.
-    return process.waitFor() != 0 && tree.isRunning() && completesSoon(stopRequest);
-  }
-
-  private static boolean completesSoon(CompletableFuture<?> event)
-      throws InterruptedException, ExecutionException {
-    try {
-      event.get(1, TimeUnit.SECONDS);
-      return true;
-    } catch (TimeoutException e) {
-      return false;
     }
   }
 

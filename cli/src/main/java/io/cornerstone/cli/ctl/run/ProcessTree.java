@@ -5,52 +5,26 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Ends a process together with its descendants. */
 final class ProcessTree {
   private static final Duration KILL_TIME = Duration.ofSeconds(1);
   private static final long LOOK_MILLIS = 20;
 
-  private final ProcessHandle root;
-  private List<ProcessHandle> listed;
-
-  ProcessTree(ProcessHandle root) {
-    this.root = root;
-    this.listed = List.of(root);
-  }
-
-  /**
-   * Lists the descendants while the root still has them. A signal to a whole group of processes can
-   * end the root before {@link #terminate} is called.
-   *
-   * @return whether the root still runs; if not, the previous list stays
-   */
-  boolean list() {
-    List<ProcessHandle> all = withDescendants(List.of(root));
-    if (running(List.of(root)).isEmpty()) {
-      return false;
-    }
-    listed = all;
-    return true;
-  }
-
-  /** Whether a process of the latest list still runs. */
-  boolean isRunning() {
-    return !running(listed).isEmpty();
-  }
+  private ProcessTree() {}
 
   /**
    * Sends SIGTERM to all, and SIGKILL to those that are left after {@code grace}.
    *
    * @return the processes that still run, such as those of another user
    */
-  List<ProcessHandle> terminate(Duration grace) throws InterruptedException {
+  static List<ProcessHandle> terminate(ProcessHandle root, Duration grace)
+      throws InterruptedException {
     // The list comes first, because a process whose parent has ended is no longer a descendant.
-    List<ProcessHandle> all = withDescendants(running(listed));
+    List<ProcessHandle> all = withDescendants(List.of(root));
     all.forEach(ProcessHandle::destroy);
     List<ProcessHandle> left = withDescendants(awaitEnd(all, grace));
     left.forEach(ProcessHandle::destroyForcibly);
@@ -59,13 +33,10 @@ final class ProcessTree {
 
   /** Parents come first. A script would otherwise see its child end, and run its next line. */
   private static List<ProcessHandle> withDescendants(List<ProcessHandle> roots) {
-    Set<ProcessHandle> all = new LinkedHashSet<>();
-    for (ProcessHandle one : roots) {
-      if (all.add(one)) { // Each search reads all processes of the machine.
-        one.descendants().forEach(all::add);
-      }
-    }
-    return List.copyOf(all);
+    return roots.stream()
+        .flatMap(root -> Stream.concat(Stream.of(root), root.descendants()))
+        .distinct()
+        .toList();
   }
 
   /** Returns the processes that have not ended in time. Only a parent can wait without polling. */
@@ -73,16 +44,13 @@ final class ProcessTree {
       throws InterruptedException {
     long deadline = System.nanoTime() + time.toNanos();
     while (true) {
-      List<ProcessHandle> running = running(processes);
+      List<ProcessHandle> running =
+          processes.stream().filter(one -> one.isAlive() && !isZombie(one)).toList();
       if (running.isEmpty() || System.nanoTime() - deadline >= 0) {
         return running;
       }
       TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
     }
-  }
-
-  private static List<ProcessHandle> running(List<ProcessHandle> processes) {
-    return processes.stream().filter(one -> one.isAlive() && !isZombie(one)).toList();
   }
 
   /** In a container without an init process, an orphan that has ended counts as alive for ever. */

@@ -34,7 +34,7 @@ class ProcessTreeIT {
     Process script =
         start("(trap 'sleep 0.2; echo cleaned; exit' TERM; sleep 60 & echo on; wait) & wait");
 
-    assertThat(new ProcessTree(script.toHandle()).terminate(Duration.ofMinutes(1))).isEmpty();
+    assertThat(ProcessTree.terminate(script.toHandle(), Duration.ofMinutes(1))).isEmpty();
 
     assertThat(script.waitFor()).isEqualTo(143);
     assertThat(printed()).containsExactly("on", "cleaned");
@@ -44,27 +44,11 @@ class ProcessTreeIT {
   void processesThatIgnoreTheSignalAreKilled() throws Exception {
     Process script = start("trap '' TERM; sleep 60 & echo on; wait; echo next");
 
-    assertThat(new ProcessTree(script.toHandle()).terminate(Duration.ofMillis(100))).isEmpty();
+    assertThat(ProcessTree.terminate(script.toHandle(), Duration.ofMillis(100))).isEmpty();
 
     assertThat(script.waitFor()).isEqualTo(137);
     assertThat(printed()).containsExactly("on");
     assertThat(started).hasSize(2).allMatch(one -> one.info().command().isEmpty());
-  }
-
-  @Test
-  void aProcessThatHadLeftTheTreeAtTheLatestListIsSpared() throws Exception {
-    Process script = start("(sleep 60 & echo $!; wait); exec sleep 60");
-    ProcessTree tree = new ProcessTree(script.toHandle());
-    tree.list();
-    ProcessHandle daemon = ProcessHandle.of(Long.parseLong(printed().get(0))).orElseThrow();
-    daemon.parent().orElseThrow().destroy();
-    Eventually.holds(() -> script.descendants().noneMatch(daemon::equals));
-    tree.list();
-
-    assertThat(tree.terminate(Duration.ofMinutes(1))).isEmpty();
-
-    assertThat(script.waitFor()).isEqualTo(143);
-    assertThat(daemon.info().command()).isPresent();
   }
 
   /** Returns when the script has printed its first line. */
