@@ -235,7 +235,9 @@ public final class HeldWork {
     }
     // A hold without a session may be the user's, whose methods can block.
     Runnable next = session == null ? () -> TimerThread.runOutside(this::check) : this::check;
-    timer.put(environment.timer(slack, next));
+    Slot pending = new Slot();
+    timer.put(pending); // This comes first, or it could replace the timer of the next check.
+    pending.put(environment.timer(slack, next));
   }
 
   boolean isCaller() {
