@@ -47,7 +47,12 @@ public class ParkingFuture<T> extends CompletableFuture<T> {
   }
 
   public static CompletableFuture<Void> runAsync(Runnable task, Executor executor) {
-    return completedFuture(true).thenRunAsync(task, executor);
+    return supplyAsync(
+        () -> {
+          task.run();
+          return null;
+        },
+        executor);
   }
 
   /** As {@link #copy}, for a future of any class. Cancelling the result does not reach it. */

@@ -12,6 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -33,6 +34,16 @@ class WaitingTest {
   void stopPool() {
     answer.complete("late");
     pool.shutdownNow();
+  }
+
+  @Test
+  void aRejectedTaskIsThrownAsByTheJdk() {
+    pool.shutdown();
+
+    assertThatThrownBy(() -> ParkingFuture.supplyAsync(() -> 1, pool))
+        .isInstanceOf(RejectedExecutionException.class);
+    assertThatThrownBy(() -> ParkingFuture.runAsync(() -> {}, pool))
+        .isInstanceOf(RejectedExecutionException.class);
   }
 
   static Stream<Named<UnaryOperator<CompletableFuture<?>>>> futures() {
