@@ -166,7 +166,7 @@ public final class Stm {
    * and no read is running its stages. The commit then waits for the open reads that have a stage.
    * If such a stage writes, nothing is written, and the returned future fails with {@link
    * IllegalStateException}. This check misses a forgotten stage that throws, or that runs on
-   * another executor.
+   * another executor. A timeout on a read ends the wait for it; a timeout on its stage does not.
    *
    * <p>On any executor, the body may join a read or a stage that is derived from it. Other futures,
    * such as that of {@code CompletableFuture.allOf}, need a free thread of the executor. Prefer
