@@ -60,7 +60,8 @@ final class LineView {
     read.stream().filter(kv -> isConsumer(kv) && !kv.key().equals(own)).forEach(ahead::add);
     this.isComplete = ahead.size() < (isLater ? NEAR : FRONT);
     this.hasMovedUp = isLater;
-    this.isRemoved = isLater && read.stream().noneMatch(kv -> kv.key().equals(own));
+    // If the key is not the newest that was read, a restore has brought back an earlier life of it.
+    this.isRemoved = isLater && (read.isEmpty() || !read.get(0).key().equals(own));
   }
 
   /** The read that precedes the creation of the consumer's key, in the same transaction. */

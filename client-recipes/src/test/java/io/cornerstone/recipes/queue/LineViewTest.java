@@ -99,6 +99,13 @@ class LineViewTest {
     assertThat(LineView.later(FOLDER, consumer(OWN).key(), READ, ahead(33)).isRemoved()).isTrue();
   }
 
+  /** Consumers that took each other to be ahead could all wait behind the front for ever. */
+  @Test
+  void anEarlierLifeOfItsKeyThatARestoreHasBroughtBackIsNoPlace() {
+    List<KeyValue> read = ahead(20);
+    assertThat(LineView.later(FOLDER, read.get(17).key(), READ, read).isRemoved()).isTrue();
+  }
+
   @Test
   void foreignKeysHaveNoRankAndAreNotEvicted() {
     KeyValue real = consumer(1);
