@@ -10,6 +10,7 @@ import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.Traffic.Counts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -19,10 +20,12 @@ import org.junit.jupiter.params.provider.MethodSource;
  * are the same for each size, except for the recipes that inform every instance.
  */
 class FleetCostTest {
-  private static final List<Integer> SIZES =
-      Boolean.getBoolean("cornerstone.long") ? List.of(10, 100, 500) : List.of(10, 100);
+  private static final List<Integer> SIZES = IS_LONG ? List.of(10, 100, 500) : List.of(10, 100);
+  private static final int REPLACEMENTS = IS_LONG ? 5 : 2;
 
-  private static final int REPLACEMENTS = 5;
+  /** Further uses of a recipe that has another row. The short form ends after their work. */
+  private static final Set<FleetRecipe> VARIANTS =
+      Set.of(QUEUE_OF_ONE_LANE, QUEUE_WITH_BACKLOG, DELAYED_ITEMS, TIMERS_OF_ONE_LANE);
 
   /** The most that a phase may cost, as a constant and a part for each instance of the fleet. */
   record Limit(int requests, int requestsEach, int events, int eventsEach, int bytesEach) {
@@ -135,6 +138,9 @@ class FleetCostTest {
     void measure() throws Exception {
       for (int i = 0; i < size; i++) {
         add();
+        if (IS_LONG || row.unit().eventsEach() + row.replacement().eventsEach() == 0) {
+          fleet.advance(10); // Recipes that inform every instance start faster all at once.
+        }
       }
       fleet.advance(1_000);
       row.recipe().work(use); // The first unit also creates keys that last.
@@ -147,9 +153,13 @@ class FleetCostTest {
       int units = row.recipe().work(use);
       fleet.advance(1_000);
       check("unit", row.unit(), units);
+      if (!IS_LONG && VARIANTS.contains(row.recipe())) {
+        return;
+      }
 
       for (int i = 0; i < REPLACEMENTS; i++) {
         add();
+        fleet.advance(10);
         instances.remove(0).close();
         fleet.advance(500);
       }
@@ -164,7 +174,6 @@ class FleetCostTest {
       Coordinator instance = Coordinator.of(fleet.start().client());
       instances.add(instance);
       row.recipe().join(use, instance);
-      fleet.advance(10);
     }
 
     /** The member keeps the old sessions for one more TTL. */

@@ -70,6 +70,9 @@ enum FleetRecipe {
   BARRIER((use, own) -> {}, Use::barrier),
   DOUBLE_BARRIER((use, own) -> {}, Use::doubleBarrier);
 
+  static final boolean IS_LONG = Boolean.getBoolean("cornerstone.long");
+
+  private static final int PARTITION_COUNT = IS_LONG ? 256 : 64;
   private static final Duration LONG = Duration.ofHours(1);
 
   private interface Join {
@@ -254,7 +257,7 @@ enum FleetRecipe {
     }
 
     private int backlog() {
-      int items = 12 * instances.size();
+      int items = (IS_LONG ? 12 : 5) * instances.size();
       int goal = done + items;
       var queue = fleet.user.queue("q", Codec.UTF8).async();
       for (int i = 0; i < items; i++) {
@@ -278,7 +281,7 @@ enum FleetRecipe {
       keep(
           own.partitions(
               "p",
-              256,
+              PARTITION_COUNT,
               new Partitions.Listener() {
                 @Override
                 public void onAssigned(int partition, PartitionHold hold) {
@@ -293,7 +296,7 @@ enum FleetRecipe {
     }
 
     private int awaitOwners() {
-      fleet.world.await("each partition has an owner", () -> done == 256);
+      fleet.world.await("each partition has an owner", () -> done == PARTITION_COUNT);
       return 1;
     }
 

@@ -12,7 +12,6 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -61,8 +60,14 @@ class LargeQueueSimulationTest {
     return 200 + 50L * rank;
   }
 
+  static List<Arguments> faults() {
+    List<Arguments> all =
+        List.of(Arguments.of("die", 15), Arguments.of("close", 20), Arguments.of("pause", 15));
+    return IS_LONG ? all : all.subList(0, 2);
+  }
+
   @ParameterizedTest
-  @CsvSource({"die, 15", "pause, 15", "close, 20"})
+  @MethodSource("faults")
   void itemsPassConsumersAtTheFrontThatFail(String fault, int count) {
     run(
         rig -> {
