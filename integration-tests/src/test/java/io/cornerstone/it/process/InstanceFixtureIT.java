@@ -1,7 +1,6 @@
 package io.cornerstone.it.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
@@ -97,8 +96,9 @@ class InstanceFixtureIT {
     assertThat(coordinator.readWriteLock("shared").read().runIfFree(hold -> {})).isTrue();
     assertThat(coordinator.semaphore("permits", 3).taking(2).runIfFree(hold -> {})).isFalse();
     assertThat(coordinator.semaphore("permits", 3).runIfFree(hold -> {})).isTrue();
-    assertThatThrownBy(() -> coordinator.semaphore("permits", 5).runIfFree(hold -> {}))
-        .hasMessageContainingAll("3", "permits");
+    assertThat(show("permits")).contains("2 of 3");
+    assertThat(coordinator.semaphore("permits", 5).taking(4).runIfFree(hold -> {})).isFalse();
+    assertThat(coordinator.semaphore("permits", 5).taking(3).runIfFree(hold -> {})).isTrue();
   }
 
   @Test
