@@ -7,6 +7,7 @@ import io.cornerstone.benchmarks.PeerResult.Metric;
 import io.cornerstone.benchmarks.ProcessUsage;
 import io.cornerstone.benchmarks.Stopwatch;
 import io.cornerstone.benchmarks.embedded.InstanceProcess;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,14 +16,16 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** The processes of one library in a measurement. Each has taken its first lock. */
-final class Lockers implements AutoCloseable {
+final class Lockers implements Closeable {
   private static final int ORDINARY_PER_SECOND = 20;
   private static final int HEAP_MEGABYTES = 256;
 
   private final Path directory;
   private final List<InstanceProcess> processes = new ArrayList<>();
+  private @Nullable InstanceProcess caller;
 
   private Lockers() throws IOException {
     this.directory = Files.createTempDirectory("lockers-");
@@ -78,20 +81,40 @@ final class Lockers implements AutoCloseable {
 
   /** Takes uncontended locks at an ordinary rate: on a follower, or on the only process. */
   PeerResult ordinary(int warmUpLocks, int locks) {
-    InstanceProcess caller =
-        processes.size() == 1
-            ? processes.get(0)
-            : processes.stream()
-                .filter(one -> one.ask("leader").join() == 0)
-                .findAny()
-                .orElseThrow();
-    caller.ask("names " + warmUpLocks + " Infinity").join();
+    caller().ask("names " + warmUpLocks + " Infinity").join();
+    return measure(locks, "");
+  }
+
+  /** Starts the ordinary locks of one minute. */
+  CompletableFuture<?> ordinaryMinute() {
+    return caller().ask("names " + 60 * ORDINARY_PER_SECOND + " " + ORDINARY_PER_SECOND);
+  }
+
+  /** As {@link #ordinary}, for processes that have taken many locks before. */
+  PeerResult steady(int locks) {
+    return measure(locks, ", steady");
+  }
+
+  /** Stays the same unless it becomes the leader, since only it has compiled the client's code. */
+  private InstanceProcess caller() {
+    if (caller == null || (processes.size() > 1 && caller.ask("leader").join() == 1)) {
+      caller =
+          processes.stream()
+              .filter(one -> processes.size() == 1 || one.ask("leader").join() == 0)
+              .findAny()
+              .orElseThrow();
+    }
+    return caller;
+  }
+
+  private PeerResult measure(int locks, String suffix) {
+    InstanceProcess follower = caller();
     double before = cpuSeconds();
-    long micros = caller.ask("names " + locks + " " + ORDINARY_PER_SECOND).join();
+    long micros = follower.ask("names " + locks + " " + ORDINARY_PER_SECOND).join();
     Map<Metric, Double> values = new EnumMap<>(Metric.class);
     values.put(Metric.P50_MILLIS, micros / 1e3);
     values.put(Metric.ALL_CPU_MILLIS, (cpuSeconds() - before) * 1e3 / locks);
-    return new PeerResult(ORDINARY_PER_SECOND + " uncontended locks a second", values);
+    return new PeerResult(ORDINARY_PER_SECOND + " uncontended locks a second" + suffix, values);
   }
 
   /** Lets the lockers of the first process contend for one lock. */

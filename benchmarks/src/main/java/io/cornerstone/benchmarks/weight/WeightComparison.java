@@ -1,5 +1,6 @@
 package io.cornerstone.benchmarks.weight;
 
+import com.google.common.io.Closer;
 import io.cornerstone.benchmarks.CommandLine;
 import io.cornerstone.benchmarks.PeerResult;
 import io.cornerstone.benchmarks.PeerResult.Metric;
@@ -21,19 +22,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Compares what an application pays for its library: three embedded instances with Hazelcast's and
  * with members of etcd, and our client on etcd with Curator on ZooKeeper. Applications take few
- * locks, so only the part {@code warm} lets the JVM compile the code. Our instances take locks with
- * a data directory, which is synced, and with a temporary one, which is not.
+ * locks, so only the parts {@code warm} and {@code steady} let the JVM compile the code. Our
+ * instances take locks with a data directory, which is synced, and with a temporary one, which is
+ * not.
  */
 public final class WeightComparison {
   private static final String USAGE =
       """
       Usage, in the root of a checkout that is built with -Pbaselines:
-        --parts A,B  rest, ordinary, client, warm (all)
+        --parts A,B  rest, ordinary, client, warm, steady (all)
         --rounds N   of the parts ordinary and client; the tables show the medians (3)
         --etcd PATH  the etcd to compare with (target/etcd/etcd, from tools/etcd/build)\
       """;
@@ -47,13 +50,16 @@ public final class WeightComparison {
   private static final int IDLE_SECONDS = 45;
   private static final int WARM_UP_SECONDS = 100;
   private static final int WARM_SECONDS = 5;
+  private static final int STEADY_MINUTES = 10;
+  private static final int STEADY_LOCKS = 400;
   private static final int LISTEN_SECONDS_MAX = 60;
 
   private enum Part {
     REST,
     ORDINARY,
     CLIENT,
-    WARM
+    WARM,
+    STEADY
   }
 
   private final ServerBinary etcd;
@@ -99,6 +105,7 @@ public final class WeightComparison {
         case ORDINARY -> ordinary(rounds);
         case CLIENT -> client(rounds);
         case WARM -> warm();
+        case STEADY -> steady();
       }
     }
     for (PeerTable table : List.of(instances, clients)) {
@@ -117,14 +124,19 @@ public final class WeightComparison {
       clusters.put(Library.HAZELCAST.title, hazelcast.usages());
       clusters.put(ETCD, members.members().stream().map(m -> new ProcessUsage(m.pid())).toList());
       TimeUnit.SECONDS.sleep(SETTLE_SECONDS);
-      List<Double> before = new ArrayList<>();
-      clusters.values().forEach(cluster -> before.add(meanCpuSeconds(cluster)));
-      Stopwatch watch = Stopwatch.start();
-      TimeUnit.SECONDS.sleep(IDLE_SECONDS);
-      for (Map.Entry<String, List<ProcessUsage>> cluster : clusters.entrySet()) {
-        double share = (meanCpuSeconds(cluster.getValue()) - before.remove(0)) / watch.seconds();
-        add(instances, cluster.getKey(), idle(cluster.getValue(), share));
-      }
+      measureIdle("idle", clusters);
+    }
+  }
+
+  private void measureIdle(String title, Map<String, List<ProcessUsage>> clusters)
+      throws IOException, InterruptedException {
+    List<Double> before = new ArrayList<>();
+    clusters.values().forEach(cluster -> before.add(meanCpuSeconds(cluster)));
+    Stopwatch watch = Stopwatch.start();
+    TimeUnit.SECONDS.sleep(IDLE_SECONDS);
+    for (Map.Entry<String, List<ProcessUsage>> cluster : clusters.entrySet()) {
+      double share = (meanCpuSeconds(cluster.getValue()) - before.remove(0)) / watch.seconds();
+      add(instances, cluster.getKey(), idle(title, cluster.getValue(), share));
     }
   }
 
@@ -132,7 +144,7 @@ public final class WeightComparison {
     return processes.stream().mapToDouble(ProcessUsage::cpuSeconds).average().orElseThrow();
   }
 
-  private static PeerResult idle(List<ProcessUsage> processes, double shareOfACore)
+  private static PeerResult idle(String title, List<ProcessUsage> processes, double shareOfACore)
       throws IOException {
     Map<Metric, Double> values = new EnumMap<>(Metric.class);
     values.put(Metric.CPU_MILLIS_A_SECOND, shareOfACore * 1e3);
@@ -141,7 +153,7 @@ public final class WeightComparison {
       values.merge(
           Metric.RESIDENT_MEGABYTES, one.residentMegabytes() / processes.size(), Double::sum);
     }
-    return new PeerResult("idle", values);
+    return new PeerResult(title, values);
   }
 
   private void ordinary(int rounds) throws IOException {
@@ -200,6 +212,38 @@ public final class WeightComparison {
       try (Lockers lockers = Lockers.instancesInOneJvm(library)) {
         add(instances, library.title, lockers.handOvers(seconds, WARM_SECONDS));
       }
+    }
+  }
+
+  /**
+   * All libraries take ordinary locks at the same time for ten minutes. Then each is measured while
+   * the others rest, and at last the instances are measured at rest.
+   */
+  private void steady() throws IOException, InterruptedException {
+    RecipeServer zooKeeper = RecipeServer.startZooKeeper();
+    try (Closer closer = Closer.create();
+        ProcessCluster server = ProcessCluster.start(etcd, 1)) {
+      awaitListening(zooKeeper.endpoint());
+      Map<Library, Lockers> embedded = new EnumMap<>(Library.class);
+      for (Library library : EMBEDDED) {
+        embedded.put(library, closer.register(Lockers.instances(library)));
+      }
+      String url = server.endpoints().get(0).toString();
+      Lockers ours = closer.register(Lockers.client(Library.CORNERSTONE, url));
+      Lockers curator = closer.register(Lockers.client(Library.CURATOR, zooKeeper.endpoint()));
+      List<Lockers> all = new ArrayList<>(embedded.values());
+      all.addAll(List.of(ours, curator));
+      for (int minute = 0; minute < STEADY_MINUTES; minute++) {
+        all.stream().map(Lockers::ordinaryMinute).toList().forEach(CompletableFuture::join);
+      }
+      embedded.forEach((library, one) -> add(instances, library.title, one.steady(STEADY_LOCKS)));
+      add(clients, Library.CORNERSTONE.title, ours.steady(STEADY_LOCKS));
+      add(clients, Library.CURATOR.title, curator.steady(STEADY_LOCKS));
+      Map<String, List<ProcessUsage>> clusters = new LinkedHashMap<>();
+      embedded.forEach((library, one) -> clusters.put(library.title, one.usages()));
+      measureIdle("idle, steady", clusters);
+    } finally {
+      zooKeeper.stop().run();
     }
   }
 
