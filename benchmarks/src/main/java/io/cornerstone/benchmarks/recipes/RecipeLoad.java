@@ -157,15 +157,14 @@ public final class RecipeLoad implements AutoCloseable {
 
   /**
    * The producers put the next item when one has reached its handler. So there are never more items
-   * than producers, and most consumers wait.
+   * than producers, and most consumers wait. Two items for each consumer come first, since a first
+   * item also registers the consumer and starts its threads.
    */
   private Map<Metric, Double> consumers(Duration time, String name, int count) throws Exception {
     Semaphore room = new Semaphore(CLIENTS);
-    connect(count).forEach(consumer -> consumer.consume(name, room::release));
-    return steps(
-        time,
-        CLIENTS,
-        1,
+    List<RecipeClient> consumers = connect(count);
+    consumers.forEach(consumer -> consumer.consume(name, room::release));
+    Function<RecipeClient, Step> producer =
         client -> {
           Step put = client.producer(name);
           return () -> {
@@ -174,7 +173,12 @@ public final class RecipeLoad implements AutoCloseable {
             }
             put.run();
           };
-        });
+        };
+    Step first = producer.apply(connect(1).get(0));
+    for (int i = 0; i < 2 * consumers.size(); i++) {
+      first.run();
+    }
+    return steps(time, CLIENTS, 1, producer);
   }
 
   /** Fills a queue and drains it, again and again. Only the time for draining counts. */
