@@ -44,10 +44,10 @@ final class Arrivals {
         horizonMillis, delayed.isEmpty() ? NEVER : QueueKeys.dueMillis(delayed.first()));
   }
 
-  /** Starts again from a read that found no free item. */
+  /** Starts again from a read that found no item for this consumer. */
   void reset(ClaimResult.Empty<?> read) {
     revision = read.revision();
-    free = 0;
+    free = read.yielded();
     delayed.clear();
     delayed.addAll(read.delayed());
     horizonMillis =

@@ -212,15 +212,15 @@ final class Backlog {
         entry, layout.dead(id), DeliveryCount.reported(count.deliveries()).encode(), writes);
   }
 
-  /** What a consumer waits for if there is no free item. */
+  /** What a consumer waits for if there is no free item, or if it yields them all. */
   <T> ClaimResult<T> empty(DelayedFront.Items delayed, long sweepMillis) {
     return new ClaimResult.Empty<>(
-        revision, delayed.keys(), delayed.hasMore(), sweepMillis, heldBack);
+        revision, delayed.keys(), delayed.hasMore(), sweepMillis, heldBack, candidates().size());
   }
 
   /** The result for a consumer that can take nothing, even when a delayed item becomes due. */
   <T> ClaimResult<T> emptyUntilWoken() {
-    return new ClaimResult.Empty<>(revision, List.of(), false, Arrivals.NEVER, heldBack);
+    return new ClaimResult.Empty<>(revision, List.of(), false, Arrivals.NEVER, heldBack, 0);
   }
 
   /** Where the next read begins and ends, for a consumer that needs {@code count} items. */

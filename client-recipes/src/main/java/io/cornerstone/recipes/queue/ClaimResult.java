@@ -16,7 +16,7 @@ sealed interface ClaimResult<T> {
   record Claimed<T>(List<TakenItem<T>> items, boolean leavesBacklog) implements ClaimResult<T> {}
 
   /**
-   * No item was free.
+   * No item was free for this consumer.
    *
    * @param revision at which that was so
    * @param delayed the keys of the first delayed items
@@ -24,13 +24,15 @@ sealed interface ClaimResult<T> {
    * @param sweepMillis when to look for items below the {@link Floor}; {@link Arrivals#NEVER} if
    *     the read did
    * @param heldBack the free items that this consumer must leave to others
+   * @param yielded how many further items it leaves to the consumers ahead of it
    */
   record Empty<T>(
       long revision,
       List<Bytes> delayed,
       boolean hasMoreDelayed,
       long sweepMillis,
-      Set<KeyValue> heldBack)
+      Set<KeyValue> heldBack,
+      int yielded)
       implements ClaimResult<T> {}
 
   /** The cluster has refused a request, or the session has ended. */

@@ -117,19 +117,9 @@ final class Claims<T> {
     this.cursor = Cursor.start(floor.key());
   }
 
-  /**
-   * Takes up to {@code count} items, and reports the result in a later step.
-   *
-   * @param isLastTry whether a caller gives up if there is no item, so that none may be overlooked
-   * @param worker null if the application takes the items itself, and so gets suspects like others
-   */
-  void take(
-      Session session,
-      int count,
-      boolean isLastTry,
-      @Nullable WorkerTakes worker,
-      Consumer<ClaimResult<T>> onResult) {
-    Attempt attempt = new Attempt(session, count, isLastTry, worker, onResult);
+  /** Takes items, and reports the result in a later step. */
+  void take(Session session, Demand demand, Consumer<ClaimResult<T>> onResult) {
+    Attempt attempt = new Attempt(session, demand, onResult);
     List<KeyValue> known = untried;
     untried = List.of();
     if (known.size() < attempt.count || attempt.startNanos - readNanos > UNTRIED_NANOS_MAX) {
@@ -158,7 +148,7 @@ final class Claims<T> {
     private final Client client;
     private final int count;
     private final Consumer<ClaimResult<T>> onResult;
-    private final boolean isLastTry;
+    private final Demand demand;
     private final @Nullable WorkerTakes worker;
     private final Suspects.Seats seats = suspects.new Seats();
     private final long startNanos;
@@ -167,18 +157,14 @@ final class Claims<T> {
     private boolean leavesBacklog;
     private List<KeyValue> offered = List.of(); // All candidates, also those beyond the chain.
 
-    Attempt(
-        Session session,
-        int count,
-        boolean isLastTry,
-        @Nullable WorkerTakes worker,
-        Consumer<ClaimResult<T>> onResult) {
-      this.worker = worker;
+    Attempt(Session session, Demand demand, Consumer<ClaimResult<T>> onResult) {
+      this.demand = demand;
+      this.worker = demand.worker();
       this.session = session;
       this.client = session.client();
-      this.count = Math.min(count, Math.max(1, chainLimit.itemsMax() / 2)); // Two blocks must fit.
+      int countMax = Math.max(1, chainLimit.itemsMax() / 2); // Two blocks must fit.
+      this.count = Math.min(demand.count(), countMax);
       this.startNanos = Environment.of(client).nanos();
-      this.isLastTry = isLastTry;
       this.onResult = onResult;
     }
 
@@ -215,7 +201,7 @@ final class Claims<T> {
     /** Makes the moves that nobody else has made, and reads the queue after them. */
     void read(List<Move> moves) {
       readNanos = startNanos;
-      int wanted = count + spare + (layout.isOfTimers() ? Move.TIMERS_MAX : 0);
+      int wanted = count + spare + demand.yieldsTo() + (layout.isOfTimers() ? Move.TIMERS_MAX : 0);
       long now = spec.clock().millis();
       List<Op> writes =
           Stream.concat(moves.stream().map(Move::op), floor.writes(moves).stream()).toList();
@@ -289,14 +275,15 @@ final class Claims<T> {
         hasPromoted |= !due.isEmpty();
         moves.addAll(due);
       }
+      boolean isPartial = backlog.isCut() || front.isUnknown();
       if (!moves.isEmpty() || (candidates.size() < count && backlog.isRangeUsedUp())) {
         read(moveLimit.cut(moves));
-      } else if (!candidates.isEmpty()) {
+      } else if (candidates.size() > (isPartial ? 0 : demand.yieldsTo())) {
         leavesBacklog = backlog.available(spec.clock().millis()) - count >= LineView.FRONT;
         withFence(own -> reserve(own, candidates));
-      } else if (backlog.isCut() || front.isUnknown()) {
+      } else if (isPartial) {
         read(List.of());
-      } else if (isLastTry && sweepMillis != Arrivals.NEVER) {
+      } else if (demand.isLastTry() && sweepMillis != Arrivals.NEVER) {
         mustSweep = true;
         read(List.of());
       } else {

@@ -135,6 +135,11 @@ final class TakerLine implements LinePlace.Listener {
     return place.view().isCrowded();
   }
 
+  /** How many consumers have the first right to the free items. None has if they are late. */
+  int ahead() {
+    return isCrowded() && !isOverdue ? Math.min(LineView.FRONT, place.view().rank()) : 0;
+  }
+
   @Override
   public void onEntered(long revision, boolean isAtFront) {
     state = State.TAKING;
@@ -215,6 +220,7 @@ final class TakerLine implements LinePlace.Listener {
   boolean mustLeaveAfter(ClaimResult.Claimed<?> claim) {
     boolean wasOverdue = isOverdue;
     isOverdue = false;
+    freeSinceMillis = Arrivals.NEVER;
     if (!isCrowded()) {
       return false;
     }
@@ -245,7 +251,7 @@ final class TakerLine implements LinePlace.Listener {
     }
     hasWaitedAtFront = true;
     readRevision = read.revision();
-    freeSinceMillis = Arrivals.NEVER;
+    freeSinceMillis = read.yielded() == 0 ? Arrivals.NEVER : freeSinceMillis;
     arrivals.reset(read);
     arrivals.itemsChanged(unseen);
     unseen.clear();

@@ -52,6 +52,7 @@ final class Takers<T> implements TakerLine.Listener {
 
   private State state = State.IDLE;
   private boolean isClosing;
+  private boolean hasLostRace; // Others were faster in the last attempt.
   private int cleanups; // Deletions of keys and cancellations that are under way.
   private @Nullable TakerLine line;
 
@@ -256,12 +257,22 @@ final class Takers<T> implements TakerLine.Listener {
     CompletableFuture<Void> attempt = new ParkingFuture<>();
     attempts.removeIf(CompletableFuture::isDone);
     attempts.add(attempt);
-    claims.take(
-        session,
-        count,
-        !present.isEmpty(),
-        anyWorker(),
-        result -> ended(session, present, result, attempt));
+    Demand demand = new Demand(count, !present.isEmpty(), anyWorker(), yieldsTo());
+    claims.take(session, demand, result -> ended(session, present, result, attempt));
+  }
+
+  /**
+   * In a large fleet, a worker that has lost a race lets the consumers ahead go first. Otherwise
+   * all losers would race for each new item, and each lost claim is a write. Other callers may have
+   * a timeout, which must not end while an item is free.
+   */
+  private int yieldsTo() {
+    if (!hasLostRace || callers.stream().anyMatch(caller -> caller.worker == null)) {
+      return 0;
+    } else if (line != null) {
+      return line.ahead();
+    }
+    return fleet.isLarge() ? LineView.FRONT : 0;
   }
 
   /** Any caller can get any item of a claim, so the rules of a worker then apply to all of them. */
@@ -279,6 +290,7 @@ final class Takers<T> implements TakerLine.Listener {
       List<Caller<?>> present,
       ClaimResult<T> result,
       CompletableFuture<Void> attempt) {
+    hasLostRace = result instanceof ClaimResult.Claimed<T> claim && claim.items().isEmpty();
     if (result instanceof ClaimResult.Claimed<T> claimed) {
       claimed.items().forEach(item -> item.keepUntilEnd(keepOpen.get()));
       var unused = handOut(claimed.items()).whenComplete((done, failure) -> attempt.complete(null));

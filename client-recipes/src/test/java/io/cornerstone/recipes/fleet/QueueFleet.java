@@ -8,6 +8,7 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.PutOptions;
+import io.cornerstone.recipes.CoordinatedQueue;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.fleet.Fleet.Instance;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
@@ -113,6 +114,18 @@ final class QueueFleet {
       awaitAll();
       fleet.advance(30);
     }
+  }
+
+  /** Puts the next item whenever one has reached its handler, so that this many are on the way. */
+  void putInFlow(int count, int window) {
+    CoordinatedQueue<String> queue = fleet.user.queue(NAME, Codec.UTF8);
+    for (int i = 0; i < count; i++) {
+      world.await("room for an item", () -> dueMillis.size() - waits.size() < window);
+      String item = "item " + dueMillis.size();
+      dueMillis.put(item, fleet.millis());
+      var unused = queue.async().put(item);
+    }
+    awaitAll();
   }
 
   /** The items become due at one instant, and this returns at that instant. */
