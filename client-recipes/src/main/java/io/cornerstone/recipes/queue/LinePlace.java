@@ -2,7 +2,9 @@ package io.cornerstone.recipes.queue;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
+import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
@@ -99,20 +101,30 @@ final class LinePlace {
     return view;
   }
 
-  /** Ends with a call of the listener, before which the consumer must not leave. */
-  void enter() {
+  /**
+   * Ends with a call of the listener, before which the consumer must not leave.
+   *
+   * @param former the lease of the consumer's last place, or none. If that is not today's, its keys
+   *     are deleted: a restore can have brought them back, and they would fill the front
+   */
+  void enter(LeaseId former) {
+    List<Op> before = new ArrayList<>();
+    if (!former.isNone() && !former.equals(session.leaseId())) {
+      before.add(Op.delete(KeyRange.prefix(folder.concat(Bytes.of(former.hex() + "-")))));
+    }
+    before.add(LineView.readAtEntry(folder));
     owner.whenDone(
-        key.enter(List.of(LineView.readAtEntry(folder)), failure -> session.state().isFinal()),
-        this::entered,
+        key.enter(before, failure -> session.state().isFinal()),
+        entry -> entered(entry, before.size() - 1),
         this::broken);
   }
 
-  private void entered(TxnResult entry) {
+  private void entered(TxnResult entry, int readIndex) {
     createRevision = ContenderKey.createRevision(entry);
     if (!entry.succeeded()) {
       read();
     } else {
-      view = LineView.atEntry(folder, key.key(), entry.revision(), entry.get(0).kvs());
+      view = LineView.atEntry(folder, key.key(), entry.revision(), entry.get(readIndex).kvs());
       if (view.zone() == Zone.FAR) {
         watchNearest();
       } else {

@@ -4,6 +4,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
@@ -125,9 +126,9 @@ final class TakerLine implements LinePlace.Listener {
     return session;
   }
 
-  /** Ends with a call of the listener, before which the consumer must not leave. */
-  void join() {
-    place.enter();
+  /** See {@link LinePlace#enter}. */
+  void join(LeaseId former) {
+    place.enter(former);
   }
 
   /** Whether other consumers may be waiting for a place at the front. */

@@ -2,6 +2,7 @@ package io.cornerstone.recipes.queue;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Registration;
+import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
@@ -55,6 +56,7 @@ final class Takers<T> implements TakerLine.Listener {
   private boolean hasLostRace; // Others were faster in the last attempt.
   private int cleanups; // Deletions of keys and cancellations that are under way.
   private @Nullable TakerLine line;
+  private LeaseId lineLease = LeaseId.NONE; // Of the last place in the line.
 
   /** The read before the consumer began to join the line; null if it may have missed an item. */
   private ClaimResult.@Nullable Empty<T> beforeJoining;
@@ -319,7 +321,8 @@ final class Takers<T> implements TakerLine.Listener {
       state = State.JOINING;
       beforeJoining = empty;
       line = new TakerLine(spec, owner, session, empty, this);
-      line.join();
+      line.join(lineLease);
+      lineLease = session.leaseId();
     } else {
       state = State.WAITING;
       fleet.waitsInLine(line.isCrowded());

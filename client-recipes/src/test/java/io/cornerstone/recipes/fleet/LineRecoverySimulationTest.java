@@ -59,7 +59,7 @@ class LineRecoverySimulationTest {
           SimulatedBackup backup = rig.fleet.cluster.backup();
           rig.putOneByOne(10);
           rig.fleet.cluster.restore(backup, revisionIncrease);
-          rig.fleet.advance(20_000);
+          rig.fleet.advance(5_000); // The restored leases last for another five seconds.
         });
   }
 
