@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.testkit.simulation.SimulatedBackup;
 import io.cornerstone.testkit.simulation.Simulation;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,9 @@ import org.junit.jupiter.api.Test;
 /** No consumer is idle behind the front while an item is free that the front will not take. */
 class IdleBehindTheFrontSimulationTest {
   private static final int FRONT = 16;
+
+  /** The patience of the last consumer at the front, and a slow sync of the simulated disk. */
+  private static final long WAIT_MILLIS_MAX = 950 + 600;
 
   @Test
   void aLoserDoesNotLeaveSuspectsToAFrontThatHoldsThemBack() {
@@ -41,6 +45,28 @@ class IdleBehindTheFrontSimulationTest {
           coordinators.forEach(one -> consume(one, 1, taken));
           rig.fleet.advance(30_000);
           assertThat(taken).hasSize(newcomers);
+        });
+  }
+
+  @Test
+  void theRestoredKeysOfBusyConsumersDoNotFillTheFront() {
+    Simulation.run(
+        1,
+        world -> {
+          QueueFleet rig = new QueueFleet(world, false, 1);
+          rig.add(FRONT + 8);
+          for (int i = 0; i < FRONT + 4; i++) {
+            rig.put(3_000);
+          }
+          SimulatedBackup backup = rig.fleet.cluster.backup();
+          rig.awaitAll();
+          rig.fleet.advance(1_000);
+          rig.workMillis = 120_000;
+          rig.fleet.cluster.restore(backup, 1_000_000); // The items are back, and due.
+          rig.fleet.advance(3_000);
+          rig.waits.replaceAll((item, wait) -> 0L);
+          rig.putOneByOne(1);
+          assertThat(rig.longestWait()).isLessThan(WAIT_MILLIS_MAX);
         });
   }
 
