@@ -97,34 +97,36 @@ final class LinePlace {
     this.view = LineView.atEntry(folder, key.key(), 0, List.of());
   }
 
+  /**
+   * Deletes the keys that an earlier session has in the line. After a restore its lease stays for a
+   * TTL, and so would the keys of the backup, which can fill the front.
+   */
+  static void removeKeysOf(LeaseId former, Bytes folder, Session session) {
+    Client client = session.client();
+    KeyRange keys = KeyRange.prefix(folder.concat(Bytes.of(former.hex() + "-")));
+    var unused =
+        Retry.untilAnswered(
+            client, () -> client.kv().delete(keys), failure -> session.state().isFinal());
+  }
+
   LineView view() {
     return view;
   }
 
-  /**
-   * Ends with a call of the listener, before which the consumer must not leave.
-   *
-   * @param former the lease of the consumer's last place, or none. If that is not today's, its keys
-   *     are deleted: a restore can have brought them back, and they would fill the front
-   */
-  void enter(LeaseId former) {
-    List<Op> before = new ArrayList<>();
-    if (!former.isNone() && !former.equals(session.leaseId())) {
-      before.add(Op.delete(KeyRange.prefix(folder.concat(Bytes.of(former.hex() + "-")))));
-    }
-    before.add(LineView.readAtEntry(folder));
+  /** Ends with a call of the listener, before which the consumer must not leave. */
+  void enter() {
     owner.whenDone(
-        key.enter(before, failure -> session.state().isFinal()),
-        entry -> entered(entry, before.size() - 1),
+        key.enter(List.of(LineView.readAtEntry(folder)), failure -> session.state().isFinal()),
+        this::entered,
         this::broken);
   }
 
-  private void entered(TxnResult entry, int readIndex) {
+  private void entered(TxnResult entry) {
     createRevision = ContenderKey.createRevision(entry);
     if (!entry.succeeded()) {
       read();
     } else {
-      view = LineView.atEntry(folder, key.key(), entry.revision(), entry.get(readIndex).kvs());
+      view = LineView.atEntry(folder, key.key(), entry.revision(), entry.get(0).kvs());
       if (view.zone() == Zone.FAR) {
         watchNearest();
       } else {

@@ -4,7 +4,6 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.KeyValue;
-import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
@@ -126,9 +125,9 @@ final class TakerLine implements LinePlace.Listener {
     return session;
   }
 
-  /** See {@link LinePlace#enter}. */
-  void join(LeaseId former) {
-    place.enter(former);
+  /** Ends with a call of the listener, before which the consumer must not leave. */
+  void join() {
+    place.enter();
   }
 
   /** Whether other consumers may be waiting for a place at the front. */

@@ -249,6 +249,9 @@ final class Takers<T> implements TakerLine.Listener {
     state = State.TAKING;
     if (line != null) {
       line.beginTaking();
+    } else if (!lineLease.isNone() && !lineLease.equals(session.leaseId())) {
+      LinePlace.removeKeysOf(lineLease, spec.layout().takersInLine(), session);
+      lineLease = LeaseId.NONE;
     }
     // The read says nothing about the time of callers that come while it is under way.
     List<Caller<?>> present = callers.stream().filter(caller -> !caller.canWait).toList();
@@ -265,8 +268,8 @@ final class Takers<T> implements TakerLine.Listener {
 
   /**
    * In a large fleet, a worker that has lost a race lets the consumers ahead go first. Otherwise
-   * all losers would race for each new item, and each lost claim is a write. Other callers may have
-   * a timeout, which must not end while an item is free.
+   * all losers would race for each new item, and each lost claim is a write. Other callers do not
+   * yield, since they may give up when they find no item.
    */
   private int yieldsTo() {
     if (!hasLostRace || callers.stream().anyMatch(caller -> caller.worker == null)) {
@@ -321,7 +324,7 @@ final class Takers<T> implements TakerLine.Listener {
       state = State.JOINING;
       beforeJoining = empty;
       line = new TakerLine(spec, owner, session, empty, this);
-      line.join(lineLease);
+      line.join();
       lineLease = session.leaseId();
     } else {
       state = State.WAITING;
