@@ -278,7 +278,7 @@ final class Claims<T> {
       boolean isPartial = backlog.isCut() || front.isUnknown();
       if (!moves.isEmpty() || (candidates.size() < count && backlog.isRangeUsedUp())) {
         read(moveLimit.cut(moves));
-      } else if (candidates.size() > (isPartial ? 0 : demand.yieldsTo())) {
+      } else if (!candidates.isEmpty() && (isPartial || !demand.yields(candidates))) {
         leavesBacklog = backlog.available(spec.clock().millis()) - count >= LineView.FRONT;
         withFence(own -> reserve(own, candidates));
       } else if (isPartial) {
