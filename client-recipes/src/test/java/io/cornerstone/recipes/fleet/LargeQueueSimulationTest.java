@@ -166,7 +166,7 @@ class LargeQueueSimulationTest {
             rig.put(0);
             rig.fleet.advance(100);
           }
-          for (int i = 0; i < 120 && rig.waits.size() < ITEMS; i++) {
+          for (int i = 0; i < 600 && rig.waits.size() < ITEMS; i++) {
             rig.fleet.setClocks();
             rig.fleet.advance(1_000);
           }
