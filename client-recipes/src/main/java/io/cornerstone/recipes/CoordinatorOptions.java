@@ -138,8 +138,8 @@ public final class CoordinatorOptions {
   }
 
   /**
-   * Lets the coordinator compact the history of the cluster that is older than a span, such as one
-   * hour. Use it for a cluster that does not compact by itself, which etcd does not by default.
+   * Sets how much of the cluster's history to keep, such as one hour; the coordinator compacts the
+   * rest. Use it for a cluster that does not compact by itself, which etcd does not by default.
    * Such a cluster keeps every old value, until it is full.
    *
    * <p>It is off by default, because it affects all users of the cluster: nobody can read or watch
