@@ -157,8 +157,8 @@ public final class RecipeLoad implements AutoCloseable {
 
   /**
    * The producers put the next item when one has reached its handler. So there are never more items
-   * than producers, and most consumers wait. Two items for each consumer come first, since a first
-   * item also registers the consumer and starts its threads.
+   * than producers, and most consumers wait. Twice as many items as consumers come first, since the
+   * first item of a consumer also registers it and starts its threads.
    */
   private Map<Metric, Double> consumers(Duration time, String name, int count) throws Exception {
     Semaphore room = new Semaphore(CLIENTS);

@@ -98,6 +98,9 @@ final class Lockers implements Closeable {
   /** Stays the same unless it becomes the leader, since only it has compiled the client's code. */
   private InstanceProcess caller() {
     if (caller == null || (processes.size() > 1 && caller.ask("leader").join() == 1)) {
+      if (caller != null) {
+        System.out.println("the caller has become the leader; the next one has colder code");
+      }
       caller =
           processes.stream()
               .filter(one -> processes.size() == 1 || one.ask("leader").join() == 0)

@@ -52,6 +52,7 @@ public final class WeightComparison {
   private static final int WARM_SECONDS = 5;
   private static final int STEADY_MINUTES = 10;
   private static final int STEADY_LOCKS = 400;
+  private static final int STEADY_PAUSE_SECONDS = 20; // For the compilers to finish.
   private static final int LISTEN_SECONDS_MAX = 60;
 
   private enum Part {
@@ -236,6 +237,7 @@ public final class WeightComparison {
       for (int minute = 0; minute < STEADY_MINUTES; minute++) {
         all.stream().map(Lockers::ordinaryMinute).toList().forEach(CompletableFuture::join);
       }
+      TimeUnit.SECONDS.sleep(STEADY_PAUSE_SECONDS);
       embedded.forEach((library, one) -> add(instances, library.title, one.steady(STEADY_LOCKS)));
       add(clients, Library.CORNERSTONE.title, ours.steady(STEADY_LOCKS));
       add(clients, Library.CURATOR.title, curator.steady(STEADY_LOCKS));

@@ -2,9 +2,7 @@ package io.cornerstone.recipes.queue;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
-import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
-import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
@@ -95,18 +93,6 @@ final class LinePlace {
     this.listener = listener;
     this.key = new ContenderKey(session, folder, Bytes.EMPTY);
     this.view = LineView.atEntry(folder, key.key(), 0, List.of());
-  }
-
-  /**
-   * Deletes the keys that an earlier session has in the line. After a restore its lease stays for a
-   * TTL, and so would the keys of the backup, which can fill the front.
-   */
-  static void removeKeysOf(LeaseId former, Bytes folder, Session session) {
-    Client client = session.client();
-    KeyRange keys = KeyRange.prefix(folder.concat(Bytes.of(former.hex() + "-")));
-    var unused =
-        Retry.untilAnswered(
-            client, () -> client.kv().delete(keys), failure -> session.state().isFinal());
   }
 
   LineView view() {

@@ -2,7 +2,6 @@ package io.cornerstone.recipes.queue;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Registration;
-import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
@@ -43,6 +42,7 @@ final class Takers<T> implements TakerLine.Listener {
   private final SerialExecutor owner;
   private final FleetSize fleet = new FleetSize();
   private final Claims<T> claims;
+  private final FormerPlaces formerPlaces;
   private final Supplier<Registration> keepOpen;
   private final Set<Caller<?>> callers = new LinkedHashSet<>();
   private final List<Registration> sessionWait = new ArrayList<>();
@@ -56,7 +56,6 @@ final class Takers<T> implements TakerLine.Listener {
   private boolean hasLostRace; // Others were faster in the last attempt.
   private int cleanups; // Deletions of keys and cancellations that are under way.
   private @Nullable TakerLine line;
-  private LeaseId lineLease = LeaseId.NONE; // Of the last place in the line.
 
   /** The read before the consumer began to join the line; null if it may have missed an item. */
   private ClaimResult.@Nullable Empty<T> beforeJoining;
@@ -99,6 +98,7 @@ final class Takers<T> implements TakerLine.Listener {
     this.spec = spec;
     this.owner = new SerialExecutor(Environment.of(sessions.client()));
     this.claims = new Claims<>(sessions, spec, owner, fleet, this::mayHaveMissed);
+    this.formerPlaces = new FormerPlaces(sessions, spec.layout().takersInLine(), owner);
     spec.onUndecodable().set(() -> owner.execute(this::giveWay));
   }
 
@@ -146,6 +146,7 @@ final class Takers<T> implements TakerLine.Listener {
     owner.execute(
         () -> {
           isClosing = true;
+          formerPlaces.close();
           for (Caller<?> caller : callers) {
             owner.deliver(() -> caller.result.cancel(false));
             closeAfter(caller.result);
@@ -249,9 +250,6 @@ final class Takers<T> implements TakerLine.Listener {
     state = State.TAKING;
     if (line != null) {
       line.beginTaking();
-    } else if (!lineLease.isNone() && !lineLease.equals(session.leaseId())) {
-      LinePlace.removeKeysOf(lineLease, spec.layout().takersInLine(), session);
-      lineLease = LeaseId.NONE;
     }
     // The read says nothing about the time of callers that come while it is under way.
     List<Caller<?>> present = callers.stream().filter(caller -> !caller.canWait).toList();
@@ -325,7 +323,7 @@ final class Takers<T> implements TakerLine.Listener {
       beforeJoining = empty;
       line = new TakerLine(spec, owner, session, empty, this);
       line.join();
-      lineLease = session.leaseId();
+      formerPlaces.joined(session);
     } else {
       state = State.WAITING;
       fleet.waitsInLine(line.isCrowded());
