@@ -43,7 +43,7 @@ class BusyAtRestoreSimulationTest {
   /** Ignores the interrupt for the lost item, as a call that blocks on a socket does. */
   private static void handle(QueueFleet rig, Client client, String item)
       throws InterruptedException {
-    rig.waits.putIfAbsent(item, rig.fleet.millis() - rig.dueMillis.get(item));
+    rig.waits.putIfAbsent(item, rig.fleet.millis() - rig.dueMillis.getOrDefault(item, 0L));
     try {
       Fleet.sleep(client, 120_000);
     } catch (InterruptedException e) {
