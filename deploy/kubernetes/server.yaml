@@ -80,7 +80,7 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
       containers:
         - name: cornerstone
-          image: cornerstone:0.7.0
+          image: cornerstone:0.8.0
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
