@@ -27,8 +27,9 @@ import java.util.zip.ZipOutputStream;
  * users and v2 keys. Each has the data directories {@code stopped} and {@code killed}, and {@code
  * snapshot.db}. The archive of a release has its version as its name, and from 0.2.0 on also an
  * {@link InstanceFixture}. From 0.6.0 on, {@code VERSION-restored.zip} has the directory {@code
- * restored}, which the release has restored from its snapshot. {@code tools/fixtures/make} writes
- * them.
+ * restored}, which the release has restored from its snapshot. From 0.7.0 on, {@code
+ * VERSION-waiting.zip} has a {@link WaitNoteFixture}, and {@code VERSION-refused.zip} a {@link
+ * RefusalFixture}. {@code tools/fixtures/make} writes them.
  */
 final class Fixture {
   /** The content of 0.1.0 after a {@link LaterMember} has raised the version. */

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.cli.v2.V2Api;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.recipes.internal.layout.WaitNote;
+import io.cornerstone.server.ClusterInstance;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.backup.Import;
@@ -16,6 +20,7 @@ import io.cornerstone.server.env.FileDisk;
 import io.cornerstone.server.mvcc.Engine;
 import io.cornerstone.server.version.Program;
 import io.cornerstone.server.wal.Wal;
+import io.cornerstone.testkit.cluster.TestPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +64,10 @@ class FixturesIT {
     "0.5.0, snapshot.db",
     "0.6.0, stopped",
     "0.6.0, killed",
-    "0.6.0, snapshot.db"
+    "0.6.0, snapshot.db",
+    "0.7.0, stopped",
+    "0.7.0, killed",
+    "0.7.0, snapshot.db"
   })
   void opensWhatAReleaseWrote(String version, String name) throws Exception {
     Path data = dataDir(version + ".zip", name, Program.CURRENT);
@@ -74,7 +82,7 @@ class FixturesIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = "0.6.0")
+  @ValueSource(strings = {"0.6.0", "0.7.0"})
   void readsTheRestoreMarksOfARelease(String version) throws Exception {
     Path restored = dataDir(version + "-restored.zip", "restored", Program.CURRENT);
     Path founded = dataDir(version + ".zip", "stopped", Program.CURRENT);
@@ -101,6 +109,34 @@ class FixturesIT {
           Engine unusedStore = opened.stateMachine().engine()) {
         opened.stateMachine().index();
         return opened.stateMachine().restoreMark().orElseThrow();
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = "0.7.0")
+  void keepsRefusingTheMemberThatAReleaseHasRefused(String version) throws IOException {
+    Path refused = dataDir(version + "-refused.zip", "refused", Program.CURRENT);
+    InitialCluster same = RefusalFixture.cluster(dir, "etcd-cluster");
+
+    try (DataDirectory directory = DataDirectory.lock(new FileDisk(), refused, FileSizes.DEFAULT)) {
+      assertThatThrownBy(() -> directory.refusals().check(same))
+          .hasMessageStartingWith(
+              "member %x has already been bootstrapped", same.identity().memberId());
+      directory.refusals().check(RefusalFixture.cluster(dir, "another cluster"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = "0.7.0")
+  void readsTheWaitNoteOfARelease(String version) throws Exception {
+    Path data = dataDir(version + "-waiting.zip", "waiting", Program.CURRENT);
+    try (ClusterInstance instance = InstanceFixture.start(data, TestPorts.some(1).get(0))) {
+      instance.ready().get(1, TimeUnit.MINUTES);
+      try (Client client = instance.newClient()) {
+        assertThat(client.kv().get(KeyRange.prefix(WaitNote.prefix("inner"))).join().kvs())
+            .extracting(note -> WaitNote.decode(note.value()).orElseThrow())
+            .containsExactly(new WaitNote(List.of("outer"), 0));
       }
     }
   }

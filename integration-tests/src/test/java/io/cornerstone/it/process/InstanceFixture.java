@@ -110,7 +110,7 @@ final class InstanceFixture {
     }
   }
 
-  private static void awaitKey(Client client, String prefix) {
+  static void awaitKey(Client client, String prefix) {
     KeyRange keys = KeyRange.prefix(prefix);
     Until.holds(
         prefix, Duration.ofMinutes(1), () -> client.kv().get(keys).join().count() > 0, () -> "");

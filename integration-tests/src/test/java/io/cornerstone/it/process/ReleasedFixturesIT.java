@@ -43,11 +43,17 @@ class ReleasedFixturesIT {
       raise(raised);
       pack(raised, Fixture.RAISED);
     } else {
-      writeInstance(released.resolve("instance"));
+      writeInstance(InstanceFixture.class, released.resolve("instance"));
     }
     pack(released, Released.version() + ".zip");
     if (!Released.version().matches("0\\.[1-5]\\.0")) {
       restore(released.resolve("snapshot.db"), dir.resolve("restore"));
+    }
+    if (!Released.version().matches("0\\.[1-6]\\.0")) {
+      writeInstance(WaitNoteFixture.class, dir.resolve("notes/waiting"));
+      pack(dir.resolve("notes"), Released.version() + "-waiting.zip");
+      RefusalFixture.write(dir.resolve("refusal"), dir);
+      pack(dir.resolve("refusal"), Released.version() + "-refused.zip");
     }
   }
 
@@ -62,10 +68,10 @@ class ReleasedFixturesIT {
   private static void pack(Path directory, String name) throws IOException {
     Path archive = Path.of(System.getProperty("cornerstone.fixtures"), name);
     Fixture.pack(directory, archive);
-    assertThat(Files.size(archive)).isLessThan(50_000);
+    assertThat(Files.size(archive)).isLessThan(60_000);
   }
 
-  private static void writeInstance(Path dataDir) throws URISyntaxException {
+  private static void writeInstance(Class<?> program, Path dataDir) throws URISyntaxException {
     List<String> command =
         List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -73,9 +79,9 @@ class ReleasedFixturesIT {
             String.join(
                 File.pathSeparator,
                 Released.jar().toString(),
-                home(InstanceFixture.class),
+                home(program),
                 home(Eventually.class)),
-            InstanceFixture.class.getName(),
+            program.getName(),
             dataDir.toString(),
             TestPorts.some(1).get(0).toString());
     CommandResult result =
