@@ -1,8 +1,7 @@
 package io.cornerstone.manual;
 
-import io.cornerstone.recipes.Coordinator;
-import io.cornerstone.server.EmbeddedServer;
-import io.cornerstone.server.ServerConfig;
+import io.cornerstone.recipes.*;
+import io.cornerstone.server.*;
 import java.nio.file.Path;
 import java.time.Duration;
 

@@ -17,6 +17,16 @@ import java.time.ZoneId;
 abstract class ReadmePage {
   abstract void bill(Instant day);
 
+  abstract void writeReport();
+
+  void lock() throws Exception {
+    try (var coordinator = Coordinator.connect("http://127.0.0.1:2379")) {
+      coordinator
+          .lock("locks/report")
+          .run(Duration.ofSeconds(30), hold -> writeReport()); // One instance at a time.
+    }
+  }
+
   @SuppressWarnings("MissingOverride") // As on the page.
   void leader(Coordinator coordinator) throws Exception {
     LeaderTask task =
@@ -44,27 +54,22 @@ abstract class ReadmePage {
         .awaitClose(); // Only in a main method that has nothing else to do.
   }
 
-  boolean client(Coordinator coordinator) throws Exception {
-    Client client = coordinator.client(); // Or Client.connect("http://127.0.0.1:2379").
-    client
-        .watch()
-        .prefix("hosts/")
-        .listen(event -> System.out.println(event))
-        .created()
-        .thenCompose(watching -> client.leases().grant(Duration.ofMinutes(1)))
-        .thenCompose(
-            lease -> client.kv().put("hosts/a", "up", PutOptions.DEFAULT.withLease(lease.id())))
-        .join();
+  long client(Coordinator coordinator) throws Exception {
+    Client client = coordinator.client();
+    client.watch().prefix("hosts/").listen(event -> System.out.println(event)).created().join();
 
-    StmKey<Long> stock = StmKey.of("stock/apples", Codec.DECIMAL);
-    boolean isSold =
+    var lease = client.leases().grant(Duration.ofMinutes(1)).join();
+    client.kv().put("hosts/a", "up", PutOptions.DEFAULT.withLease(lease.id())).join();
+
+    StmKey<Long> visits = StmKey.of("visits", Codec.DECIMAL);
+    long count =
         Stm.of(client)
             .call(
                 tx -> {
-                  long left = tx.get(stock).orElse(0L);
-                  tx.put(stock, Math.max(0, left - 1));
-                  return left > 0;
+                  long next = tx.get(visits).orElse(0L) + 1;
+                  tx.put(visits, next);
+                  return next;
                 });
-    return isSold;
+    return count;
   }
 }
