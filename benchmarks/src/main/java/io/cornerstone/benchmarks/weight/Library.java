@@ -10,6 +10,7 @@ enum Library {
       "Cornerstone, temporary",
       System.getProperty("java.class.path"),
       "weight.CornerstoneLocker$Temporary"),
+  STUBS("bare gRPC stubs", System.getProperty("java.class.path"), "weight.StubLocker"),
   HAZELCAST("Hazelcast", baseline("hazelcast"), "hazelcast.HazelcastLocker"),
   CURATOR("Curator", baseline("curator"), "curator.CuratorLocker");
 
@@ -29,7 +30,7 @@ enum Library {
 
   /** Throws {@link IllegalArgumentException} if its jar is missing. */
   void requireBuilt() {
-    if (this != CORNERSTONE && this != TEMPORARY && !Files.exists(Path.of(classPath))) {
+    if ((this == HAZELCAST || this == CURATOR) && !Files.exists(Path.of(classPath))) {
       throw new IllegalArgumentException("there is no " + classPath + "; build with -Pbaselines");
     }
   }

@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
  * with members of etcd, and our client on etcd with Curator on ZooKeeper. Applications take few
  * locks, so only the parts {@code warm} and {@code steady} let the JVM compile the code. Our
  * instances take locks with a data directory, which is synced, and with a temporary one, which is
- * not.
+ * not. The part {@code client} also measures the {@linkplain StubLocker floor} of our client.
  */
 public final class WeightComparison {
   private static final String USAGE =
@@ -69,7 +69,7 @@ public final class WeightComparison {
           List.of(
               Library.CORNERSTONE.title, Library.TEMPORARY.title, Library.HAZELCAST.title, ETCD));
   private final PeerTable clients =
-      new PeerTable(List.of(Library.CORNERSTONE.title, Library.CURATOR.title));
+      new PeerTable(List.of(Library.CORNERSTONE.title, Library.CURATOR.title, Library.STUBS.title));
 
   private WeightComparison(Path etcd) {
     this.etcd = new ServerBinary(ETCD, List.of(etcd.toString()));
@@ -178,10 +178,11 @@ public final class WeightComparison {
       } finally {
         zooKeeper.stop().run();
       }
-      try (ProcessCluster server = ProcessCluster.start(etcd, 1);
-          Lockers client =
-              Lockers.client(Library.CORNERSTONE, server.endpoints().get(0).toString())) {
-        startAndLocks(clients, Library.CORNERSTONE, client);
+      for (Library library : List.of(Library.CORNERSTONE, Library.STUBS)) {
+        try (ProcessCluster server = ProcessCluster.start(etcd, 1);
+            Lockers client = Lockers.client(library, server.endpoints().get(0).toString())) {
+          startAndLocks(clients, library, client);
+        }
       }
     }
   }
