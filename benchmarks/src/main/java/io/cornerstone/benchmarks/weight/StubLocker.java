@@ -19,8 +19,7 @@ import io.cornerstone.protocol.TxnRequest;
 import io.cornerstone.protocol.TxnResponse;
 import io.grpc.Channel;
 import io.grpc.Deadline;
-import io.grpc.Grpc;
-import io.grpc.InsecureChannelCredentials;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
 import java.net.URI;
 import java.time.Instant;
@@ -73,8 +72,12 @@ public final class StubLocker implements Locker {
 
   private static StubLocker connect(URI server) {
     Channel channel =
-        Grpc.newChannelBuilder(server.getAuthority(), InsecureChannelCredentials.create())
+        NettyChannelBuilder.forAddress(server.getHost(), server.getPort())
+            .usePlaintext()
             .directExecutor()
+            .disableRetry()
+            // A fixed window turns off the pings with which gRPC tunes it, as in our client.
+            .flowControlWindow(NettyChannelBuilder.DEFAULT_FLOW_CONTROL_WINDOW)
             .build();
     LeaseGrantRequest grant =
         LeaseGrantRequest.newBuilder().setTTL(Instance.SESSION_TTL.toSeconds()).build();
