@@ -88,9 +88,12 @@ class TestClusterIT {
 
       assertThat(ofTwo.kv().get(Bytes.of("k")).join().kvs()).isEmpty();
       assertThat(one.endpoints()).doesNotContainAnyElementsOf(two.endpoints());
-      directories.add(one.member(0).dataDir());
-      directories.add(two.member(0).dataDir());
-      assertThat(directories).hasSize(2).allMatch(directory -> directory.toFile().exists());
+      // A container keeps its data inside.
+      if (TestClusterConfig.DEFAULT.backend().capabilities().contains(Capability.DATA_DIR)) {
+        directories.add(one.member(0).dataDir());
+        directories.add(two.member(0).dataDir());
+        assertThat(directories).hasSize(2).allMatch(directory -> directory.toFile().exists());
+      }
     }
     assertThat(directories).noneMatch(directory -> directory.toFile().exists());
   }

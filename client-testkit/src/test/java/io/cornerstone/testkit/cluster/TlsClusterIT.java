@@ -1,6 +1,7 @@
 package io.cornerstone.testkit.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.testkit.junit.MachineBackends;
@@ -21,14 +22,14 @@ class TlsClusterIT {
           .withTls()
           .withClient(client -> client.withCallTimeout(Duration.ofSeconds(30)));
 
-  /** Containers do not support TLS. */
   static List<String> backends() {
-    return MachineBackends.all().stream().filter(name -> !name.startsWith("container")).toList();
+    return MachineBackends.all();
   }
 
   @ParameterizedTest
   @MethodSource("backends")
   void membersAndClientsConnectByTls(String backend) throws IOException {
+    assumeFalse(backend.startsWith("container"), "containers do not support TLS");
     // Each process of the program is a JVM, which is slow to start.
     int members = backend.startsWith("process") && !Boolean.getBoolean("cornerstone.long") ? 1 : 3;
     TestClusterConfig plain = ENCRYPTED.withMembers(members).withBackend(Backend.parse(backend));
