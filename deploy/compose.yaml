@@ -4,9 +4,8 @@
 #   docker compose exec one cornerstone ctl --secret-file /run/secrets/join-secret member list
 name: cornerstone
 
-x-build: &build
-  context: ..
-  dockerfile: deploy/Dockerfile
+# The service "one" builds the image for all three. No registry has it.
+x-image: &image ${COMPOSE_PROJECT_NAME:-cornerstone}-one
 
 x-environment: &environment
   ETCD_JOIN: one:2380,two:2380,three:2380
@@ -23,7 +22,11 @@ x-healthcheck: &healthcheck
 
 services:
   one:
-    build: *build
+    build:
+      context: ..
+      dockerfile: deploy/Dockerfile
+    image: *image
+    pull_policy: never
     environment: *environment
     healthcheck: *healthcheck
     secrets: [join-secret]
@@ -31,7 +34,8 @@ services:
     restart: unless-stopped
     stop_grace_period: 40s
   two:
-    build: *build
+    image: *image
+    pull_policy: never
     environment: *environment
     healthcheck: *healthcheck
     secrets: [join-secret]
@@ -39,7 +43,8 @@ services:
     restart: unless-stopped
     stop_grace_period: 40s
   three:
-    build: *build
+    image: *image
+    pull_policy: never
     environment: *environment
     healthcheck: *healthcheck
     secrets: [join-secret]
