@@ -9,7 +9,7 @@ on:
   workflow_dispatch:
     inputs:
       steps:
-        description: 'Arguments of .ci/run: nothing, "long", or names of steps'
+        description: 'Arguments of .ci/run: nothing, "gate", "long", or names of steps'
         default: long
 
 permissions:
@@ -30,7 +30,8 @@ jobs:
           long_steps=()
           source .ci/steps
           jobs=("$STEPS")
-          [[ $STEPS != long ]] || jobs=("${long_steps[@]}")
+          # The step containers needs an engine, so it has the last job of this file.
+          [[ $STEPS != long ]] || mapfile -t jobs < <(printf '%s\n' "${long_steps[@]}" | grep -vx containers)
           echo "steps=$(jq -cn '$ARGS.positional' --args "${jobs[@]}")" >>"$GITHUB_OUTPUT"
 
   run:
@@ -111,5 +112,5 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
-      - run: mvn -B -ntp -Dquick -DskipTests verify
-      - run: tools/it client-testkit WithClusterIT,SharedClusterIT -Dcornerstone.backend=container -Dcornerstone.pull=true
+      - run: sudo apt-get update -qq && sudo apt-get install -y -qq etcd-server etcd-client
+      - run: DOCKER_HOST=unix:///var/run/docker.sock .ci/run containers
