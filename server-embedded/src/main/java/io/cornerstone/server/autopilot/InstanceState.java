@@ -30,6 +30,20 @@ public record InstanceState(
     return random.nextLong(1, Long.MAX_VALUE);
   }
 
+  /**
+   * Returns the state with which an instance starts from this stored one. Until its first vote or
+   * cluster, the instance has promised nothing under its id, and it takes a new one. The file may
+   * be part of an image, whose containers would otherwise vote for each other with empty logs.
+   */
+  public InstanceState atStart(RandomGenerator random) {
+    final boolean isIdInUse =
+        isMember
+            || cluster.exists()
+            || !promised.equals(Ballot.NONE)
+            || !accepted.equals(PaxosRequest.NONE);
+    return isIdInUse ? this : blank(random);
+  }
+
   /** Returns the state after the member was removed or has lost its data. */
   public InstanceState renewed(RandomGenerator random) {
     return new InstanceState(newId(random), false, cluster, promised, accepted);

@@ -27,7 +27,7 @@ record StateAtStart(String name, InstanceFiles files, MemberKeeper keeper) {
     }
     if (stored.isPresent() && (hasMember || !stored.get().isMember())) {
       files.checkOwner(stored.get());
-      return stored.get();
+      return stored.get().atStart(random); // A new id is saved with its first vote or cluster.
     }
     if (!hasMember) {
       // A member without its data has lost votes and acknowledgements, so it needs a new id.

@@ -96,6 +96,41 @@ class AutopilotLoopTest {
   }
 
   @Test
+  void aStoredIdCountsOnlyAfterAVoteOrInACluster() throws IOException {
+    final Ballot ballot = new Ballot(1, 2);
+    final BootstrapConfig none = BootstrapConfig.NONE;
+    files(null).deleteMember();
+
+    assertThat(idAfterStart(withoutMember(none))).isNotEqualTo(9);
+    for (InstanceState used :
+        List.of(
+            withoutMember(CLUSTER),
+            new InstanceState(9, false, none, ballot, PaxosRequest.NONE),
+            new InstanceState(9, false, none, ballot, new PaxosRequest(ballot, CLUSTER)))) {
+      assertThat(idAfterStart(used)).as("%s", used).isEqualTo(9);
+    }
+  }
+
+  private long idAfterStart(InstanceState stored) throws IOException {
+    files(null).save(stored);
+    final Profile other =
+        new Profile(2, "b", "http://b:1", 3, true, "", new Location("b", "", false), true);
+    final Report caller =
+        new Report(
+            other,
+            InstanceState.blank(new Random(3)),
+            Report.Condition.IDLE,
+            false,
+            List.of(),
+            PaxosRequest.NONE,
+            null,
+            null);
+    final CompletableFuture<Report> answer = create(files(null)).called(caller, () -> {});
+    runTasks();
+    return answer.join().state().id();
+  }
+
+  @Test
   void anInterruptedDeletionIsCompleted() throws IOException {
     files(null).save(withoutMember(CLUSTER));
 

@@ -15,6 +15,11 @@ final class AutopilotMutations {
               "InstanceState.blank(random)",
               "InstanceState.blank(new java.util.Random(name.hashCode()))"),
           ServerBug.ofAutopilot(
+              "the containers of a trained image share its id",
+              "instance/StateAtStart.java",
+              "stored.get().atStart(random)",
+              "stored.get()"),
+          ServerBug.ofAutopilot(
               "a removal ignores the quorum",
               "autopilot/MembershipPlanner.java",
               "if (!roster.isHealthy(voter)",

@@ -106,6 +106,15 @@ final class Fleet {
     return machine;
   }
 
+  /** Returns a stopped machine whose instance has run briefly. Call it while no other one runs. */
+  SimInstance trainImage() {
+    final SimInstance image = new SimInstance("image", "http://image:1", this);
+    image.start();
+    site.run(SimEvents.SECOND / 2);
+    image.kill(false);
+    return image;
+  }
+
   private void write() {
     site.events().after(site.random().nextLong(500 * SimEvents.MILLI), this::write);
     if (machines.isEmpty()) {

@@ -22,6 +22,8 @@ final class FleetRun {
   private final Fleet fleet;
   private final boolean hasTwoGroups; // Each half of a list has enough machines to form.
   private final boolean isList; // Else a name has the addresses of all machines.
+  private final boolean hasImage; // Each new disk has the files of one training run.
+  private Optional<SimInstance> image = Optional.empty();
   private int urls;
   private long hangsUntil;
 
@@ -29,6 +31,7 @@ final class FleetRun {
     this.site = new Site("SelfFormingSimulationTest", seed);
     this.random = site.random();
     this.hasTwoGroups = seed % 8 == 0;
+    this.hasImage = seed % 5 == 2;
     final int voters = !hasTwoGroups && random.nextInt(5) == 0 ? 5 : 3;
     this.isList = hasTwoGroups || random.nextBoolean();
     this.fleet =
@@ -48,6 +51,10 @@ final class FleetRun {
   }
 
   private void play() {
+    if (hasImage) {
+      image = Optional.of(fleet.trainImage());
+      fleet.machines().forEach(this::replaceDisk);
+    }
     form();
     for (int i = 0; i < FAULTS; i++) {
       fault();
@@ -80,7 +87,7 @@ final class FleetRun {
       final SimInstance machine = any();
       machine.kill(true);
       if (mayLose(machine) && random.nextBoolean()) {
-        machine.wipe();
+        replaceDisk(machine);
       }
       machine.start();
     }
@@ -122,12 +129,17 @@ final class FleetRun {
 
   private void wipe(SimInstance machine) {
     if (mayLose(machine)) {
-      machine.wipe();
+      replaceDisk(machine);
       if (!isList && random.nextBoolean()) {
         machine.moveTo(newUrl());
       }
     }
     machine.start();
+  }
+
+  private void replaceDisk(SimInstance machine) {
+    machine.wipe();
+    image.ifPresent(machine::copyDisk);
   }
 
   /** Gives the machines new addresses, or those of each other. */
@@ -193,7 +205,9 @@ final class FleetRun {
     final boolean surges = !isList && random.nextBoolean();
     for (SimInstance old : shuffled()) {
       if (surges) {
-        startAndAwait(fleet.add(newUrl()));
+        final SimInstance added = fleet.add(newUrl());
+        image.ifPresent(added::copyDisk);
+        startAndAwait(added);
       }
       final boolean isAwaited = !surges || random.nextBoolean();
       final Runnable gone = surges ? () -> fleet.machines().remove(old) : () -> {};
@@ -206,7 +220,7 @@ final class FleetRun {
         site.run(SECOND / 5); // The next process takes longer to start than a report to arrive.
       }
       if (!surges) {
-        old.wipe();
+        replaceDisk(old);
         old.moveTo(isList ? old.url() : newUrl());
         startAndAwait(old);
       }

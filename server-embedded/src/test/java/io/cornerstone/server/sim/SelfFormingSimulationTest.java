@@ -86,6 +86,78 @@ class SelfFormingSimulationTest {
     fleet.checkWrites();
   }
 
+  @TestFactory
+  Stream<DynamicTest> aContainerFromATrainedImageDoesNotVoteForItsPredecessor() {
+    return SimSeeds.chosenOr(2, 20).stream()
+        .map(seed -> DynamicTest.dynamicTest("seed " + seed, () -> recreateFromImage(seed)));
+  }
+
+  /** One voter lags, and one is down. The third is recreated with the directory of its image. */
+  private static void recreateFromImage(long seed) {
+    final Fleet fleet = threeListedMachines(seed);
+    final Site site = fleet.site();
+    final SimInstance recreated = fleet.machines().get(0);
+    final SimInstance down = fleet.machines().get(1);
+    final SimInstance lagging = fleet.machines().get(2);
+    final SimInstance image = fleet.trainImage();
+    recreated.copyDisk(image);
+    fleet.machines().forEach(SimInstance::start);
+    site.await("all voters", fleet::isWhole);
+
+    lagging.kill(false);
+    final int known = fleet.acknowledgedWrites();
+    site.await("writes of two voters", () -> fleet.acknowledgedWrites() > known + 3);
+    down.kill(false);
+    recreated.wipe();
+    recreated.copyDisk(image);
+    recreated.start();
+    lagging.start();
+    site.run(25 * SimEvents.SECOND);
+    assertThat(fleet.leader()).as("a leader that lacks the last writes").isEmpty();
+
+    down.start();
+    site.await("all voters", fleet::isWhole);
+    fleet.checkWrites();
+  }
+
+  @TestFactory
+  Stream<DynamicTest> idsOfShortLivesHoldUpNeitherFormingNorJoining() {
+    return SimSeeds.chosenOr(2, 40).stream()
+        .map(seed -> DynamicTest.dynamicTest("seed " + seed, () -> liveBriefly(seed)));
+  }
+
+  private static void liveBriefly(long seed) {
+    final Fleet fleet = threeListedMachines(seed);
+    final SimInstance restless = fleet.machines().get(0);
+    fleet.machines().forEach(SimInstance::start);
+    restartEverLater(restless, fleet);
+    restless.wipe();
+    restless.start();
+    restartEverLater(restless, fleet);
+    fleet.checkWrites();
+  }
+
+  /** The first lives end when the others have heard the id, but before a vote or a cluster. */
+  private static void restartEverLater(SimInstance machine, Fleet fleet) {
+    final Site site = fleet.site();
+    for (long millis = 1; millis < 1000; millis *= 2) {
+      site.run(site.random().nextLong(millis * SimEvents.MILLI));
+      machine.kill(site.random().nextBoolean());
+      machine.start();
+    }
+    site.await("all voters", fleet::isWhole);
+  }
+
+  private static Fleet threeListedMachines(long seed) {
+    final Seeds seeds = new Seeds(List.of("http://a:1", "http://b:1", "http://c:1"), true);
+    final Fleet fleet =
+        new Fleet(
+            new Site("SelfFormingSimulationTest", seed),
+            new SimInstance.Settings("i", "", 3, any -> seeds, Optional.empty()));
+    seeds.urls().forEach(fleet::add);
+    return fleet;
+  }
+
   @Test
   void aSeedReplaysTheSameRun() {
     assertThat(FleetRun.run(3).site().lastEvents()).isEqualTo(FleetRun.run(3).site().lastEvents());
