@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  * clients. So if this body fails or runs again, the writes of all calls inside it are dropped.
  */
 final class OpenBody implements Nesting.Body {
-  /** These types run tasks and callbacks on a thread that may be in the middle of a body. */
+  /** These types run callbacks on a thread that may be in the middle of a body. */
   private static final List<Class<?>> DISPATCHERS =
-      List.of(ForkJoinTask.class, Environment.class, Mailbox.class, WaiterFuture.class);
+      List.of(Environment.class, Mailbox.class, WaiterFuture.class);
 
   private static final ThreadLocal<@Nullable Entry> INNERMOST = new ThreadLocal<>();
 
@@ -80,7 +80,17 @@ final class OpenBody implements Nesting.Body {
   }
 
   private static boolean isDispatcher(Class<?> type) {
-    return DISPATCHERS.stream().anyMatch(dispatcher -> dispatcher.isAssignableFrom(type));
+    return isTaskOfJdk(type)
+        || DISPATCHERS.stream().anyMatch(dispatcher -> dispatcher.isAssignableFrom(type));
+  }
+
+  /**
+   * Every task of a pool passes a frame of such a class. A frame of the user's subclass shows
+   * nothing, since the code of the body itself may be written there.
+   */
+  private static boolean isTaskOfJdk(Class<?> type) {
+    return ForkJoinTask.class.isAssignableFrom(type)
+        && type.getModule().equals(ForkJoinTask.class.getModule());
   }
 
   /** The attempt that the body itself uses. */

@@ -139,8 +139,9 @@ public final class Stm {
    *
    * <p>A call with another client and a {@link #run} are transactions of their own, and commit in
    * each attempt of the outer body. So is a call that the body reaches through a parallel stream, a
-   * {@code ForkJoinTask}, a callback, or a stage that is asynchronous or has had to wait, even on
-   * the same thread.
+   * {@code ForkJoinTask} that it forks or invokes, a callback, or a stage that is asynchronous or
+   * has had to wait, even on the same thread. A direct call of a task's {@code compute()} is a
+   * plain method call, and joins.
    *
    * @throws E the body's own exception; nothing was written
    * @throws ContendedException if every attempt had a conflict; nothing was written
