@@ -146,8 +146,19 @@ public final class Waiting {
   private static void blockWithSpareThread(Latch latch) {
     try {
       ForkJoinPool.managedBlock(latch);
-    } catch (RejectedExecutionException | InterruptedException | OutOfMemoryError e) {
-      // The pool is at its limit, is stopping, or could not start a thread.
+    } catch (RejectedExecutionException | OutOfMemoryError refusal) {
+      // The pool is at its limit, or could not start a thread.
+      warnOfRefusal();
+    } catch (InterruptedException e) {
+      // The pool is stopping.
+    }
+  }
+
+  private static void warnOfRefusal() {
+    try {
+      SpareThreadWarning.SHARED.noteRefusal(System.nanoTime());
+    } catch (Throwable noLog) {
+      // The heap may be full. The wait must go on.
     }
   }
 
