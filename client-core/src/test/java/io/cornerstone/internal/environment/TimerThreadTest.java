@@ -80,7 +80,7 @@ class TimerThreadTest {
   @Test
   void threadInheritsNothingAndEndsWhenIdle() throws Exception {
     URL[] path =
-        List.of(TimerThread.class, Lifetime.class, Logger.class).stream()
+        List.of(TimerThread.class, Registration.class, Lifetime.class, Logger.class).stream()
             .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
             .toArray(URL[]::new);
     try (URLClassLoader loader = new URLClassLoader(path, ClassLoader.getPlatformClassLoader())) {
