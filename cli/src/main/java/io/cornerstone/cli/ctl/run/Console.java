@@ -28,8 +28,8 @@ public final class Console {
   /** The time between SIGTERM and SIGKILL for an external command. */
   public static final Duration GRACE = Duration.ofSeconds(10);
 
-  private static final int FILE_TYPE = 0xf000; // These three are S_IFMT, S_IFIFO and S_IFSOCK.
-  private static final int PIPE = 0x1000;
+  static final int PIPE = 0x1000; // These three are S_IFIFO, S_IFMT and S_IFSOCK.
+  private static final int FILE_TYPE = 0xf000;
   private static final int SOCKET = 0xc000;
 
   private final InputStream in;
@@ -102,11 +102,15 @@ public final class Console {
   /** Tells a lost reader from a full disk, which must not end a watch or the renewal of a lease. */
   private static boolean isOutputPiped() {
     try {
-      int type = (Integer) Files.getAttribute(Path.of("/dev/stdout"), "unix:mode") & FILE_TYPE;
+      int type = fileType(Path.of("/dev/stdout"));
       return type == PIPE || type == SOCKET;
     } catch (IOException | UnsupportedOperationException e) {
       return true; // The system does not tell, and a pipe is the usual cause.
     }
+  }
+
+  static int fileType(Path file) throws IOException {
+    return (Integer) Files.getAttribute(file, "unix:mode") & FILE_TYPE;
   }
 
   /**
@@ -188,7 +192,10 @@ public final class Console {
     return handlesStop;
   }
 
-  /** As {@link #run(List, Map, CompletableFuture)}, which only a request to stop ends early. */
+  /**
+   * As {@link #run(List, Map, CompletableFuture)}, which only a request to stop ends early. All
+   * descendants then get their signal at once.
+   */
   public int run(List<String> command, Map<String, String> variables) throws IOException {
     return run(command, variables, stopRequest);
   }
@@ -196,6 +203,7 @@ public final class Console {
   /**
    * Runs an external command on the same streams and returns its exit code. A request to stop this
    * command, or the completion of {@code stop}, terminates the external one with its descendants.
+   * The readers of its output get their signal last, unless {@code stop} has completed.
    *
    * @param variables variables to add to the environment
    * @throws IOException if the command cannot be started
@@ -211,7 +219,9 @@ public final class Console {
     try {
       CompletableFuture.anyOf(exit, stopRequest, stop).get();
       List<ProcessHandle> left =
-          exit.isDone() ? List.of() : ProcessTree.terminate(process.toHandle(), GRACE);
+          exit.isDone()
+              ? List.of()
+              : ProcessTree.terminate(process.toHandle(), GRACE, stop::isDone);
       left.forEach(one -> err.println("Warning: process " + one.pid() + " could not be ended"));
       return left.contains(process.toHandle()) ? Failure.ERROR : exit.get();
     } catch (ExecutionException e) {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** Ends a process together with its descendants. */
@@ -19,16 +20,32 @@ final class ProcessTree {
   /**
    * Sends SIGTERM to all, and SIGKILL to those that are left after {@code grace}.
    *
+   * <p>A script that cleans up would die of SIGPIPE without the readers of its output. So these and
+   * their descendants get SIGTERM only when the others have ended, or as soon as {@code isUrgent}
+   * holds.
+   *
    * @return the processes that still run, such as those of another user
    */
-  static List<ProcessHandle> terminate(ProcessHandle root, Duration grace)
+  static List<ProcessHandle> terminate(ProcessHandle root, Duration grace, BooleanSupplier isUrgent)
       throws InterruptedException {
     // The list comes first, because a process whose parent has ended is no longer a descendant.
     List<ProcessHandle> all = withDescendants(List.of(root));
-    all.forEach(ProcessHandle::destroy);
-    List<ProcessHandle> left = withDescendants(awaitEnd(all, grace));
+    List<ProcessHandle> spared =
+        isUrgent.getAsBoolean() ? List.of() : withDescendants(OutputReaders.among(all, root));
+    List<ProcessHandle> others = all.stream().filter(one -> !spared.contains(one)).toList();
+    others.forEach(ProcessHandle::destroy);
+    BooleanSupplier isGraceOver = after(grace);
+
+    awaitEnd(others, () -> isUrgent.getAsBoolean() || isGraceOver.getAsBoolean());
+    List<ProcessHandle> readers = withDescendants(running(spared));
+    if (!isGraceOver.getAsBoolean()) {
+      readers.forEach(ProcessHandle::destroy);
+    }
+
+    List<ProcessHandle> known = Stream.concat(others.stream(), readers.stream()).toList();
+    List<ProcessHandle> left = withDescendants(awaitEnd(known, isGraceOver));
     left.forEach(ProcessHandle::destroyForcibly);
-    return awaitEnd(left, KILL_TIME);
+    return awaitEnd(left, after(KILL_TIME));
   }
 
   /** Parents come first. A script would otherwise see its child end, and run its next line. */
@@ -40,17 +57,24 @@ final class ProcessTree {
   }
 
   /** Returns the processes that have not ended in time. Only a parent can wait without polling. */
-  private static List<ProcessHandle> awaitEnd(List<ProcessHandle> processes, Duration time)
+  private static List<ProcessHandle> awaitEnd(List<ProcessHandle> processes, BooleanSupplier isOver)
       throws InterruptedException {
-    long deadline = System.nanoTime() + time.toNanos();
     while (true) {
-      List<ProcessHandle> running =
-          processes.stream().filter(one -> one.isAlive() && !isZombie(one)).toList();
-      if (running.isEmpty() || System.nanoTime() - deadline >= 0) {
+      List<ProcessHandle> running = running(processes);
+      if (running.isEmpty() || isOver.getAsBoolean()) {
         return running;
       }
       TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
     }
+  }
+
+  private static BooleanSupplier after(Duration time) {
+    long deadline = System.nanoTime() + time.toNanos();
+    return () -> System.nanoTime() - deadline >= 0;
+  }
+
+  private static List<ProcessHandle> running(List<ProcessHandle> processes) {
+    return processes.stream().filter(one -> one.isAlive() && !isZombie(one)).toList();
   }
 
   /** In a container without an init process, an orphan that has ended counts as alive for ever. */

@@ -34,7 +34,8 @@ class ProcessTreeIT {
     Process script =
         start("(trap 'sleep 0.2; echo cleaned; exit' TERM; sleep 60 & echo on; wait) & wait");
 
-    assertThat(ProcessTree.terminate(script.toHandle(), Duration.ofMinutes(1))).isEmpty();
+    assertThat(ProcessTree.terminate(script.toHandle(), Duration.ofMinutes(1), () -> false))
+        .isEmpty();
 
     assertThat(script.waitFor()).isEqualTo(143);
     assertThat(printed()).containsExactly("on", "cleaned");
@@ -44,10 +45,25 @@ class ProcessTreeIT {
   void processesThatIgnoreTheSignalAreKilled() throws Exception {
     Process script = start("trap '' TERM; sleep 60 & echo on; wait; echo next");
 
-    assertThat(ProcessTree.terminate(script.toHandle(), Duration.ofMillis(100))).isEmpty();
+    assertThat(ProcessTree.terminate(script.toHandle(), Duration.ofMillis(100), () -> false))
+        .isEmpty();
 
     assertThat(script.waitFor()).isEqualTo(137);
     assertThat(printed()).containsExactly("on");
+    assertThat(started).hasSize(2).allMatch(one -> one.info().command().isEmpty());
+  }
+
+  @Test
+  void aSparedReaderIsKilledWithItsScript() throws Exception {
+    Process script =
+        start(
+            "mkfifo %1$s; sleep 60 <%1$s & exec 2>%1$s; trap '' TERM; echo on; wait; echo next"
+                .formatted(output + ".pipe"));
+
+    assertThat(ProcessTree.terminate(script.toHandle(), Duration.ofMillis(100), () -> false))
+        .isEmpty();
+
+    assertThat(script.waitFor()).isEqualTo(137);
     assertThat(started).hasSize(2).allMatch(one -> one.info().command().isEmpty());
   }
 

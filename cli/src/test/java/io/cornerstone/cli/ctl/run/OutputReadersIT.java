@@ -1,0 +1,120 @@
+package io.cornerstone.cli.ctl.run;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.client.fake.Eventually;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A request to stop spares the readers of a command's output while the command cleans up. */
+@EnabledOnOs(OS.LINUX)
+@Timeout(60)
+class OutputReadersIT {
+  /**
+   * {@code watcher NAME} creates the file NAME.on, and NAME.term when it gets SIGTERM. It outlives
+   * its input. The script ends with 0 only if SIGKILL has not been needed.
+   */
+  private static final String FUNCTIONS =
+      """
+      cd "$0"
+      await() { until [ -e "$1" ]; do sleep 0.02; done; }
+      watcher() { trap ": >$1.term; exit" TERM; : >"$1.on"; while :; do sleep 0.02; done; }
+      serve() { trap "$1; exit 0" TERM; : >script.on; while :; do sleep 0.02; done; }
+      """;
+
+  private final PrintStream out = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
+  private final Console console = Console.of(InputStream.nullInputStream(), out, out, Map.of());
+  private final CompletableFuture<Void> leaseLost = new CompletableFuture<>();
+  private final Path directory;
+
+  OutputReadersIT(@TempDir Path directory) {
+    this.directory = directory;
+  }
+
+  @AfterEach
+  void endTheScript() {
+    leaseLost.complete(null);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "exec > >(: >reader.on; exec tee log) 2>&1",
+        "exec 2> >(: >reader.on; exec tee log) >/dev/null",
+        "exec > >(cat | { : >reader.on; tee log; }) 2>&1",
+        "mkfifo pipe; { : >reader.on; exec tee log; } <pipe & exec >pipe 2>&1"
+      })
+  void aTrapCanWriteThroughItsReader(String logging) throws Exception {
+    CompletableFuture<Integer> exit =
+        start(
+            logging
+                + "; serve 'echo stopping >&2; until grep -q stopping log; do sleep 0.02; done'");
+    await("reader.on");
+
+    console.requestStop();
+
+    assertThat(exit.get()).isZero();
+    assertThat(Files.readAllLines(directory.resolve("log"))).contains("stopping");
+  }
+
+  @Test
+  void otherDescendantsGetTheSignalAtOnceAndReadersAfterThem() throws Exception {
+    CompletableFuture<Integer> exit =
+        start(
+            """
+            exec > >(watcher reader) 2>/dev/null
+            watcher idle </dev/null &
+            : | watcher piped &
+            serve 'await idle.term; await piped.term; sleep 0.2; [ ! -e reader.term ] || exit 3'
+            """);
+    List.of("reader.on", "idle.on", "piped.on").forEach(this::await);
+
+    console.requestStop();
+
+    assertThat(exit.get()).isZero();
+    assertThat(directory.resolve("reader.term")).exists();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLostLeaseSparesNobody(boolean isStopping) throws Exception {
+    CompletableFuture<Integer> exit =
+        start("exec > >(watcher reader); serve ': >script.term; await reader.term'");
+    await("reader.on");
+    if (isStopping) {
+      console.requestStop();
+      await("script.term");
+    }
+
+    leaseLost.complete(null);
+
+    assertThat(exit.get()).isZero();
+  }
+
+  private CompletableFuture<Integer> start(String script) {
+    List<String> command = List.of("bash", "-c", FUNCTIONS + script, directory.toString());
+    CompletableFuture<Integer> exit =
+        Console.inBackground("holder", () -> console.run(command, Map.of(), leaseLost));
+    await("script.on");
+    return exit;
+  }
+
+  private void await(String file) {
+    Eventually.holds(() -> Files.exists(directory.resolve(file)));
+  }
+}
