@@ -3,7 +3,9 @@ package io.cornerstone.spring.cloud;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.spring.CornerstoneAutoConfiguration;
 import io.cornerstone.spring.internal.Connections;
+import io.cornerstone.spring.internal.actuator.ClusterHealth;
 import java.util.function.Supplier;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -76,6 +78,12 @@ public final class CornerstoneDiscoveryAutoConfiguration {
       matchIfMissing = true)
   DiscoveryClient cornerstoneDiscoveryClient(ServiceViews views) {
     return new ClusterDiscoveryClient(views);
+  }
+
+  @Bean
+  @ConditionalOnBean(value = ClusterHealth.class, name = "cornerstoneDiscoveryClient")
+  static DiscoveryHealth cornerstoneDiscoveryHealth(BeanFactory beans) {
+    return new DiscoveryHealth(beans);
   }
 
   @Configuration(proxyBeanMethods = false)

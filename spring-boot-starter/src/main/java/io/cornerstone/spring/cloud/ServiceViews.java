@@ -135,6 +135,12 @@ final class ServiceViews implements AutoCloseable {
         .thenApply(result -> namesOf(result.kvs()));
   }
 
+  /** Whether {@link #names} needs no answer of the cluster. */
+  boolean knowsNames() {
+    Catalog watched = catalog;
+    return watched != null && watched.names != null;
+  }
+
   private KeyRange range() {
     return prefix.isEmpty() ? KeyRange.all() : KeyRange.prefix(prefix);
   }

@@ -18,8 +18,10 @@
  * Registering and unregistering wait for two seconds, and continue in the background.
  *
  * <p>With {@code watch-services}, {@code getServices} returns the last known names. Otherwise it
- * throws after one call timeout, and so delays Spring Cloud's health indicator for discovery.
- * {@code spring.cloud.discovery.client.health-indicator.enabled=false} removes that indicator.
+ * throws after one call timeout. Spring Cloud's health indicator for discovery does not wait for
+ * that: it is down together with the indicator {@code cornerstone}, unless that one is switched
+ * off. {@code spring.cloud.discovery.client.health-indicator.enabled=false} removes the indicator
+ * for discovery.
  */
 @NullMarked
 package io.cornerstone.spring.cloud;

@@ -33,12 +33,20 @@ final class ActuatorAutoConfiguration {
   @Bean
   @Conditional(HealthIndicatorFactory.IsEnabled.class)
   @ConditionalOnMissingBean(name = {"cornerstoneHealthIndicator", "cornerstoneHealthContributor"})
+  static ClusterHealth cornerstoneClusterHealth() {
+    return new ClusterHealth();
+  }
+
+  @Bean
+  @Conditional(HealthIndicatorFactory.IsEnabled.class)
+  @ConditionalOnMissingBean(name = {"cornerstoneHealthIndicator", "cornerstoneHealthContributor"})
   static HealthIndicatorFactory cornerstoneHealthIndicator(
-      ObjectProvider<Coordinator> coordinator, ObjectProvider<NoServerHint> hint) {
+      ObjectProvider<ClusterHealth> health,
+      ObjectProvider<Coordinator> coordinator,
+      ObjectProvider<NoServerHint> hint) {
     // A factory is created to learn its type, which is too early for its dependencies.
-    ClusterHealth health = new ClusterHealth();
     return new HealthIndicatorFactory(
-        () -> health.check(coordinator.getObject(), hint.getObject()));
+        () -> health.getObject().check(coordinator.getObject(), hint.getObject()));
   }
 
   @Bean

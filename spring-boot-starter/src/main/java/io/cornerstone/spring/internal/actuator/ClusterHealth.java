@@ -1,6 +1,8 @@
 package io.cornerstone.spring.internal.actuator;
 
+import io.cornerstone.client.Client;
 import io.cornerstone.client.Diagnosis;
+import io.cornerstone.client.EtcdException;
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.spring.internal.ClusterProbe;
@@ -8,14 +10,23 @@ import io.cornerstone.spring.internal.NoServerHint;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /** Up while the cluster answers a linearizable read, which needs a majority of its members. */
-final class ClusterHealth {
+public final class ClusterHealth {
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private final AtomicBoolean isFirst = new AtomicBoolean(true);
+
+  /** Null until a check has ended. */
+  private volatile @Nullable Read lastRead;
+
+  private record Read(Optional<EtcdException> failure, long endNanos) {}
+
+  ClusterHealth() {}
 
   /** The first check may be the first use of the client, and also has to connect. */
   HealthIndicatorFactory.Report check(Coordinator coordinator, NoServerHint hint) {
@@ -23,7 +34,9 @@ final class ClusterHealth {
     Duration timeout =
         isFirst.getAndSet(false) ? coordinator.client().config().callTimeout() : TIMEOUT;
     try {
-      ClusterProbe.failure(coordinator.client(), timeout)
+      Read read = new Read(ClusterProbe.failure(coordinator.client(), timeout), System.nanoTime());
+      lastRead = read;
+      read.failure()
           .ifPresent(
               failure -> {
                 details.put("error", String.valueOf(failure.getMessage()));
@@ -40,5 +53,19 @@ final class ClusterHealth {
     }
     details.put("session", coordinator.sessions().current().isPresent());
     return new HealthIndicatorFactory.Report(!details.containsKey("error"), details);
+  }
+
+  /**
+   * Returns why the cluster is down, for a further indicator that needs it. Boot may ask its
+   * indicators one after the other. So if a check has just failed, this does not wait again.
+   */
+  public Optional<EtcdException> failure(Client client) {
+    Read last = lastRead;
+    if (last == null) {
+      return ClusterProbe.failure(client, client.config().callTimeout());
+    }
+    boolean hasJustFailed =
+        last.failure().isPresent() && System.nanoTime() - last.endNanos() < TIMEOUT.toNanos();
+    return hasJustFailed ? last.failure() : ClusterProbe.failure(client, TIMEOUT);
   }
 }
