@@ -111,6 +111,9 @@ class TimerThreadTest {
 
       Registration next = TimerThread.schedule(Duration.ofDays(1), () -> {});
       Thread second = timerThread();
+      while (second.getState() != Thread.State.TIMED_WAITING) {
+        Thread.onSpinWait(); // While it still runs that task, it would be kept for that reason.
+      }
       TimerThread.endIfIdle();
       boolean isKept = second.equals(timerThread());
       next.close();
