@@ -39,7 +39,7 @@ class ArchitectureTest {
       List.of(
           "internal\\.(plumbing|watch|layout|context|meters|commit)",
           "session|internal\\.shared",
-          "internal\\.(contention|thread|work)",
+          "internal\\.(contention|barrier|thread|work)",
           "lock|election|queue|discovery|group|config|pubsub|sync|grpc|observe\\..*",
           "coordinator\\.internal.*");
 

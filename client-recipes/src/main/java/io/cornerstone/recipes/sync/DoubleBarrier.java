@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.recipes.internal.barrier.Round;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.session.Session;
 import java.util.concurrent.CompletableFuture;

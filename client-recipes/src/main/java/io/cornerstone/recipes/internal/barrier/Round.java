@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.sync;
+package io.cornerstone.recipes.internal.barrier;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one member of a {@link DoubleBarrier} does between entering and leaving.
+ * What one member of a double barrier does between entering and leaving.
  *
  * <p>Only a member that may be the last one reads the others. If they are complete it leaves a
  * mark, and all others wait for that mark. A mark from before the own entry is a remainder of an
@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * GATHERING, INSIDE   leave                              LEAVING
  * </pre>
  */
-final class Round {
+public final class Round {
   private enum State {
     ENTERING,
     GATHERING,
@@ -71,7 +71,7 @@ final class Round {
   private long markedAt; // The revision of the mark that says that all have entered.
   private Registration markWait = () -> {};
 
-  Round(Session session, String name, int members) {
+  public Round(Session session, String name, int members) {
     this.session = session;
     this.client = session.client();
     this.prefix = Bytes.of(name + "/");
@@ -82,16 +82,16 @@ final class Round {
   }
 
   /** Frees the name of the key, for a round that is never entered. */
-  void discard() {
+  public void discard() {
     place.abandon();
   }
 
-  boolean hasFailed() {
+  public boolean hasFailed() {
     return entered.isCompletedExceptionally();
   }
 
   /** Has no effect if all have entered. */
-  void cancelEntry() {
+  public void cancelEntry() {
     entered.cancel(true);
   }
 
@@ -100,7 +100,7 @@ final class Round {
    *
    * @param earlier a round of this member that has failed, and whose key goes first
    */
-  CompletableFuture<Void> enter(@Nullable Round earlier) {
+  public CompletableFuture<Void> enter(@Nullable Round earlier) {
     Registration sessionEnd =
         session.onEnded(last -> entered.completeExceptionally(session.expired()));
     steps.whenDone(entered, () -> entryEnded(sessionEnd));
@@ -221,7 +221,7 @@ final class Round {
   }
 
   /** Completes when all have left. Call it once, after an entry that has not failed. */
-  CompletableFuture<Void> leave() {
+  public CompletableFuture<Void> leave() {
     steps.execute(
         () -> {
           mustLeave = true;

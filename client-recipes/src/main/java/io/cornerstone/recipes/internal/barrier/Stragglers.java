@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.sync;
+package io.cornerstone.recipes.internal.barrier;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
@@ -18,8 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until all members of a round of a {@link DoubleBarrier} have left, without reading them
- * all.
+ * Waits until all members of a round of a double barrier have left, without reading them all.
  *
  * <p>The last member that leaves deletes the mark of the round, which wakes the others. A member
  * that dies cannot do that, so each waiter also follows one remaining member. When that one is

@@ -1,0 +1,5 @@
+/** The rounds of a double barrier. Not API. */
+@NullMarked
+package io.cornerstone.recipes.internal.barrier;
+
+import org.jspecify.annotations.NullMarked;
