@@ -235,6 +235,9 @@ public final class ThreadLock<A> implements Lock, BlockingLock<A> {
 
   @Override
   public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
     return time > 0
         ? tryLock(Deadline.after(Duration.ofNanos(unit.toNanos(time)), source.client()), true)
         : tryLock(Deadline.ofCall(source.client()), false);
