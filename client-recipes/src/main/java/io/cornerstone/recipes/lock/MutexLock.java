@@ -11,6 +11,7 @@ import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.thread.LockSource;
 import io.cornerstone.recipes.internal.thread.NestedWaits;
+import io.cornerstone.recipes.internal.thread.ThreadHabits.Tracker;
 import io.cornerstone.recipes.internal.thread.ThreadLock;
 import io.cornerstone.recipes.session.Session;
 import java.util.List;
@@ -108,7 +109,7 @@ public final class MutexLock implements Lock {
     }
 
     private Hold report(Hold hold) {
-      held.put(NestedWaits.of(session).hold(List.of(name)));
+      held.put(NestedWaits.of(session).hold(List.of(name), Tracker.NONE));
       return hold;
     }
 

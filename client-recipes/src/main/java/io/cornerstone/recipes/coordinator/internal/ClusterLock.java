@@ -11,6 +11,7 @@ import io.cornerstone.recipes.internal.plumbing.Timeouts;
 import io.cornerstone.recipes.internal.thread.BlockingLock;
 import io.cornerstone.recipes.internal.thread.LockSource;
 import io.cornerstone.recipes.internal.thread.NestedWaits;
+import io.cornerstone.recipes.internal.thread.ThreadHabits.Tracker;
 import io.cornerstone.recipes.lock.CohortMutex;
 import io.cornerstone.recipes.lock.MultiLock;
 import io.cornerstone.recipes.lock.Mutex;
@@ -150,14 +151,14 @@ public final class ClusterLock implements LockSource<Acquisition> {
 
   @Override
   public Acquisition acquire(Deadline deadline) throws InterruptedException, TimeoutException {
-    return send(deadline::left, deadline.withAttempt(), Acquisition::new)
+    return send(deadline::left, deadline.withAttempt(), Tracker.NONE, Acquisition::new)
         .orElseThrow(TimeoutException::new);
   }
 
   @Override
   public Optional<Acquisition> tryAcquire(Deadline limit)
       throws InterruptedException, TimeoutException {
-    return send(() -> Duration.ZERO, limit, Acquisition::new);
+    return send(() -> Duration.ZERO, limit, Tracker.NONE, Acquisition::new);
   }
 
   /** As {@link #acquire}, for a hold that belongs to no thread. */
@@ -166,10 +167,13 @@ public final class ClusterLock implements LockSource<Acquisition> {
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
+    Tracker tracker = use == NameUse.LOCK ? context.habits().track() : Tracker.NONE;
+    Keeper<DetachedHold> keeper =
+        (same, title, hold, claim) -> new DetachedHold(same, title, hold, claim, tracker);
     Registration wait = beginWait();
     try (wait) {
       DetachedHold hold =
-          send(deadline::left, deadline.withAttempt(), DetachedHold::new)
+          send(deadline::left, deadline.withAttempt(), tracker, keeper)
               .orElseThrow(TimeoutException::new);
       context.openHolds().add(this, hold);
       return hold;
@@ -187,7 +191,8 @@ public final class ClusterLock implements LockSource<Acquisition> {
     T keep(Context context, String title, Hold hold, Registration claim);
   }
 
-  private <T> Optional<T> send(Supplier<Duration> timeout, Deadline limit, Keeper<T> keeper)
+  private <T> Optional<T> send(
+      Supplier<Duration> timeout, Deadline limit, Tracker tracker, Keeper<T> keeper)
       throws InterruptedException, TimeoutException {
     Registration name = claimName();
     Slot held = new Slot();
@@ -205,7 +210,7 @@ public final class ClusterLock implements LockSource<Acquisition> {
               .map(hold -> keeper.keep(context, title(), hold, claim));
       NestedWaits waits = acquired.isPresent() ? nestedWaits() : null;
       if (waits != null) {
-        held.put(waits.hold(names));
+        held.put(waits.hold(names, tracker));
       }
       return acquired;
     } finally {

@@ -20,6 +20,7 @@ import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.shared.Describer;
 import io.cornerstone.recipes.internal.shared.SharedStates;
 import io.cornerstone.recipes.internal.shared.ThisProcess;
+import io.cornerstone.recipes.internal.thread.ThreadHabits;
 import io.cornerstone.recipes.internal.work.PutTracer;
 import io.cornerstone.recipes.internal.work.Runner;
 import io.cornerstone.recipes.internal.work.RunningWork;
@@ -131,6 +132,11 @@ public record Context(
   @SuppressWarnings("deprecation")
   public CallerTransactions transactions() {
     return sessions.attachment(CallerTransactions.class, CallerTransactions::new);
+  }
+
+  @SuppressWarnings("deprecation")
+  ThreadHabits habits() {
+    return sessions.attachment(ThreadHabits.class, ThreadHabits::new);
   }
 
   /** Sends a write after the commit of the caller's transaction; see {@link DeferredWrite}. */

@@ -6,6 +6,7 @@ import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
+import io.cornerstone.recipes.internal.thread.ThreadHabits.Tracker;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -16,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 public final class DetachedHold {
   private final Client client;
   private final Hold hold;
+  private final Tracker tracker;
 
   /** Completes when the user has released the hold, or the hold is lost. */
   private final CompletableFuture<Void> workEnded = new ParkingFuture<>();
@@ -24,9 +26,10 @@ public final class DetachedHold {
   private final CompletableFuture<Void> ended = new ParkingFuture<>();
 
   /** Takes over a hold. Releases it and throws if the coordinator is closing. */
-  DetachedHold(Context context, String title, Hold hold, Registration claim) {
+  DetachedHold(Context context, String title, Hold hold, Registration claim, Tracker tracker) {
     this.client = context.client();
     this.hold = hold;
+    this.tracker = tracker;
     boolean isOfWork = context.work().includesCaller();
     context.work().beginWithoutThread(title + " from acquire", workEnded);
     var unusedLink = ended.thenRun(() -> workEnded.complete(null));
@@ -60,6 +63,7 @@ public final class DetachedHold {
 
   /** See {@link Hold#release}. */
   public CompletableFuture<ReleaseOutcome> release() {
+    tracker.onRelease();
     CompletableFuture<ReleaseOutcome> outcome = hold.release();
     workEnded.complete(null);
     return outcome.whenComplete((answer, refusal) -> ended.complete(null)).copy();

@@ -10,6 +10,7 @@ import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.internal.contention.WaitNotes;
 import io.cornerstone.recipes.internal.layout.WaitNote;
 import io.cornerstone.recipes.internal.plumbing.Slot;
+import io.cornerstone.recipes.internal.thread.ThreadHabits.Tracker;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Knows which locks each thread holds with one session, and writes that into the cluster while such
- * a thread waits for another lock. Requests for several names give way to it. Thread-safe.
+ * a thread waits for another lock. Requests for several names give way to it. {@link ThreadHabits}
+ * decides whether a hold from {@code acquire} counts. Thread-safe.
  */
 public final class NestedWaits {
   /** A lock that is free is usually acquired sooner, and then costs no note. */
@@ -27,8 +29,10 @@ public final class NestedWaits {
 
   private final Session session;
 
-  private final SetMultimap<Thread, List<String>> holds =
+  private final SetMultimap<Thread, Held> holds =
       Multimaps.synchronizedSetMultimap(LinkedHashMultimap.create());
+
+  private record Held(List<String> names, Tracker tracker) {}
 
   private NestedWaits(Session session) {
     this.session = session;
@@ -40,16 +44,24 @@ public final class NestedWaits {
   }
 
   /** Reports that the calling thread holds locks, until any thread closes the result. */
-  public Registration hold(List<String> names) {
+  public Registration hold(List<String> names, Tracker tracker) {
     Thread thread = Thread.currentThread();
-    holds.put(thread, names);
-    return () -> holds.remove(thread, names);
+    Held held = new Held(names, tracker);
+    holds.put(thread, held);
+    return () -> holds.remove(thread, held);
   }
 
   /** Reports that the calling thread waits for locks, until it closes the result. */
   public Registration await(List<String> names) {
     Thread thread = Thread.currentThread();
-    if (!holds.containsKey(thread)) {
+    boolean needsNote = false;
+    for (Held held : holdsOf(thread)) {
+      if (!held.names().containsAll(names)) {
+        held.tracker().onNestedRequest();
+      }
+      needsNote |= held.tracker().isNoted();
+    }
+    if (!needsNote) {
       return () -> {};
     }
     Slot note = new Slot();
@@ -63,9 +75,16 @@ public final class NestedWaits {
 
   /** A thread that waits for a lock that it has acquired has left the release to another thread. */
   private WaitNote noteOf(Thread thread, List<String> awaited) {
+    Stream<String> names =
+        holdsOf(thread).stream()
+            .filter(held -> held.tracker().isNoted())
+            .flatMap(held -> held.names().stream());
+    return new WaitNote(names.filter(not(awaited::contains)).limit(HELD_MAX).toList(), 0);
+  }
+
+  private List<Held> holdsOf(Thread thread) {
     synchronized (holds) {
-      Stream<String> held = holds.get(thread).stream().flatMap(List::stream);
-      return new WaitNote(held.filter(not(awaited::contains)).limit(HELD_MAX).toList(), 0);
+      return List.copyOf(holds.get(thread));
     }
   }
 }

@@ -1,0 +1,149 @@
+package io.cornerstone.recipes.simulation;
+
+import static io.cornerstone.recipes.simulation.Pair.SECOND;
+import static io.cornerstone.recipes.simulation.Pair.WAIT;
+import static io.cornerstone.recipes.simulation.Pair.onThread;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.kv.GetResult;
+import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.recipes.CoordinatedHold;
+import io.cornerstone.recipes.internal.layout.WaitNote;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Test;
+
+/** Which holds from {@code acquire} the wait notes of a thread name. */
+class HandedOverHoldsSimulationTest {
+  private static CoordinatedHold acquire(Pair pair, String name) throws Exception {
+    return pair.anna.lock(name).acquire(WAIT);
+  }
+
+  private static void handOver(Pair pair, CoordinatedHold hold) {
+    pair.world.await(onThread(pair.anna, hold::close));
+  }
+
+  private static void nest(Pair pair) throws Exception {
+    CoordinatedHold outer = acquire(pair, "outer");
+    acquire(pair, "inner").close();
+    outer.close();
+  }
+
+  /** Waits for a busy lock, and returns the names in each note of that wait. */
+  private static List<List<String>> notesOfAWait(Pair pair) throws Exception {
+    CoordinatedHold busy = pair.bert.lock("busy").acquire(WAIT);
+    CompletableFuture<Void> due = new CompletableFuture<>();
+    CompletableFuture<GetResult> notes =
+        due.thenCompose(now -> pair.admin.kv().get(KeyRange.prefix(WaitNote.prefix("busy"))));
+    var unused = notes.thenRun(busy::release);
+    Environment.of(pair.admin).after(SECOND, () -> due.complete(null));
+    pair.anna.lock("busy").run(WAIT, hold -> {});
+    return notes.join().kvs().stream()
+        .map(kv -> WaitNote.decode(kv.value()).orElseThrow().held())
+        .toList();
+  }
+
+  private static void assertNotesAFurtherHold(Pair pair) throws Exception {
+    var unused = acquire(pair, "further");
+    assertThat(notesOfAWait(pair)).containsExactly(List.of("further"));
+  }
+
+  private static void assertNotesNoFurtherHold(Pair pair) throws Exception {
+    var unused = acquire(pair, "further");
+    assertThat(notesOfAWait(pair)).isEmpty();
+  }
+
+  @Test
+  void aThreadThatHasHandedOverNotesOnlyItsOtherKindsOfHolds() {
+    Pair.run(
+        pair -> {
+          handOver(pair, acquire(pair, "a"));
+
+          assertNotesNoFurtherHold(pair);
+          pair.anna
+              .lock("b")
+              .run(WAIT, hold -> assertThat(notesOfAWait(pair)).containsExactly(List.of("b")));
+        });
+  }
+
+  @Test
+  void theHabitBelongsToOneThreadAndOutlastsItsSession() {
+    Pair.run(
+        pair -> {
+          handOver(pair, acquire(pair, "a"));
+          pair.endSessionOf(pair.anna);
+          pair.world.advance(WAIT);
+
+          var unused = acquire(pair, "a");
+          assertThat(notesOfAWait(pair)).isEmpty();
+          pair.world.await(onThread(pair.anna, () -> assertNotesAFurtherHold(pair)));
+        });
+  }
+
+  @Test
+  void aThreadThatHasNestedGoesOnNotingAfterAHandOver() {
+    Pair.run(
+        pair -> {
+          nest(pair);
+          handOver(pair, acquire(pair, "a"));
+
+          assertNotesAFurtherHold(pair);
+        });
+  }
+
+  @Test
+  void aThreadThatHasHandedOverNotesAgainAfterItsFirstNesting() {
+    Pair.run(
+        pair -> {
+          handOver(pair, acquire(pair, "a"));
+          nest(pair);
+
+          assertNotesAFurtherHold(pair);
+        });
+  }
+
+  @Test
+  void anOwnReleaseIsNoNestingWithoutARequestForAnotherLock() {
+    Pair.run(
+        pair -> {
+          CoordinatedHold earlier = acquire(pair, "a");
+          CoordinatedHold rejected = acquire(pair, "b");
+          assertThatThrownBy(() -> pair.anna.lock("b").acquire(SECOND))
+              .isInstanceOf(TimeoutException.class);
+          rejected.close();
+          handOver(pair, earlier);
+
+          assertNotesNoFurtherHold(pair);
+        });
+  }
+
+  @Test
+  void onlyTheFirstReleaseOfAHoldCounts() {
+    Pair.run(
+        pair -> {
+          CoordinatedHold hold = acquire(pair, "a");
+          acquire(pair, "b").close();
+          handOver(pair, hold);
+          hold.close();
+
+          assertNotesNoFurtherHold(pair);
+        });
+  }
+
+  @Test
+  void anOwnReleaseALossAndAPermitAreNoHandOver() {
+    Pair.run(
+        pair -> {
+          pair.world.await(acquire(pair, "a").release());
+          CoordinatedHold lost = acquire(pair, "a");
+          pair.world.await(pair.admin.kv().delete(lost.key()));
+          pair.world.await(lost.lost());
+          handOver(pair, pair.anna.semaphore("permits", 2).acquire(WAIT));
+
+          assertNotesAFurtherHold(pair);
+        });
+  }
+}

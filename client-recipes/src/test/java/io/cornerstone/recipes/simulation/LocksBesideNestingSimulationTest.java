@@ -1,0 +1,144 @@
+package io.cornerstone.recipes.simulation;
+
+import static io.cornerstone.recipes.simulation.Pair.WAIT;
+import static io.cornerstone.recipes.simulation.Pair.onThread;
+import static io.cornerstone.recipes.simulation.Pair.sleep;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.recipes.CoordinatedHold;
+import io.cornerstone.recipes.Coordinator;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** How long calls of {@code locks} take beside each way to use the same locks, and the reverse. */
+class LocksBesideNestingSimulationTest {
+  private static final int CALLS = 10;
+  private static final Duration WORK = Duration.ofMillis(10);
+  private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final Duration EVENT = Duration.ofMillis(300);
+
+  /** One call of the other code. */
+  enum Other {
+    LONG_HOLDS {
+      @Override
+      void call(Coordinator one, int number) throws Exception {
+        one.lock(inTurns(number)).run(WAIT, hold -> sleep(one, EVENT.multipliedBy(2)));
+      }
+    },
+    NESTS_WITH_RUN {
+      @Override
+      void call(Coordinator one, int number) throws Exception {
+        one.lock("a").run(WAIT, outer -> one.lock("b").run(WAIT, inner -> sleep(one, WORK)));
+      }
+    },
+    NESTS_WITH_ACQUIRE {
+      @Override
+      void call(Coordinator one, int number) throws Exception {
+        try (CoordinatedHold unusedOuter = one.lock("a").acquire(WAIT);
+            CoordinatedHold unusedInner = one.lock("b").acquire(WAIT)) {
+          sleep(one, WORK);
+        }
+      }
+    },
+    HANDS_OVER {
+      @Override
+      void call(Coordinator one, int number) throws Exception {
+        CoordinatedHold hold = one.lock(inTurns(number)).acquire(WAIT);
+        var unused =
+            onThread(
+                one,
+                () -> {
+                  sleep(one, EVENT);
+                  hold.close();
+                });
+      }
+    },
+    HANDS_OVER_ONCE_AND_NESTS {
+      @Override
+      void call(Coordinator one, int number) throws Exception {
+        (number == 0 ? HANDS_OVER : NESTS_WITH_ACQUIRE).call(one, number);
+      }
+    };
+
+    abstract void call(Coordinator one, int number) throws Exception;
+
+    private static String inTurns(int number) {
+      return number % 2 == 0 ? "a" : "b";
+    }
+  }
+
+  private static void measure(Pair pair, LongSummaryStatistics millis, Pair.Step call)
+      throws Exception {
+    Duration start = pair.world.elapsed();
+    call.run();
+    millis.accept(pair.world.elapsed().minus(start).toMillis());
+  }
+
+  private static CompletableFuture<Void> repeat(
+      Pair pair, Other other, LongSummaryStatistics millis, CompletableFuture<?> end) {
+    Coordinator one = Pair.coordinator(pair.cluster.newClient(), "other");
+    return onThread(
+        one,
+        () -> {
+          for (int i = 0; !end.isDone(); i++) {
+            int number = i;
+            measure(pair, millis, () -> other.call(one, number));
+            sleep(one, PAUSE);
+          }
+        });
+  }
+
+  private static LongSummaryStatistics takeBoth(Pair pair) throws Exception {
+    LongSummaryStatistics millis = new LongSummaryStatistics();
+    for (int i = 0; i < CALLS; i++) {
+      sleep(pair.bert, PAUSE);
+      Pair.Step both = () -> pair.bert.locks("a", "b").run(WAIT, hold -> sleep(pair.bert, WORK));
+      measure(pair, millis, both);
+    }
+    return millis;
+  }
+
+  /** A stall takes over 2,100 ms, so a limit below that shows that notes have ended each cycle. */
+  @ParameterizedTest
+  @CsvSource({
+    "LONG_HOLDS,                3, 2500, 2500",
+    "NESTS_WITH_RUN,            1, 1000, 1000",
+    "NESTS_WITH_RUN,            2, 2000, 1000",
+    "NESTS_WITH_ACQUIRE,        1, 1000, 1000",
+    "NESTS_WITH_ACQUIRE,        2, 2000, 1000",
+    "HANDS_OVER,                1, 1000, 1000",
+    "HANDS_OVER_ONCE_AND_NESTS, 1, 3000, 3000"
+  })
+  void neitherSideStarves(Other other, int instances, long jointMillisMax, long otherMillisMax) {
+    Pair.run(
+        pair -> {
+          LongSummaryStatistics otherMillis = new LongSummaryStatistics();
+          CompletableFuture<Void> end = new CompletableFuture<>();
+          List<CompletableFuture<Void>> others = new ArrayList<>();
+          for (int i = 0; i < instances; i++) {
+            others.add(repeat(pair, other, otherMillis, end));
+          }
+          pair.world.advance(EVENT);
+
+          LongSummaryStatistics jointMillis = takeBoth(pair);
+          end.complete(null);
+          others.forEach(pair.world::await);
+
+          System.out.printf(
+              "| %s | %d | locks: mean %.0f ms, longest %d ms | others: mean %.0f ms, longest %d ms |%n",
+              other,
+              instances,
+              jointMillis.getAverage(),
+              jointMillis.getMax(),
+              otherMillis.getAverage(),
+              otherMillis.getMax());
+          assertThat(jointMillis.getMax()).isBetween(WORK.toMillis(), jointMillisMax);
+          assertThat(otherMillis.getMax()).isBetween(WORK.toMillis(), otherMillisMax);
+        });
+  }
+}
