@@ -11,6 +11,8 @@ import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.NameUse;
 import io.cornerstone.recipes.coordinator.internal.NoSession;
+import io.cornerstone.recipes.coordinator.internal.UnfinishedRounds;
+import io.cornerstone.recipes.internal.barrier.Round;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Slot;
@@ -33,6 +35,8 @@ import java.util.concurrent.atomic.AtomicReference;
  * }</pre>
  */
 public final class CoordinatedDoubleBarrier {
+  private static final String STRAGGLERS = "; not all were seen to leave the previous round";
+
   private final Context context;
   private final String name;
   private final int members;
@@ -40,6 +44,8 @@ public final class CoordinatedDoubleBarrier {
 
   /** Has the name of a barrier once for each member of this coordinator that is inside it. */
   private final Multiset<String> entered;
+
+  private final UnfinishedRounds unfinished;
 
   /**
    * The work of one member in one round.
@@ -71,15 +77,20 @@ public final class CoordinatedDoubleBarrier {
     LEAVING
   }
 
-  private record Inside(DoubleBarrier barrier, Session session, Registration counted)
-      implements State {}
+  private record Inside(Round round, Session session, Registration counted) implements State {}
 
-  CoordinatedDoubleBarrier(Context context, Multiset<String> entered, String name, int members) {
+  CoordinatedDoubleBarrier(
+      Context context,
+      Multiset<String> entered,
+      UnfinishedRounds unfinished,
+      String name,
+      int members) {
     Arguments.requirePositive(members, "members");
     this.context = context;
     this.name = name;
     this.members = members;
     this.entered = entered;
+    this.unfinished = unfinished;
   }
 
   /**
@@ -120,6 +131,9 @@ public final class CoordinatedDoubleBarrier {
    * interrupt reverts the entry. Call {@link #leave} on this same object in a {@code finally}
    * block, or use {@link #run}: until then, this member counts in every round.
    *
+   * <p>If a {@link #leave} of this coordinator has ended before all members had left this barrier,
+   * this call first waits for those members. That wait counts towards the timeout.
+   *
    * @throws IllegalStateException if this object has entered before and has not left
    */
   public void enter(Duration timeout) throws InterruptedException, TimeoutException {
@@ -137,12 +151,13 @@ public final class CoordinatedDoubleBarrier {
                   deadline,
                   session -> {
                     context.names().sampleOthers(name, NameUse.DOUBLE_BARRIER);
-                    DoubleBarrier barrier = new DoubleBarrier(session, name, members);
-                    context.waits().await(barrier.enter(), deadline);
-                    return new Inside(barrier, session, countInside(session));
+                    unfinished.await(name, session, deadline);
+                    Round round = new Round(session, name, members);
+                    context.waits().await(round.enter(null), deadline);
+                    return new Inside(round, session, countInside(session));
                   });
     } catch (TimeoutException e) {
-      throw late("entered", timeout);
+      throw late("entered", timeout, unfinished.contains(name) ? STRAGGLERS : "");
     } finally {
       state.set(next);
     }
@@ -184,17 +199,20 @@ public final class CoordinatedDoubleBarrier {
     if (!(state.get() instanceof Inside inside) || !state.compareAndSet(inside, Step.LEAVING)) {
       return;
     }
+    inside.counted().close();
+    CompletableFuture<Void> left = inside.round().leave();
     try {
-      inside.counted().close();
-      CompletableFuture<Void> left = inside.barrier().leave();
       if (waitsForOthers) {
         awaitOthers(left, inside.session(), deadline);
       } else {
         left.cancel(false); // The key is still deleted.
       }
     } catch (TimeoutException e) {
-      throw late("left", timeout);
+      throw late("left", timeout, "");
     } finally {
+      if (!left.isDone() || left.isCompletedExceptionally()) {
+        unfinished.add(name, inside.round().markedAt());
+      }
       state.set(Step.OUTSIDE);
     }
   }
@@ -239,11 +257,12 @@ public final class CoordinatedDoubleBarrier {
             .formatted(name));
   }
 
-  private TimeoutException late(String step, Duration timeout) throws InterruptedException {
+  private TimeoutException late(String step, Duration timeout, String detail)
+      throws InterruptedException {
     return NoSession.timeout(
         context.sessions(),
-        "double barrier %s was not %s by all %s members within %s"
-            .formatted(name, step, members, Durations.text(timeout)));
+        "double barrier %s was not %s by all %s members within %s%s"
+            .formatted(name, step, members, Durations.text(timeout), detail));
   }
 
   /**

@@ -90,6 +90,11 @@ public final class Round {
     return entered.isCompletedExceptionally();
   }
 
+  /** The revision of the mark of this round. Call it only after the entry has succeeded. */
+  public long markedAt() {
+    return markedAt;
+  }
+
   /** Has no effect if all have entered. */
   public void cancelEntry() {
     entered.cancel(true);
@@ -250,7 +255,7 @@ public final class Round {
   }
 
   private void awaitStragglers() {
-    CompletableFuture<Void> gone = new Stragglers(client, prefix, mark, markedAt).await();
+    CompletableFuture<Void> gone = Stragglers.of(client, prefix, markedAt);
     steps.whenDone(left, () -> gone.cancel(false));
     steps.whenDone(gone, done -> removeMark(), this::failLeave);
   }

@@ -9,6 +9,7 @@ import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.layout.ContenderNames;
+import io.cornerstone.recipes.internal.layout.KeyParts;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.watch.RangeFollower;
@@ -24,39 +25,69 @@ import org.jspecify.annotations.Nullable;
  * that dies cannot do that, so each waiter also follows one remaining member. When that one is
  * gone, the waiter pauses before it finds the next: most departures then cost it nothing.
  */
-final class Stragglers {
+public final class Stragglers {
   private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  /** An entry may have only a second, and a straggler that does not wait deletes no mark. */
+  private static final Duration PAUSE_BEFORE_ENTRY = Duration.ofMillis(50);
+
   private static final int PAGE_FIRST = 2; // A member, and possibly the mark.
 
   private final Client client;
   private final Bytes prefix;
   private final Bytes mark;
-  private final long markedAt;
+  private final Duration pause;
   private final SerialExecutor serial;
   private final CompletableFuture<Void> gone = new ParkingFuture<>();
   private @Nullable CompletableFuture<Void> markChange;
   private @Nullable CompletableFuture<Void> departure;
   private boolean hasMarkChanged;
+  private long markedAt; // Members that entered after this revision belong to the next round.
 
-  /**
-   * @param markedAt members that entered after this revision belong to the next round
-   */
-  Stragglers(Client client, Bytes prefix, Bytes mark, long markedAt) {
+  private Stragglers(Client client, Bytes prefix, Duration pause) {
     this.client = client;
     this.prefix = prefix;
-    this.mark = mark;
-    this.markedAt = markedAt;
+    this.mark = prefix.concat(Bytes.of(KeyParts.COMPLETE));
+    this.pause = pause;
     this.serial = new SerialExecutor(Environment.of(client));
   }
 
-  /** Completes when all have left. Cancelling the future ends the wait. Call it once. */
-  CompletableFuture<Void> await() {
-    if (markedAt == 0) { // The mark was deleted from outside.
-      return ParkingFuture.completedFuture(null);
+  /** Completes when all have left. Cancelling the future ends the wait. */
+  static CompletableFuture<Void> of(Client client, Bytes prefix, long markedAt) {
+    Stragglers stragglers = new Stragglers(client, prefix, PAUSE);
+    stragglers.serial.execute(() -> stragglers.start(markedAt));
+    return stragglers.gone;
+  }
+
+  /**
+   * Completes when all have left a round that the caller has left earlier. Completing the future in
+   * another way ends the wait.
+   */
+  public static CompletableFuture<Void> ofEarlierRound(Client client, String name, long markedAt) {
+    Stragglers stragglers = new Stragglers(client, Bytes.of(name + "/"), PAUSE_BEFORE_ENTRY);
+    stragglers.startWithinStoredMark(markedAt);
+    return stragglers.gone;
+  }
+
+  /**
+   * After a restore, a member that waits for the caller's entry can be older than the remembered
+   * revision. It is never older than the stored mark, which would have let it in.
+   */
+  private void startWithinStoredMark(long remembered) {
+    serial.whenDone(
+        Retry.untilAnswered(client, () -> client.kv().get(mark), failure -> gone.isDone()),
+        read -> start(Math.min(remembered, read.first().map(KeyValue::modRevision).orElse(0L))),
+        this::fail);
+  }
+
+  private void start(long revision) {
+    markedAt = revision;
+    if (markedAt == 0) { // The mark was deleted, by the last member or from outside.
+      serial.deliver(() -> gone.complete(null));
+    } else {
+      serial.whenDone(gone, () -> stop());
+      find(PAGE_FIRST);
     }
-    serial.whenDone(gone, () -> stop());
-    serial.execute(() -> find(PAGE_FIRST));
-    return gone;
   }
 
   private void find(long limit) {
@@ -97,7 +128,7 @@ final class Stragglers {
     departure = changeOf(member.key(), member.modRevision());
     serial.whenDone(
         departure,
-        done -> serial.schedule(hasMarkChanged ? Duration.ZERO : PAUSE, () -> find(PAGE_FIRST)),
+        done -> serial.schedule(hasMarkChanged ? Duration.ZERO : pause, () -> find(PAGE_FIRST)),
         this::fail);
     if (markChange == null) {
       markChange = changeOf(mark, markedAt);
