@@ -198,12 +198,13 @@ class UnfinishedRoundsSimulationTest {
           for (int i = 0; i < 20; i++) {
             pair.world.await(pair.admin.kv().put("data", "value"));
           }
-          var unused = leaveEarly(pair, pair.bert, pair.anna, EarlyEnd.TIMEOUT);
-          var waiting = round(pair.bert, LONG);
+          var unused = leaveEarly(pair, pair.anna, pair.bert, EarlyEnd.TIMEOUT);
+          var waiting = round(pair.anna, LONG);
           pair.world.advance(SECOND);
+          pair.annasProcess.pause(SECOND.multipliedBy(4)); // The other member enters first.
           pair.cluster.restore(backup);
 
-          step(Pair.coordinator(pair.cluster.newClient(), "carl")).run(LONG, () -> {});
+          step(Pair.coordinator(pair.cluster.newClient(), "carl")).run(WAIT, () -> {});
 
           pair.world.await(waiting);
         });
