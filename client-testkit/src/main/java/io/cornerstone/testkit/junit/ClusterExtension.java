@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -27,6 +28,8 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
+import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
+import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.opentest4j.TestAbortedException;
 
@@ -50,6 +53,7 @@ import org.opentest4j.TestAbortedException;
  */
 public final class ClusterExtension
     implements ExecutionCondition,
+        TestInstancePreConstructCallback,
         BeforeAllCallback,
         BeforeEachCallback,
         AfterEachCallback,
@@ -155,6 +159,20 @@ public final class ClusterExtension
         .flatMap(ClusterSetup::obstacle)
         .map(ConditionEvaluationResult::disabled)
         .orElse(ENABLED);
+  }
+
+  /**
+   * Starts a cluster with a fixed port before the only instance of a {@link Lifecycle#PER_CLASS}
+   * test, which JUnit creates before it calls {@link #beforeAll}.
+   */
+  @Override
+  public void preConstructTestInstance(
+      TestInstanceFactoryContext factory, ExtensionContext context) {
+    // With an instance per test, the extension may be that of a method, and the class has no scope.
+    boolean hasOneInstance = context.getTestInstanceLifecycle().orElse(null) == Lifecycle.PER_CLASS;
+    if (hasOneInstance && scope(context).setup().config().clientPort().isPresent()) {
+      beforeAll(context);
+    }
   }
 
   @Override
