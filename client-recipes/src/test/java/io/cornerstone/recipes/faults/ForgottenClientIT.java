@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 /** A client that outlives its cluster, whose port a later server gets. */
 class ForgottenClientIT {
   private static final String WARNING = "is still open, although its test cluster is closed";
+  private static final String PAGE = "docs/guide/quarkus.md";
 
   @Test
   void itIsNamedAndCannotReachALaterServer() {
@@ -33,7 +34,7 @@ class ForgottenClientIT {
       cluster.close();
       assertThat(log.lines(WARNING))
           .hasSize(3)
-          .allMatch(line -> line.contains("ForgottenClientIT"));
+          .allMatch(line -> line.contains("ForgottenClientIT") && line.contains(PAGE));
 
       try (EmbeddedServer later = serverAt(endpoint);
           Client fresh = connect(endpoint)) {
@@ -45,7 +46,8 @@ class ForgottenClientIT {
                 .toList();
         for (var put : puts) {
           assertThatThrownBy(put::join)
-              .hasMessageContaining("the test cluster of this client is closed");
+              .hasMessageContaining("the test cluster of this client is closed")
+              .hasMessageContaining(PAGE);
         }
         assertThat(fresh.kv().get("b").join().kvs()).isEmpty();
       }

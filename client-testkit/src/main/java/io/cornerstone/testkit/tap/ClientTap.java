@@ -17,6 +17,11 @@ import java.util.regex.Pattern;
 
 /** Stands between one client and all its channels. Thread-safe. */
 public final class ClientTap implements ChannelWrapper {
+  /** The remedy for a client that is open on purpose. */
+  static final String ADVICE =
+      "an application that outlives a test class, as in Quarkus, needs one cluster for all"
+          + " classes: see docs/guide/quarkus.md";
+
   private static final Pattern ADDRESS = Pattern.compile("https?://(.+):([0-9]{1,5})/?");
   private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "localhost", "[::1]");
 
@@ -61,8 +66,8 @@ public final class ClientTap implements ChannelWrapper {
       Warnings.log(
           ("a client of %s is still open, although its test cluster is closed; it cannot reach a"
                   + " later cluster. Close the client or its coordinator, which the thread %s"
-                  + " created at %s")
-              .formatted(addresses, thread, creator()),
+                  + " created at %s; %s")
+              .formatted(addresses, thread, creator(), ADVICE),
           creation);
     }
   }

@@ -41,7 +41,8 @@ final class TappedChannel extends ManagedChannel {
     @Override
     public void start(Listener<P> listener, Metadata headers) {
       listener.onClose(
-          Status.UNAVAILABLE.withDescription("the test cluster of this client is closed"),
+          Status.UNAVAILABLE.withDescription(
+              "the test cluster of this client is closed; " + ClientTap.ADVICE),
           new Metadata());
     }
 
