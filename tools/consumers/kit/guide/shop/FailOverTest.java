@@ -88,7 +88,7 @@ class FailOverTest {
     }
   }
 
-  /** Your code. After a greater token, its first statement stores null, which the table refuses. */
+  /** Your code. Its first statement fails if a newer holder has written. */
   static void saveReport(Connection database, CoordinatedHold hold) throws SQLException {
     try (PreparedStatement fence =
         database.prepareStatement(
