@@ -14,6 +14,11 @@ import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.watch.KeyWatch;
 import io.cornerstone.recipes.internal.watch.WatchRetry;
+import io.cornerstone.recipes.queue.TurnRule.Claim;
+import io.cornerstone.recipes.queue.TurnRule.Items;
+import io.cornerstone.recipes.queue.TurnRule.Place;
+import io.cornerstone.recipes.queue.TurnRule.Step;
+import io.cornerstone.recipes.queue.TurnRule.Turn;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,23 +31,10 @@ import org.jspecify.annotations.Nullable;
  * Tells a waiting consumer when it is its turn. Belongs to the executor of {@link Takers}.
  *
  * <p>The first {@link LineView#FRONT} consumers in the line watch the queue, and the others only
- * wait for a {@linkplain LinePlace place} among those. With n free items, the first n consumers act
- * at once. The rest of the front acts only if items stay free for a time that grows with the rank,
- * since those ahead may be dead. Claims are correct without the line.
- *
- * <p>While others wait for a place, the front must consist of consumers that take what comes:
- *
- * <ul>
- *   <li>A consumer leaves the line if it finds a backlog, since it no longer waits.
- *   <li>A consumer joins again at the end if it has to leave an item to others.
- *   <li>A consumer removes those ahead if it gets an item that they should have taken long before.
- *       Otherwise dead consumers would collect at the front, as the live ones pass through it.
- * </ul>
+ * wait for a {@linkplain LinePlace place} among those. {@link TurnRule} makes the decisions; this
+ * class watches, and sets the timer. Claims are correct without the line.
  */
 final class TakerLine implements LinePlace.Listener {
-  private static final Duration PATIENCE = Duration.ofMillis(200);
-  private static final Duration PATIENCE_PER_RANK = Duration.ofMillis(50);
-
   private static final long REPLAYED_REVISIONS_MAX = 1000;
 
   /** A timer follows the monotonic clock, so it looks this often whether the wall clock jumped. */
@@ -160,7 +152,7 @@ final class TakerLine implements LinePlace.Listener {
     if (watcher == null) {
       watchItems();
     } else if (state == State.WAITING && sight == Sight.WHOLE) {
-      decide();
+      decide(/* isWokenByClock= */ false);
     }
   }
 
@@ -218,25 +210,28 @@ final class TakerLine implements LinePlace.Listener {
 
   /** Takes note of a claim that has won items, and returns whether the consumer must leave. */
   boolean mustLeaveAfter(ClaimResult.Claimed<?> claim) {
-    boolean wasOverdue = isOverdue;
+    Claim won = new Claim(isOverdue, claim.leavesBacklog(), hasWaitedAtFront);
     isOverdue = false;
     freeSinceMillis = Arrivals.NEVER;
-    if (!isCrowded()) {
-      return false;
-    }
-    // A backlog that is older than this place at the front has made all live ones ahead leave.
-    if (wasOverdue || (claim.leavesBacklog() && !hasWaitedAtFront)) {
+    if (TurnRule.evictsAfter(won, standing())) {
       place.evictAhead();
     }
-    return claim.leavesBacklog();
+    return TurnRule.afterClaim(won, standing()) == Step.LEAVE;
   }
 
-  /**
-   * Whether the consumer must join the line again, so that others see an item that it cannot take.
-   * It does so once for each item, or the line would turn for ever if no consumer can take it.
-   */
+  /** Returns whether the consumer must join the line again after a read that found no item. */
   boolean mustLeaveAfter(ClaimResult.Empty<?> read) {
-    return isCrowded() && !heldBackAtEntry.containsAll(read.heldBack());
+    boolean holdsBackNewItem = !heldBackAtEntry.containsAll(read.heldBack());
+    return TurnRule.afterEmptyRead(holdsBackNewItem, standing()) == Step.LEAVE;
+  }
+
+  /** Returns whether the consumer must leave because it cannot decode an item. */
+  boolean mustLeaveAfterFailure() {
+    return TurnRule.afterFailure(standing()) == Step.LEAVE;
+  }
+
+  private Place standing() {
+    return new Place(isCrowded());
   }
 
   /** Waits for a turn after a read that found no free item. */
@@ -255,7 +250,7 @@ final class TakerLine implements LinePlace.Listener {
     arrivals.reset(read);
     arrivals.itemsChanged(unseen);
     unseen.clear();
-    decide();
+    decide(/* isWokenByClock= */ false);
   }
 
   private void changed(List<WatchEvent> events) {
@@ -267,20 +262,20 @@ final class TakerLine implements LinePlace.Listener {
       unseen.addAll(events);
     } else if (state == State.WAITING && sight == Sight.WHOLE) {
       arrivals.itemsChanged(events);
-      decide();
+      decide(/* isWokenByClock= */ false);
     }
   }
 
-  private void decide() {
+  private void decide(boolean isWokenByClock) {
     long now = spec.clock().millis();
     freeSinceMillis = arrivals.free() == 0 ? Arrivals.NEVER : Math.min(freeSinceMillis, now);
-    long since = Math.min(freeSinceMillis, arrivals.dueMillis());
-    long rank = place.view().rank();
-    long patience = rank == 0 ? 0 : PATIENCE.plus(PATIENCE_PER_RANK.multipliedBy(rank)).toMillis();
-    if (arrivals.free() > rank || since <= now - patience) {
-      listener.onTurn();
+    Items items = new Items(arrivals.free(), Math.min(freeSinceMillis, arrivals.dueMillis()));
+    Turn turn = TurnRule.next(place.view().rank(), items, now, isWokenByClock);
+    if (turn instanceof Turn.At later) {
+      setTimer(later.millis());
     } else {
-      setTimer(since > Arrivals.NEVER - patience ? Arrivals.NEVER : since + patience);
+      isOverdue = turn instanceof Turn.Overdue;
+      listener.onTurn();
     }
   }
 
@@ -302,8 +297,7 @@ final class TakerLine implements LinePlace.Listener {
   private void checkClock() {
     if (state == State.WAITING && sight == Sight.WHOLE) {
       setTimer(Arrivals.NEVER);
-      decide();
-      isOverdue = state == State.TAKING;
+      decide(/* isWokenByClock= */ true);
     }
   }
 

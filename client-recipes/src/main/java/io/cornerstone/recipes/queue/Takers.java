@@ -215,7 +215,7 @@ final class Takers<T> implements TakerLine.Listener {
 
   /** This process cannot decode an item, so the next ones should go to other consumers. */
   private void giveWay() {
-    if (line != null && state != State.JOINING && line.isCrowded()) {
+    if (line != null && state != State.JOINING && line.mustLeaveAfterFailure()) {
       leaveLine();
       advanceUnlessBusy();
     }
