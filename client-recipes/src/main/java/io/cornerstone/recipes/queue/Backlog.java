@@ -173,24 +173,24 @@ final class Backlog {
   }
 
   /** Makes the first delayed items ready if they are due. */
-  List<Move> promotions(long nowMillis) {
+  List<ItemStateChange> promotions(long nowMillis) {
     return due(nowMillis)
-        .limit(layout.isOfTimers() ? Move.TIMERS_MAX : Move.BATCH_MAX)
-        .map(kv -> new Move(kv, layout.ready(ItemIds.idOf(kv.key())), kv.value()))
+        .limit(layout.isOfTimers() ? ItemStateChange.TIMERS_MAX : ItemStateChange.BATCH_MAX)
+        .map(kv -> new ItemStateChange(kv, layout.ready(ItemIds.idOf(kv.key())), kv.value()))
         .toList();
   }
 
   /** Makes dead letters of the items that were delivered too often. */
-  List<Move> burials(long nowMillis) {
+  List<ItemStateChange> burials(long nowMillis) {
     return free()
         .filter(kv -> spec.isExhausted(deliveries(kv)))
-        .limit(Move.BATCH_MAX)
+        .limit(ItemStateChange.BATCH_MAX)
         .map(kv -> burial(kv, nowMillis))
         .toList();
   }
 
   /** A worker that has died could not store an error, so the burial stores one for it. */
-  private Move burial(KeyValue entry, long nowMillis) {
+  private ItemStateChange burial(KeyValue entry, long nowMillis) {
     String id = ItemIds.idOf(entry.key());
     DeliveryCount count = DeliveryCount.of(entry.value());
     ItemFailure death =
@@ -208,7 +208,7 @@ final class Backlog {
           case 1 -> List.of(Op.when(Compare.missing(error)).then(store));
           default -> List.of(store);
         };
-    return new Move(
+    return new ItemStateChange(
         entry, layout.dead(id), DeliveryCount.reported(count.deliveries()).encode(), writes);
   }
 

@@ -21,8 +21,8 @@ sealed interface ClaimResult<T> {
    * @param revision at which that was so
    * @param delayed the keys of the first delayed items
    * @param hasMoreDelayed whether others follow them
-   * @param sweepMillis when to look for items below the {@link Floor}; {@link Arrivals#NEVER} if
-   *     the read did
+   * @param sweepMillis when to look for items below the {@link ScanStart}; {@link Arrivals#NEVER}
+   *     if the read did
    * @param heldBack the free items that this consumer must leave to others
    * @param yielded how many further items it leaves to the consumers ahead of it
    */

@@ -60,8 +60,8 @@ final class Claims<T> {
   private final QueueKeys layout;
   private final SerialExecutor owner;
   private final FleetSize fleet;
-  private final Floor floor;
-  private final Sweeps sweeps;
+  private final ScanStart floor;
+  private final SkippedRangeCheck sweeps;
   private final DelayedFront delayed;
   private final Suspects suspects;
   private final LocalRuns runs;
@@ -106,8 +106,8 @@ final class Claims<T> {
     this.layout = spec.layout();
     this.owner = owner;
     this.fleet = fleet;
-    this.floor = new Floor(layout);
-    this.sweeps = new Sweeps(client, layout, owner, fleet::isLarge, onMissed);
+    this.floor = new ScanStart(layout);
+    this.sweeps = new SkippedRangeCheck(client, layout, owner, fleet::isLarge, onMissed);
     this.suspects = Suspects.of(sessions);
     this.runs = LocalRuns.of(sessions);
     this.wakeUp = () -> owner.execute(onMissed);
@@ -199,12 +199,17 @@ final class Claims<T> {
     }
 
     /** Makes the moves that nobody else has made, and reads the queue after them. */
-    void read(List<Move> moves) {
+    void read(List<ItemStateChange> moves) {
       readNanos = startNanos;
-      int wanted = count + spare + demand.yieldsTo() + (layout.isOfTimers() ? Move.TIMERS_MAX : 0);
+      int wanted =
+          count
+              + spare
+              + demand.yieldsTo()
+              + (layout.isOfTimers() ? ItemStateChange.TIMERS_MAX : 0);
       long now = spec.clock().millis();
       List<Op> writes =
-          Stream.concat(moves.stream().map(Move::op), floor.writes(moves).stream()).toList();
+          Stream.concat(moves.stream().map(ItemStateChange::op), floor.writes(moves).stream())
+              .toList();
       DelayedFront.Read later = cursor.skipsLater() ? null : delayed.read(now);
       List<Op> first = new ArrayList<>(writes);
       first.add(Op.get(layout.floor()));
@@ -237,7 +242,7 @@ final class Claims<T> {
           failure -> notRead(moves, failure));
     }
 
-    private void notRead(List<Move> moves, Throwable failure) {
+    private void notRead(List<ItemStateChange> moves, Throwable failure) {
       if (moveLimit.lowerAfter(failure, moves.size())) {
         read(moveLimit.cut(moves));
       } else {
@@ -269,9 +274,9 @@ final class Claims<T> {
         return;
       }
       List<KeyValue> candidates = backlog.candidates();
-      List<Move> moves = new ArrayList<>(backlog.burials(spec.clock().millis()));
+      List<ItemStateChange> moves = new ArrayList<>(backlog.burials(spec.clock().millis()));
       if (!hasPromoted || candidates.isEmpty()) {
-        List<Move> due = backlog.promotions(spec.clock().millis());
+        List<ItemStateChange> due = backlog.promotions(spec.clock().millis());
         hasPromoted |= !due.isEmpty();
         moves.addAll(due);
       }

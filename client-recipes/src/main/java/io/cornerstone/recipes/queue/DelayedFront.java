@@ -123,7 +123,10 @@ final class DelayedFront implements Registration {
     fresh.clear();
     dropped = all.rangeEnd();
     boolean hasUnknownDue = layout.millisOf(horizon).orElse(Long.MAX_VALUE) <= nowMillis;
-    int limit = layout.isOfTimers() && hasUnknownDue ? Move.TIMERS_MAX : Move.BATCH_MAX;
+    int limit =
+        layout.isOfTimers() && hasUnknownDue
+            ? ItemStateChange.TIMERS_MAX
+            : ItemStateChange.BATCH_MAX;
     latest = new Read(KeyRange.between(from, until), limit + foreign, nowMillis, seeksItems);
     return latest;
   }

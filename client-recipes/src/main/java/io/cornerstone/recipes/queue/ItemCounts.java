@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 
 /**
  * Counts the items of a queue again and again. After the first counts, it leaves out the finished
- * items below the {@link Floor} and before the {@link DelayedFront}. Thread-safe.
+ * items below the {@link ScanStart} and before the {@link DelayedFront}. Thread-safe.
  */
 final class ItemCounts implements Registration {
   private final Client client;
@@ -91,7 +91,7 @@ final class ItemCounts implements Registration {
         .commit()
         .thenCompose(
             answer -> {
-              Bytes stored = Floor.keyOf(layout, answer.get(others.size()).first());
+              Bytes stored = ScanStart.keyOf(layout, answer.get(others.size()).first());
               floor = stored;
               delayed.update(front, answer.get(others.size() + 1), answer.revision());
               return stored.compareTo(from) < 0

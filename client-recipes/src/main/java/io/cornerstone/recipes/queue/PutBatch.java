@@ -97,7 +97,7 @@ record PutBatch(Writer writer, Admission seen, List<PendingPut> puts) {
         writes.add(Op.put(layout.unique(hash), Bytes.of(id)));
       }
     }
-    writes.addAll(Floor.lower(layout, entries.stream()));
+    writes.addAll(ScanStart.lower(layout, entries.stream()));
     if (seen.isGuess()) { // The items must not come before one that is already stored.
       puts.stream()
           .map(put -> layout.bodiesSince(put.priority(), seen.revision()))

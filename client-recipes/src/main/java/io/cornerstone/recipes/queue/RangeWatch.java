@@ -12,7 +12,10 @@ import io.cornerstone.recipes.internal.watch.WatchRetry;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A watcher that lets reads leave out a range. It reports its events, or that some are lost. */
+/**
+ * Watches a range of the queue, so that later reads need not scan it again. It reports the events,
+ * or that some are lost.
+ */
 final class RangeWatch implements WatchListener {
   private final Consumer<List<WatchEvent>> onEvents;
   private final Runnable onLost;

@@ -53,11 +53,12 @@ final class Replay {
     Txn txn = client.txn();
     for (KeyValue letter : letters) {
       String id = ItemIds.idOf(letter.key());
-      Move move = new Move(letter, layout.ready(id), QueueKeys.NEVER_DELIVERED);
+      ItemStateChange move =
+          new ItemStateChange(letter, layout.ready(id), QueueKeys.NEVER_DELIVERED);
       txn = txn.when(move.compare()).then(move.writes()).then(Op.delete(layout.lastError(id)));
     }
     return txn.then(
-        Floor.lower(layout, letters.stream().map(kv -> layout.ready(ItemIds.idOf(kv.key())))));
+        ScanStart.lower(layout, letters.stream().map(kv -> layout.ready(ItemIds.idOf(kv.key())))));
   }
 
   /** Completes with the number of replayed letters. Completing it earlier ends the replay. */
@@ -80,7 +81,7 @@ final class Replay {
     KeyRange rest = KeyRange.between(from, layout.allDead().rangeEnd());
     return client
         .kv()
-        .get(rest, GetOptions.DEFAULT.withLimit(Move.BATCH_MAX))
+        .get(rest, GetOptions.DEFAULT.withLimit(ItemStateChange.BATCH_MAX))
         .thenCompose(this::onPage);
   }
 

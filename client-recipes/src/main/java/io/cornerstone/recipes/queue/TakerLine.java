@@ -52,7 +52,7 @@ final class TakerLine implements LinePlace.Listener {
   private final List<WatchEvent> unseen = new ArrayList<>();
 
   private State state = State.JOINING;
-  private Sight sight = Sight.NONE;
+  private Coverage coverage = Coverage.NONE;
   private boolean hasWaitedAtFront;
   private boolean isOverdue; // The turn has come because nobody ahead has acted.
   private long seenRevision; // All events up to this revision have arrived.
@@ -71,8 +71,8 @@ final class TakerLine implements LinePlace.Listener {
     LEFT
   }
 
-  /** What the consumer sees of the items. */
-  private enum Sight {
+  /** How much of the changes of the items the watcher reports. */
+  private enum Coverage {
     /** It is behind the front, or its watcher has not started yet. */
     NONE,
 
@@ -138,7 +138,7 @@ final class TakerLine implements LinePlace.Listener {
     sessionEnd = session.onEnded(last -> owner.execute(() -> onBroken(null)));
     clockMoves = JobClock.onMoved(() -> owner.execute(this::checkClock));
     if (isAtFront) {
-      sight = Sight.GAP;
+      coverage = Coverage.GAP;
       seenRevision = revision;
       watch();
       listener.onTurn();
@@ -151,7 +151,7 @@ final class TakerLine implements LinePlace.Listener {
   public void onMoved() {
     if (watcher == null) {
       watchItems();
-    } else if (state == State.WAITING && sight == Sight.WHOLE) {
+    } else if (state == State.WAITING && coverage == Coverage.WHOLE) {
       decide(/* isWokenByClock= */ false);
     }
   }
@@ -169,7 +169,7 @@ final class TakerLine implements LinePlace.Listener {
   }
 
   private void watchStarted() {
-    sight = Sight.GAP;
+    coverage = Coverage.GAP;
     if (state == State.WAITING) {
       listener.onTurn();
     }
@@ -203,7 +203,7 @@ final class TakerLine implements LinePlace.Listener {
   /** The consumer is about to read the queue, and will see all changes that have arrived. */
   void beginTaking() {
     state = State.TAKING;
-    sight = sight == Sight.NONE ? Sight.NONE : Sight.WHOLE;
+    coverage = coverage == Coverage.NONE ? Coverage.NONE : Coverage.WHOLE;
     unseen.clear();
     setTimer(Arrivals.NEVER);
   }
@@ -238,9 +238,9 @@ final class TakerLine implements LinePlace.Listener {
   void await(ClaimResult.Empty<?> read) {
     state = State.WAITING;
     isOverdue = false;
-    if (sight == Sight.NONE) {
+    if (coverage == Coverage.NONE) {
       return;
-    } else if (sight == Sight.GAP) {
+    } else if (coverage == Coverage.GAP) {
       listener.onTurn();
       return;
     }
@@ -260,7 +260,7 @@ final class TakerLine implements LinePlace.Listener {
     place.changed(events);
     if (state == State.TAKING) {
       unseen.addAll(events);
-    } else if (state == State.WAITING && sight == Sight.WHOLE) {
+    } else if (state == State.WAITING && coverage == Coverage.WHOLE) {
       arrivals.itemsChanged(events);
       decide(/* isWokenByClock= */ false);
     }
@@ -295,7 +295,7 @@ final class TakerLine implements LinePlace.Listener {
   }
 
   private void checkClock() {
-    if (state == State.WAITING && sight == Sight.WHOLE) {
+    if (state == State.WAITING && coverage == Coverage.WHOLE) {
       setTimer(Arrivals.NEVER);
       decide(/* isWokenByClock= */ true);
     }

@@ -42,7 +42,7 @@ final class Takers<T> implements TakerLine.Listener {
   private final SerialExecutor owner;
   private final FleetSize fleet = new FleetSize();
   private final Claims<T> claims;
-  private final FormerPlaces formerPlaces;
+  private final StaleKeyCleaner staleKeys;
   private final Supplier<Registration> keepOpen;
   private final Set<Caller<?>> callers = new LinkedHashSet<>();
   private final List<Registration> sessionWait = new ArrayList<>();
@@ -98,7 +98,7 @@ final class Takers<T> implements TakerLine.Listener {
     this.spec = spec;
     this.owner = new SerialExecutor(Environment.of(sessions.client()));
     this.claims = new Claims<>(sessions, spec, owner, fleet, this::mayHaveMissed);
-    this.formerPlaces = new FormerPlaces(sessions, spec.layout().takersInLine(), owner);
+    this.staleKeys = new StaleKeyCleaner(sessions, spec.layout().takersInLine(), owner);
     spec.onUndecodable().set(() -> owner.execute(this::giveWay));
   }
 
@@ -146,7 +146,7 @@ final class Takers<T> implements TakerLine.Listener {
     owner.execute(
         () -> {
           isClosing = true;
-          formerPlaces.close();
+          staleKeys.close();
           for (Caller<?> caller : callers) {
             owner.deliver(() -> caller.result.cancel(false));
             closeAfter(caller.result);
@@ -323,7 +323,7 @@ final class Takers<T> implements TakerLine.Listener {
       beforeJoining = empty;
       line = new TakerLine(spec, owner, session, empty, this);
       line.join();
-      formerPlaces.joined(session);
+      staleKeys.joined(session);
     } else {
       state = State.WAITING;
       fleet.waitsInLine(line.isCrowded());

@@ -7,16 +7,18 @@
  * 1. Producer collects the puts of one queue object. A PutBatch stores them in one transaction,
  *    which also changes the producer's own key, so a repeated request adds nothing.
  * 2. Takers takes for all callers of a process. Claims reads the front of the queue from its
- *    Cursor on, and Backlog chooses items. DelayedFront and Sweeps keep deleted keys out of these
- *    reads, and watch the ranges that they leave out. ItemCounts does the same for counts.
+ *    Cursor on, and Backlog chooses items. DelayedFront and ScanStart keep deleted keys out of
+ *    these reads. DelayedFront and SkippedRangeCheck watch the ranges that are left out. ItemCounts
+ *    does the same for counts.
  *    Suspects leaves an item in the queue while it must not run beside another item whose process
  *    has died. The item's DeliveryCount shows such deaths. LocalRuns leaves one there while a
  *    handler from a lost session still runs it, and then reports that the process has survived.
  * 3. One ClaimChain takes the first of them that are still free. It attaches a key for each
  *    delivery to the session, so the items of a dead worker return.
  * 4. Without a free item, the consumer waits in the TakerLine. LinePlace brings it to the front,
- *    by the rules of LineView. Only there it watches the queue, and Arrivals counts the free items.
- *    If FleetSize is large, DelayedFront and Sweeps watch less, through a NarrowingWatch.
+ *    by the rules of LineView. There it watches the queue: Arrivals counts the free items, and
+ *    TurnRule says when it acts. If FleetSize is large, the watchers of step 2 cover less, through
+ *    a NarrowingWatch.
  * 5. Worker runs the handler in its Lanes. TakenItem then ends the delivery in one transaction,
  *    its Settlement: with the handler's writes, or as a GiveBack, which returns the item to the
  *    queue or makes it a dead letter, and stores its error. Replay returns dead letters in

@@ -38,7 +38,7 @@ class ReplayTest {
           CompletableFuture<?> replay =
               isDeprecatedCall ? dead.replayAll() : dead.replayFirst(Long.MAX_VALUE);
           rig.settle();
-          assertThat(runs).hasSize(Move.BATCH_MAX);
+          assertThat(runs).hasSize(ItemStateChange.BATCH_MAX);
           firstBatch.complete(null);
           rig.await(replay);
           rig.settle();
@@ -97,7 +97,7 @@ class ReplayTest {
     QueueRig.run(
         ONCE,
         rig -> {
-          bury(rig, Move.BATCH_MAX + 1);
+          bury(rig, ItemStateChange.BATCH_MAX + 1);
           CompletableFuture<Void> firstBatch = rig.tapped.holdNextAnswer("commit");
           CompletableFuture<Long> replay = rig.queue.deadLetters().replayFirst(100);
           rig.settle();

@@ -263,7 +263,7 @@ public final class QueueKeys {
     return key.startsWith(allReady.key());
   }
 
-  /** See {@code Floor}. */
+  /** See {@code ScanStart}. */
   public Bytes floor() {
     return key(FLOOR);
   }

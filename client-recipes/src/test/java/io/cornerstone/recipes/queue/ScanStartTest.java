@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The floor hides no item. */
-class FloorTest {
+class ScanStartTest {
   private static final QueueKeys LAYOUT = new QueueKeys("q");
 
   /** Lets items pass until there is a floor, and leaves one item above it. */

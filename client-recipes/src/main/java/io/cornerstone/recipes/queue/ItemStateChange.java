@@ -12,14 +12,14 @@ import java.util.List;
  * Changes the state of an item: replaces one of its keys by another. Has no effect if the old key
  * has changed, so it can be repeated. Pure.
  */
-record Move(KeyValue from, Bytes to, Bytes value, List<Op> furtherWrites) {
+record ItemStateChange(KeyValue from, Bytes to, Bytes value, List<Op> furtherWrites) {
   /** The most moves of one kind in a transaction, which can both bury and promote items. */
   static final int BATCH_MAX = 40;
 
   /** A queue of timers makes no dead letters, which leaves room for more of its due items. */
   static final int TIMERS_MAX = 110;
 
-  Move(KeyValue from, Bytes to, Bytes value) {
+  ItemStateChange(KeyValue from, Bytes to, Bytes value) {
     this(from, to, value, List.of());
   }
 

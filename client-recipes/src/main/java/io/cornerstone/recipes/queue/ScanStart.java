@@ -20,9 +20,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Claims raise the floor, on the condition that nothing is below the new one. Each transaction
  * that creates a {@code ready} key lowers the floor to that key. Earlier versions of this library
- * do not, so a consumer also makes {@link Sweeps}, and deletes the floor if one finds keys.
+ * do not, so a consumer also has a {@link SkippedRangeCheck}, and deletes the floor if that finds
+ * keys.
  */
-final class Floor {
+final class ScanStart {
   /** A consumer tries to raise the floor after it has taken this many items. */
   private static final int ITEMS_PER_RAISE = 64;
 
@@ -40,7 +41,7 @@ final class Floor {
   /** Starts high, so that a consumer that takes few items in its life raises the floor too. */
   private int takenSinceRaise = ITEMS_PER_RAISE - ITEMS_BEFORE_FIRST_RAISE;
 
-  Floor(QueueKeys layout) {
+  ScanStart(QueueKeys layout) {
     this.layout = layout;
     this.key = layout.allReady().key();
   }
@@ -62,10 +63,10 @@ final class Floor {
   }
 
   /** The writes that a transaction with these moves needs, before it reads the floor. */
-  List<Op> writes(List<Move> moves) {
+  List<Op> writes(List<ItemStateChange> moves) {
     return isWrong
         ? List.of(Op.delete(layout.floor()))
-        : lower(layout, moves.stream().map(Move::to));
+        : lower(layout, moves.stream().map(ItemStateChange::to));
   }
 
   /** The least {@code ready} key that can exist according to the stored floor, if there is one. */

@@ -16,14 +16,14 @@ import io.cornerstone.recipes.session.SessionKeeper;
  * restore the old lease stays for a TTL, and so would the keys of the backup, which can fill the
  * front. Belongs to the executor of {@link Takers}.
  */
-final class FormerPlaces implements Registration {
+final class StaleKeyCleaner implements Registration {
   private final SessionKeeper sessions;
   private final Bytes folder;
   private final SerialExecutor owner;
   private final Slot nextSessions = new Slot();
   private LeaseId lease = LeaseId.NONE; // The last one. Keys of earlier ones wait for their TTL.
 
-  FormerPlaces(SessionKeeper sessions, Bytes folder, SerialExecutor owner) {
+  StaleKeyCleaner(SessionKeeper sessions, Bytes folder, SerialExecutor owner) {
     this.sessions = sessions;
     this.folder = folder;
     this.owner = owner;

@@ -22,8 +22,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for items below the {@link Floor}, which only a release without a floor puts there. Belongs
- * to the executor of {@link Takers}.
+ * Looks for items below the {@link ScanStart}, which only a release without a floor puts there.
+ * Belongs to the executor of {@link Takers}.
  *
  * <p>A sweep counts the keys below the floor, and the cluster walks over the deleted ones for that.
  * So each part is counted once, and is watched from then on. Later sweeps cover only what the floor
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * high priority also pass through the watched part, so in a large fleet the watcher ends at the
  * first key that it reports.
  */
-final class Sweeps implements Registration {
+final class SkippedRangeCheck implements Registration {
   private static final long PERIOD_MILLIS = 2_000;
 
   private final Client client;
@@ -63,7 +63,7 @@ final class Sweeps implements Registration {
    * @param narrows tells on any thread whether the fleet is large
    * @param onMissed runs in a step if the last read may have missed an item that existed then
    */
-  Sweeps(
+  SkippedRangeCheck(
       Client client,
       QueueKeys layout,
       SerialExecutor owner,
