@@ -40,7 +40,7 @@ class ArchitectureTest {
           "internal\\.(plumbing|watch|layout|context|meters|commit)",
           "session|internal\\.shared",
           "internal\\.(contention|barrier|thread|work)",
-          "lock|election|queue|discovery|group|config|pubsub|sync|grpc|observe\\..*",
+          "lock|election|queue.*|discovery|group|config|pubsub|sync|grpc|observe\\..*",
           "coordinator\\.internal.*");
 
   /** Public classes cannot move: the first is a recipe, and the second only a stored value. */

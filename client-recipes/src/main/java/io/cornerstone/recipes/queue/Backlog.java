@@ -12,6 +12,10 @@ import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.layout.FailureFormat;
 import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
+import io.cornerstone.recipes.queue.internal.scan.Cursor;
+import io.cornerstone.recipes.queue.internal.scan.DelayedFront;
+import io.cornerstone.recipes.queue.internal.scan.EmptyRead;
+import io.cornerstone.recipes.queue.internal.scan.ItemStateChange;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -215,12 +219,19 @@ final class Backlog {
   /** What a consumer waits for if there is no free item, or if it yields them all. */
   <T> ClaimResult<T> empty(DelayedFront.Items delayed, long sweepMillis) {
     return new ClaimResult.Empty<>(
-        revision, delayed.keys(), delayed.hasMore(), sweepMillis, heldBack, candidates().size());
+        new EmptyRead(
+            revision,
+            delayed.keys(),
+            delayed.hasMore(),
+            sweepMillis,
+            heldBack,
+            candidates().size()));
   }
 
   /** The result for a consumer that can take nothing, even when a delayed item becomes due. */
   <T> ClaimResult<T> emptyUntilWoken() {
-    return new ClaimResult.Empty<>(revision, List.of(), false, Arrivals.NEVER, heldBack, 0);
+    return new ClaimResult.Empty<>(
+        new EmptyRead(revision, List.of(), false, EmptyRead.NEVER, heldBack, 0));
   }
 
   /** Where the next read begins and ends, for a consumer that needs {@code count} items. */

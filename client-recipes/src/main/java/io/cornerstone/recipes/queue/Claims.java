@@ -22,6 +22,14 @@ import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.work.WorkerTakes;
 import io.cornerstone.recipes.queue.ClaimChain.Won;
+import io.cornerstone.recipes.queue.internal.line.FleetSize;
+import io.cornerstone.recipes.queue.internal.line.LineView;
+import io.cornerstone.recipes.queue.internal.scan.Cursor;
+import io.cornerstone.recipes.queue.internal.scan.DelayedFront;
+import io.cornerstone.recipes.queue.internal.scan.EmptyRead;
+import io.cornerstone.recipes.queue.internal.scan.ItemStateChange;
+import io.cornerstone.recipes.queue.internal.scan.ScanStart;
+import io.cornerstone.recipes.queue.internal.scan.SkippedRangeCheck;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.time.Duration;
@@ -288,7 +296,7 @@ final class Claims<T> {
         withFence(own -> reserve(own, candidates));
       } else if (isPartial) {
         read(List.of());
-      } else if (demand.isLastTry() && sweepMillis != Arrivals.NEVER) {
+      } else if (demand.isLastTry() && sweepMillis != EmptyRead.NEVER) {
         mustSweep = true;
         read(List.of());
       } else {

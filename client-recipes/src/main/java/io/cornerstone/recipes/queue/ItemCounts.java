@@ -16,6 +16,8 @@ import io.cornerstone.recipes.internal.layout.TimerKeys;
 import io.cornerstone.recipes.internal.meters.DueItems;
 import io.cornerstone.recipes.internal.meters.FrontItems;
 import io.cornerstone.recipes.internal.meters.ItemCount;
+import io.cornerstone.recipes.queue.internal.scan.DelayedFront;
+import io.cornerstone.recipes.queue.internal.scan.ScanStart;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

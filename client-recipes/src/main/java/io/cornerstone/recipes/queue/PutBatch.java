@@ -11,6 +11,7 @@ import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
+import io.cornerstone.recipes.queue.internal.scan.ScanStart;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

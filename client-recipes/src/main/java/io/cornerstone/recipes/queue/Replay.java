@@ -15,6 +15,8 @@ import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Retry;
+import io.cornerstone.recipes.queue.internal.scan.ItemStateChange;
+import io.cornerstone.recipes.queue.internal.scan.ScanStart;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;

@@ -9,6 +9,11 @@ import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.work.WorkerTakes;
+import io.cornerstone.recipes.queue.internal.line.FleetSize;
+import io.cornerstone.recipes.queue.internal.line.LineView;
+import io.cornerstone.recipes.queue.internal.line.StaleKeyCleaner;
+import io.cornerstone.recipes.queue.internal.line.TakerLine;
+import io.cornerstone.recipes.queue.internal.scan.EmptyRead;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionExpiredException;
 import io.cornerstone.recipes.session.SessionKeeper;
@@ -58,7 +63,7 @@ final class Takers<T> implements TakerLine.Listener {
   private @Nullable TakerLine line;
 
   /** The read before the consumer began to join the line; null if it may have missed an item. */
-  private ClaimResult.@Nullable Empty<T> beforeJoining;
+  private @Nullable EmptyRead beforeJoining;
 
   private enum State {
     IDLE,
@@ -297,7 +302,9 @@ final class Takers<T> implements TakerLine.Listener {
     if (result instanceof ClaimResult.Claimed<T> claimed) {
       claimed.items().forEach(item -> item.keepUntilEnd(keepOpen.get()));
       var unused = handOut(claimed.items()).whenComplete((done, failure) -> attempt.complete(null));
-      if (line != null && !claimed.items().isEmpty() && line.mustLeaveAfter(claimed)) {
+      if (line != null
+          && !claimed.items().isEmpty()
+          && line.mustLeaveAfterClaim(claimed.leavesBacklog())) {
         leaveLine();
       }
       advance();
@@ -307,21 +314,21 @@ final class Takers<T> implements TakerLine.Listener {
     if (result instanceof ClaimResult.Empty<T> empty) {
       present.forEach(caller -> give(caller, List.of()));
       callers.forEach(caller -> caller.whenNoItem.run());
-      await(session, empty);
+      await(session, empty.read());
     } else if (result instanceof ClaimResult.Failed<T> failed) {
       failed(session, failed.cause());
       advance();
     }
   }
 
-  private void await(Session session, ClaimResult.Empty<T> empty) {
+  private void await(Session session, EmptyRead empty) {
     if (callers.isEmpty() || callers.stream().anyMatch(caller -> !caller.canWait)) {
       advance();
     } else if (line == null || line.mustLeaveAfter(empty)) {
       leaveLine();
       state = State.JOINING;
       beforeJoining = empty;
-      line = new TakerLine(spec, owner, session, empty, this);
+      line = new TakerLine(spec.layout(), owner, session, empty, this);
       line.join();
       staleKeys.joined(session);
     } else {

@@ -24,6 +24,8 @@
  *    queue or makes it a dead letter, and stores its error. Replay returns dead letters in
  *    batches.
  *
+ * The ranges of step 2 are in the package internal.scan, and step 4 is in internal.line.
+ *
  * HungHandlers logs handlers that hang, and writes a StuckMark for one that outlasts its timeout.
  * DueItems finds the delayed items whose time has come, and FrontItems the ages of the ready ones.
  * From these, cli.inspect.Progress judges whether work is late.

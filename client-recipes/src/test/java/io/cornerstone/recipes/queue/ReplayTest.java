@@ -3,6 +3,7 @@ package io.cornerstone.recipes.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.cornerstone.recipes.queue.internal.scan.ItemStateChange;
 import io.cornerstone.recipes.recovery.CapturedLog;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.queue;
+package io.cornerstone.recipes.queue.internal.line;
 
 import io.cornerstone.mutation.Mutation;
 import io.cornerstone.mutation.PlantedBugs;
@@ -6,7 +6,7 @@ import java.util.List;
 
 /** The tests of the line must detect each of these bugs. Runs with {@code -Dmutations}. */
 class LineMutationTest extends PlantedBugs {
-  private static final String SOURCES = "src/main/java/io/cornerstone/recipes/queue/";
+  private static final String SOURCES = "src/main/java/io/cornerstone/recipes/queue/internal/line/";
 
   @Override
   protected List<Mutation> mutations() {

@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.queue;
+package io.cornerstone.recipes.queue.internal.scan;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
@@ -16,7 +16,7 @@ import java.util.Optional;
  * event of the rest. In a large fleet it is cheaper that a consumer reads a busy part when it needs
  * it, than that all consumers get each change. Thread-safe.
  */
-final class NarrowingWatch implements Registration {
+public final class NarrowingWatch implements Registration {
   private final Client client;
   private final Watch watch;
   private final Bytes bottom;
@@ -25,7 +25,7 @@ final class NarrowingWatch implements Registration {
   private final Slot current = new Slot();
 
   /** Runs on the callback executor. */
-  interface Listener {
+  public interface Listener {
     /** Returns the key from which on later events are not needed, if there is one. */
     Optional<Bytes> onEvents(List<WatchEvent> events);
   }
@@ -42,14 +42,14 @@ final class NarrowingWatch implements Registration {
   /**
    * @param watch has the options, but no range and no revision
    */
-  static Registration start(
+  public static Registration start(
       Client client, Watch watch, KeyRange range, long from, Listener listener, Runnable onLost) {
     NarrowingWatch started = new NarrowingWatch(client, watch, range.key(), listener, onLost);
     started.open(range.rangeEnd(), from);
     return started;
   }
 
-  static Bytes leastKey(List<WatchEvent> events) {
+  public static Bytes leastKey(List<WatchEvent> events) {
     return events.stream().map(WatchEvent::key).min(Comparator.naturalOrder()).orElseThrow();
   }
 

@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.queue;
+package io.cornerstone.recipes.queue.internal.line;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
@@ -19,7 +19,8 @@ import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.watch.KeyWatch;
 import io.cornerstone.recipes.internal.watch.WatchRetry;
-import io.cornerstone.recipes.queue.LineView.Zone;
+import io.cornerstone.recipes.queue.internal.line.LineView.Zone;
+import io.cornerstone.recipes.queue.internal.scan.RangeWatch;
 import io.cornerstone.recipes.session.Session;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The key of a waiting consumer, and its way to the front of the line. Belongs to the executor of
- * {@link Takers}.
+ * {@code Takers}.
  *
  * <p>As a waiter of a semaphore does, a consumer far from the front watches as many keys ahead as
  * the front has places. So it needs no action of the others, which may be dead or of any release.

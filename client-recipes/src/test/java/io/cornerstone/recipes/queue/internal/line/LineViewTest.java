@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.queue;
+package io.cornerstone.recipes.queue.internal.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,7 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.watch.WatchEvent;
-import io.cornerstone.recipes.queue.LineView.Zone;
+import io.cornerstone.recipes.queue.internal.line.LineView.Zone;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.queue;
+package io.cornerstone.recipes.queue.internal.scan;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Looks for items below the {@link ScanStart}, which only a release without a floor puts there.
- * Belongs to the executor of {@link Takers}.
+ * Belongs to the executor of {@code Takers}.
  *
  * <p>A sweep counts the keys below the floor, and the cluster walks over the deleted ones for that.
  * So each part is counted once, and is watched from then on. Later sweeps cover only what the floor
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * high priority also pass through the watched part, so in a large fleet the watcher ends at the
  * first key that it reports.
  */
-final class SkippedRangeCheck implements Registration {
+public final class SkippedRangeCheck implements Registration {
   private static final long PERIOD_MILLIS = 2_000;
 
   private final Client client;
@@ -63,7 +63,7 @@ final class SkippedRangeCheck implements Registration {
    * @param narrows tells on any thread whether the fleet is large
    * @param onMissed runs in a step if the last read may have missed an item that existed then
    */
-  SkippedRangeCheck(
+  public SkippedRangeCheck(
       Client client,
       QueueKeys layout,
       SerialExecutor owner,
@@ -79,7 +79,7 @@ final class SkippedRangeCheck implements Registration {
   }
 
   /** Begins a read from a floor, and returns its last operations. */
-  List<Op> reads(Bytes floor, long nowMillis, boolean mustSweep) {
+  public List<Op> reads(Bytes floor, long nowMillis, boolean mustSweep) {
     boolean isDue = mustSweep || hasNews || Math.abs(nowMillis - sweptMillis) >= PERIOD_MILLIS;
     hasNews = false;
     current = new Sweep(floor, isDue ? unknownBelow(floor) : List.of());
@@ -106,7 +106,7 @@ final class SkippedRangeCheck implements Registration {
   }
 
   /** Takes the results of {@link #reads}, and returns whether they have found keys. */
-  boolean hasFound(TxnResult answer, long nowMillis) {
+  public boolean hasFound(TxnResult answer, long nowMillis) {
     readRevision = answer.revision();
     int end = answer.results().size();
     if (current.ranges().isEmpty()) {
@@ -176,13 +176,13 @@ final class SkippedRangeCheck implements Registration {
   }
 
   /** When to read again after a read that found nothing; never if no item can be below it. */
-  long nextMillis() {
+  public long nextMillis() {
     if (unknownBelow(current.floor()).isEmpty()) {
-      return Arrivals.NEVER;
+      return EmptyRead.NEVER;
     } else if (hasNews) {
       return 0;
     }
-    return current.ranges().isEmpty() ? sweptMillis + PERIOD_MILLIS : Arrivals.NEVER;
+    return current.ranges().isEmpty() ? sweptMillis + PERIOD_MILLIS : EmptyRead.NEVER;
   }
 
   @Override

@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.queue;
+package io.cornerstone.recipes.queue.internal.scan;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
@@ -12,27 +12,27 @@ import java.util.List;
  * Changes the state of an item: replaces one of its keys by another. Has no effect if the old key
  * has changed, so it can be repeated. Pure.
  */
-record ItemStateChange(KeyValue from, Bytes to, Bytes value, List<Op> furtherWrites) {
+public record ItemStateChange(KeyValue from, Bytes to, Bytes value, List<Op> furtherWrites) {
   /** The most moves of one kind in a transaction, which can both bury and promote items. */
-  static final int BATCH_MAX = 40;
+  public static final int BATCH_MAX = 40;
 
   /** A queue of timers makes no dead letters, which leaves room for more of its due items. */
-  static final int TIMERS_MAX = 110;
+  public static final int TIMERS_MAX = 110;
 
-  ItemStateChange(KeyValue from, Bytes to, Bytes value) {
+  public ItemStateChange(KeyValue from, Bytes to, Bytes value) {
     this(from, to, value, List.of());
   }
 
   /** The move alone, whatever becomes of the others in its transaction. */
-  Op op() {
+  public Op op() {
     return new Op.Nested(List.of(compare()), writes(), List.of());
   }
 
-  Compare compare() {
+  public Compare compare() {
     return Compare.modRevision(from.key(), Relation.EQUAL, from.modRevision());
   }
 
-  List<Op> writes() {
+  public List<Op> writes() {
     List<Op> writes = new ArrayList<>(List.of(Op.delete(from.key()), Op.put(to, value)));
     writes.addAll(furtherWrites);
     return writes;

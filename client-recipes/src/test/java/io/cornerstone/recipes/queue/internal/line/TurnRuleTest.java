@@ -1,12 +1,13 @@
-package io.cornerstone.recipes.queue;
+package io.cornerstone.recipes.queue.internal.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.recipes.queue.TurnRule.Claim;
-import io.cornerstone.recipes.queue.TurnRule.Items;
-import io.cornerstone.recipes.queue.TurnRule.Place;
-import io.cornerstone.recipes.queue.TurnRule.Step;
-import io.cornerstone.recipes.queue.TurnRule.Turn;
+import io.cornerstone.recipes.queue.internal.line.TurnRule.Claim;
+import io.cornerstone.recipes.queue.internal.line.TurnRule.Items;
+import io.cornerstone.recipes.queue.internal.line.TurnRule.Place;
+import io.cornerstone.recipes.queue.internal.line.TurnRule.Step;
+import io.cornerstone.recipes.queue.internal.line.TurnRule.Turn;
+import io.cornerstone.recipes.queue.internal.scan.EmptyRead;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,8 +59,8 @@ class TurnRuleTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 15})
   void noTurnComesInAnEmptyQueue(int rank) {
-    assertThat(TurnRule.next(rank, new Items(0, Arrivals.NEVER), NOW, true))
-        .isEqualTo(new Turn.At(Arrivals.NEVER));
+    assertThat(TurnRule.next(rank, new Items(0, EmptyRead.NEVER), NOW, true))
+        .isEqualTo(new Turn.At(EmptyRead.NEVER));
   }
 
   @ParameterizedTest

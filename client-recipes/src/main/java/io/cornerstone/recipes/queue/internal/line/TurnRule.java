@@ -1,4 +1,6 @@
-package io.cornerstone.recipes.queue;
+package io.cornerstone.recipes.queue.internal.line;
+
+import io.cornerstone.recipes.queue.internal.scan.EmptyRead;
 
 /**
  * The decisions of a waiting consumer: when it tries to take an item, and what becomes of its place
@@ -69,7 +71,7 @@ final class TurnRule {
     if (items.sinceMillis() <= nowMillis - patience) {
       return isWokenByClock ? new Turn.Overdue() : new Turn.Now();
     }
-    return new Turn.At(Math.min(items.sinceMillis(), Arrivals.NEVER - patience) + patience);
+    return new Turn.At(Math.min(items.sinceMillis(), EmptyRead.NEVER - patience) + patience);
   }
 
   private static long patienceMillis(int rank) {

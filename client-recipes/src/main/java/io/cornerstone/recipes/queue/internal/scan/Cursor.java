@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.queue;
+package io.cornerstone.recipes.queue.internal.scan;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a queue that a consumer reads next. It only saves work: {@link Backlog} notices when
+ * The part of a queue that a consumer reads next. It only saves work: {@code Backlog} notices when
  * it is outdated. Pure.
  *
  * @param floor no item is before this key
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param skipped how many keys from {@code from} on are expected to be taken or foreign
  * @param skipsLater whether the read leaves the delayed items out
  */
-record Cursor(
+public record Cursor(
     Bytes floor,
     Bytes from,
     @Nullable Bytes until,
@@ -32,12 +32,12 @@ record Cursor(
     boolean skipsLater) {
 
   /** Assumes nothing about the queue from a key on. */
-  static Cursor start(Bytes floor) {
+  public static Cursor start(Bytes floor) {
     return new Cursor(floor, floor, null, 1, 0, 0, false);
   }
 
-  /** The reads for a {@link Backlog} with about {@code count} free items. */
-  List<Op> reads(QueueKeys layout, int count) {
+  /** The reads for a {@code Backlog} with about {@code count} free items. */
+  public List<Op> reads(QueueKeys layout, int count) {
     KeyRange ready = layout.allReady();
     GetOptions counted = GetOptions.DEFAULT.withCountOnly();
     List<Op> reads = new ArrayList<>();
@@ -55,12 +55,12 @@ record Cursor(
   }
 
   /** Expects that so many more items are taken. */
-  Cursor skipping(int more) {
+  public Cursor skipping(int more) {
     return new Cursor(floor, from, until, width, since, skipped + more, skipsLater);
   }
 
   /** The cursor for a floor that is the same or higher. */
-  Cursor above(Bytes higher) {
+  public Cursor above(Bytes higher) {
     if (from.compareTo(higher) > 0) {
       return new Cursor(higher, from, until, width, since, skipped, skipsLater);
     }
@@ -68,7 +68,7 @@ record Cursor(
     return new Cursor(higher, higher, end, width, 0, skipped, skipsLater);
   }
 
-  boolean isAtStart() {
+  public boolean isAtStart() {
     return from.equals(floor);
   }
 }

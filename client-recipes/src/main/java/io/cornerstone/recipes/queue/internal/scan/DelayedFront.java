@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.queue;
+package io.cornerstone.recipes.queue.internal.scan;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * little is written. Reads then cover all from there to the horizon. After a period, a read starts
  * a watcher of the whole folder again, so the events of a consumer are bounded by its own reads.
  */
-final class DelayedFront implements Registration {
+public final class DelayedFront implements Registration {
   private static final int KNOWN_MAX = 64;
   private static final long WIDTH_MILLIS_FIRST = 1_000;
   private static final long WIDTH_MILLIS_MAX = Duration.ofDays(365).toMillis();
@@ -78,16 +78,16 @@ final class DelayedFront implements Registration {
    *
    * @param range is never empty, and no delayed item is known to be before it
    */
-  record Read(KeyRange range, int limit, long millis, boolean seeksItems) {
-    Op op() {
+  public record Read(KeyRange range, int limit, long millis, boolean seeksItems) {
+    public Op op() {
       return Op.get(range, GetOptions.DEFAULT.withLimit(limit));
     }
   }
 
   /** The keys of the first delayed items, and whether others may follow them. */
-  record Items(List<Bytes> keys, boolean hasMore) {
+  public record Items(List<Bytes> keys, boolean hasMore) {
     /** Whether only another read can tell when the next item is due. */
-    boolean isUnknown() {
+    public boolean isUnknown() {
       return keys.isEmpty() && hasMore;
     }
   }
@@ -96,7 +96,7 @@ final class DelayedFront implements Registration {
    * @param narrows tells on any thread whether the fleet is large
    * @param onMissed runs on any thread if the last read may have missed an item that existed then
    */
-  DelayedFront(Client client, QueueKeys layout, BooleanSupplier narrows, Runnable onMissed) {
+  public DelayedFront(Client client, QueueKeys layout, BooleanSupplier narrows, Runnable onMissed) {
     this.client = client;
     this.layout = layout;
     this.all = layout.allLater();
@@ -108,7 +108,7 @@ final class DelayedFront implements Registration {
   }
 
   /** Begins a read, which covers the first items that are due. */
-  synchronized Read read(long nowMillis) {
+  public synchronized Read read(long nowMillis) {
     if (watchers.isEmpty()) {
       forget();
     }
@@ -160,7 +160,7 @@ final class DelayedFront implements Registration {
    * narrowed.
    */
   @SuppressWarnings("ReferenceEquality") // Two reads of one range are still two reads.
-  synchronized void update(Read read, GetResult found, long revision) {
+  public synchronized void update(Read read, GetResult found, long revision) {
     if (read != latest) {
       return;
     }
@@ -203,7 +203,7 @@ final class DelayedFront implements Registration {
     return Math.min(2 * WIDTH_MILLIS_MAX, widthMillis * (found.kvs().isEmpty() ? 32 : 2));
   }
 
-  synchronized Items items() {
+  public synchronized Items items() {
     return latest == null ? new Items(List.of(), true) : new Items(List.copyOf(known), hasMore());
   }
 

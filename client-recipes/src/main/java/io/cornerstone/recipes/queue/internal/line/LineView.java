@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.queue;
+package io.cornerstone.recipes.queue.internal.line;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.GetOptions;
@@ -22,9 +22,9 @@ import java.util.Set;
  * <p>Foreign keys in the folder do not count, since they would never leave. If they hide consumers
  * from a read, the rank is too low, which costs events but delays no item.
  */
-final class LineView {
+public final class LineView {
   /** The number of consumers that watch the queue. */
-  static final int FRONT = 16;
+  public static final int FRONT = 16;
 
   /** A consumer that has moved up follows the whole line if fewer than this are ahead of it. */
   private static final int NEAR = 2 * FRONT;

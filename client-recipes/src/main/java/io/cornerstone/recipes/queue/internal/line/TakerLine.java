@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.queue;
+package io.cornerstone.recipes.queue.internal.line;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
@@ -14,13 +14,15 @@ import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.watch.KeyWatch;
 import io.cornerstone.recipes.internal.watch.WatchRetry;
-import io.cornerstone.recipes.queue.TurnRule.Claim;
-import io.cornerstone.recipes.queue.TurnRule.Items;
-import io.cornerstone.recipes.queue.TurnRule.Place;
-import io.cornerstone.recipes.queue.TurnRule.Step;
-import io.cornerstone.recipes.queue.TurnRule.Turn;
+import io.cornerstone.recipes.queue.internal.line.TurnRule.Claim;
+import io.cornerstone.recipes.queue.internal.line.TurnRule.Items;
+import io.cornerstone.recipes.queue.internal.line.TurnRule.Place;
+import io.cornerstone.recipes.queue.internal.line.TurnRule.Step;
+import io.cornerstone.recipes.queue.internal.line.TurnRule.Turn;
+import io.cornerstone.recipes.queue.internal.scan.EmptyRead;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -28,19 +30,20 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a waiting consumer when it is its turn. Belongs to the executor of {@link Takers}.
+ * Tells a waiting consumer when it is its turn. Belongs to the executor of {@code Takers}.
  *
  * <p>The first {@link LineView#FRONT} consumers in the line watch the queue, and the others only
  * wait for a {@linkplain LinePlace place} among those. {@link TurnRule} makes the decisions; this
  * class watches, and sets the timer. Claims are correct without the line.
  */
-final class TakerLine implements LinePlace.Listener {
+public final class TakerLine implements LinePlace.Listener {
   private static final long REPLAYED_REVISIONS_MAX = 1000;
 
   /** A timer follows the monotonic clock, so it looks this often whether the wall clock jumped. */
   private static final long CHECK_MILLIS = 1_000;
 
-  private final QueueSpec<?> spec;
+  private final QueueKeys layout;
+  private final InstantSource clock;
   private final SerialExecutor owner;
   private final Session session;
   private final Listener listener;
@@ -61,8 +64,8 @@ final class TakerLine implements LinePlace.Listener {
   private @Nullable Registration sessionEnd;
   private @Nullable Registration clockMoves;
   private @Nullable Registration timer;
-  private long timerMillis = Arrivals.NEVER;
-  private long freeSinceMillis = Arrivals.NEVER;
+  private long timerMillis = EmptyRead.NEVER;
+  private long freeSinceMillis = EmptyRead.NEVER;
 
   private enum State {
     JOINING,
@@ -84,7 +87,7 @@ final class TakerLine implements LinePlace.Listener {
   }
 
   /** Called in steps of the owner, and not after {@link #leave}. */
-  interface Listener {
+  public interface Listener {
     /** The consumer has reached the front of the line, or an item may be free for it. */
     void onTurn();
 
@@ -98,37 +101,34 @@ final class TakerLine implements LinePlace.Listener {
   /**
    * @param read the read that has found no item for this consumer
    */
-  TakerLine(
-      QueueSpec<?> spec,
-      SerialExecutor owner,
-      Session session,
-      ClaimResult.Empty<?> read,
-      Listener listener) {
-    this.spec = spec;
+  public TakerLine(
+      QueueKeys layout, SerialExecutor owner, Session session, EmptyRead read, Listener listener) {
+    this.layout = layout;
+    this.clock = JobClock.of(session.client());
     this.owner = owner;
     this.session = session;
     this.listener = listener;
-    this.place = new LinePlace(spec.layout().takersInLine(), owner, session, this);
-    this.arrivals = new Arrivals(spec.layout());
+    this.place = new LinePlace(layout.takersInLine(), owner, session, this);
+    this.arrivals = new Arrivals(layout);
     this.heldBackAtEntry = read.heldBack();
   }
 
-  Session session() {
+  public Session session() {
     return session;
   }
 
   /** Ends with a call of the listener, before which the consumer must not leave. */
-  void join() {
+  public void join() {
     place.enter();
   }
 
   /** Whether other consumers may be waiting for a place at the front. */
-  boolean isCrowded() {
+  public boolean isCrowded() {
     return place.view().isCrowded();
   }
 
   /** How many consumers have the first right to the free items. None has if they are late. */
-  int ahead() {
+  public int ahead() {
     return isCrowded() && !isOverdue ? Math.min(LineView.FRONT, place.view().rank()) : 0;
   }
 
@@ -159,7 +159,6 @@ final class TakerLine implements LinePlace.Listener {
   /** Leaves out the line, which the place follows already, and those who join it. */
   private void watchItems() {
     Client client = session.client();
-    QueueKeys layout = spec.layout();
     watcher =
         client
             .watch()
@@ -180,7 +179,7 @@ final class TakerLine implements LinePlace.Listener {
     watcher =
         client
             .watch()
-            .range(spec.layout().takeable())
+            .range(layout.takeable())
             .from(seenRevision + 1)
             .listen(new WatchRetry(client, new Changes(), () -> owner.execute(this::poll)));
   }
@@ -201,18 +200,18 @@ final class TakerLine implements LinePlace.Listener {
   }
 
   /** The consumer is about to read the queue, and will see all changes that have arrived. */
-  void beginTaking() {
+  public void beginTaking() {
     state = State.TAKING;
     coverage = coverage == Coverage.NONE ? Coverage.NONE : Coverage.WHOLE;
     unseen.clear();
-    setTimer(Arrivals.NEVER);
+    setTimer(EmptyRead.NEVER);
   }
 
   /** Takes note of a claim that has won items, and returns whether the consumer must leave. */
-  boolean mustLeaveAfter(ClaimResult.Claimed<?> claim) {
-    Claim won = new Claim(isOverdue, claim.leavesBacklog(), hasWaitedAtFront);
+  public boolean mustLeaveAfterClaim(boolean leavesBacklog) {
+    Claim won = new Claim(isOverdue, leavesBacklog, hasWaitedAtFront);
     isOverdue = false;
-    freeSinceMillis = Arrivals.NEVER;
+    freeSinceMillis = EmptyRead.NEVER;
     if (TurnRule.evictsAfter(won, standing())) {
       place.evictAhead();
     }
@@ -220,13 +219,13 @@ final class TakerLine implements LinePlace.Listener {
   }
 
   /** Returns whether the consumer must join the line again after a read that found no item. */
-  boolean mustLeaveAfter(ClaimResult.Empty<?> read) {
+  public boolean mustLeaveAfter(EmptyRead read) {
     boolean holdsBackNewItem = !heldBackAtEntry.containsAll(read.heldBack());
     return TurnRule.afterEmptyRead(holdsBackNewItem, standing()) == Step.LEAVE;
   }
 
   /** Returns whether the consumer must leave because it cannot decode an item. */
-  boolean mustLeaveAfterFailure() {
+  public boolean mustLeaveAfterFailure() {
     return TurnRule.afterFailure(standing()) == Step.LEAVE;
   }
 
@@ -235,7 +234,7 @@ final class TakerLine implements LinePlace.Listener {
   }
 
   /** Waits for a turn after a read that found no free item. */
-  void await(ClaimResult.Empty<?> read) {
+  public void await(EmptyRead read) {
     state = State.WAITING;
     isOverdue = false;
     if (coverage == Coverage.NONE) {
@@ -246,7 +245,7 @@ final class TakerLine implements LinePlace.Listener {
     }
     hasWaitedAtFront = true;
     readRevision = read.revision();
-    freeSinceMillis = read.yielded() == 0 ? Arrivals.NEVER : freeSinceMillis;
+    freeSinceMillis = read.yielded() == 0 ? EmptyRead.NEVER : freeSinceMillis;
     arrivals.reset(read);
     arrivals.itemsChanged(unseen);
     unseen.clear();
@@ -267,8 +266,8 @@ final class TakerLine implements LinePlace.Listener {
   }
 
   private void decide(boolean isWokenByClock) {
-    long now = spec.clock().millis();
-    freeSinceMillis = arrivals.free() == 0 ? Arrivals.NEVER : Math.min(freeSinceMillis, now);
+    long now = clock.millis();
+    freeSinceMillis = arrivals.free() == 0 ? EmptyRead.NEVER : Math.min(freeSinceMillis, now);
     Items items = new Items(arrivals.free(), Math.min(freeSinceMillis, arrivals.dueMillis()));
     Turn turn = TurnRule.next(place.view().rank(), items, now, isWokenByClock);
     if (turn instanceof Turn.At later) {
@@ -287,16 +286,16 @@ final class TakerLine implements LinePlace.Listener {
       timer.close();
     }
     timerMillis = atMillis;
-    long delay = Math.max(1, Math.min(CHECK_MILLIS, atMillis - spec.clock().millis()));
+    long delay = Math.max(1, Math.min(CHECK_MILLIS, atMillis - clock.millis()));
     timer =
-        atMillis == Arrivals.NEVER
+        atMillis == EmptyRead.NEVER
             ? null
             : owner.schedule(Duration.ofMillis(delay), this::checkClock);
   }
 
   private void checkClock() {
     if (state == State.WAITING && coverage == Coverage.WHOLE) {
-      setTimer(Arrivals.NEVER);
+      setTimer(EmptyRead.NEVER);
       decide(/* isWokenByClock= */ true);
     }
   }
@@ -309,9 +308,9 @@ final class TakerLine implements LinePlace.Listener {
   }
 
   /** Completes when the key in the line is gone. */
-  CompletableFuture<Void> leave() {
+  public CompletableFuture<Void> leave() {
     state = State.LEFT;
-    setTimer(Arrivals.NEVER);
+    setTimer(EmptyRead.NEVER);
     if (watcher != null) {
       watcher.close();
     }

@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.queue;
+package io.cornerstone.recipes.queue.internal.scan;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a consumer knows of the key {@code floor}, whose value is a {@code ready} key with no other
  * below it. Reads start there, since a read walks over all deleted keys of its range until they are
- * compacted. Pure; belongs to the executor of {@link Takers}.
+ * compacted. Pure; belongs to the executor of {@code Takers}.
  *
  * <p>Claims raise the floor, on the condition that nothing is below the new one. Each transaction
  * that creates a {@code ready} key lowers the floor to that key. Earlier versions of this library
  * do not, so a consumer also has a {@link SkippedRangeCheck}, and deletes the floor if that finds
  * keys.
  */
-final class ScanStart {
+public final class ScanStart {
   /** A consumer tries to raise the floor after it has taken this many items. */
   private static final int ITEMS_PER_RAISE = 64;
 
@@ -41,13 +41,13 @@ final class ScanStart {
   /** Starts high, so that a consumer that takes few items in its life raises the floor too. */
   private int takenSinceRaise = ITEMS_PER_RAISE - ITEMS_BEFORE_FIRST_RAISE;
 
-  ScanStart(QueueKeys layout) {
+  public ScanStart(QueueKeys layout) {
     this.layout = layout;
     this.key = layout.allReady().key();
   }
 
   /** The operation, if any, for a transaction that may create these keys of items. */
-  static List<Op> lower(QueueKeys layout, Stream<Bytes> created) {
+  public static List<Op> lower(QueueKeys layout, Stream<Bytes> created) {
     Bytes ready = layout.allReady().key();
     return created.filter(key -> key.startsWith(ready)).min(Comparator.naturalOrder()).stream()
         .<Op>map(
@@ -58,29 +58,29 @@ final class ScanStart {
   }
 
   /** The least {@code ready} key that can exist, as of the last read. */
-  Bytes key() {
+  public Bytes key() {
     return key;
   }
 
   /** The writes that a transaction with these moves needs, before it reads the floor. */
-  List<Op> writes(List<ItemStateChange> moves) {
+  public List<Op> writes(List<ItemStateChange> moves) {
     return isWrong
         ? List.of(Op.delete(layout.floor()))
         : lower(layout, moves.stream().map(ItemStateChange::to));
   }
 
   /** The least {@code ready} key that can exist according to the stored floor, if there is one. */
-  static Bytes keyOf(QueueKeys layout, Optional<KeyValue> stored) {
+  public static Bytes keyOf(QueueKeys layout, Optional<KeyValue> stored) {
     return stored.map(KeyValue::value).filter(layout::isReadyKey).orElse(layout.allReady().key());
   }
 
   /** Whether the next read deletes the floor. */
-  boolean isWrong() {
+  public boolean isWrong() {
     return isWrong;
   }
 
   /** Takes the floor that a read has returned; returns false if that read began too high. */
-  boolean update(Optional<KeyValue> stored, boolean hasKeysBelow) {
+  public boolean update(Optional<KeyValue> stored, boolean hasKeysBelow) {
     Bytes used = key;
     isWrong = hasKeysBelow;
     modRevision = stored.map(KeyValue::modRevision).orElse(0L);
@@ -89,7 +89,7 @@ final class ScanStart {
   }
 
   /** The operation, if any, that the next claim carries to raise the floor. */
-  List<Op> raise() {
+  public List<Op> raise() {
     if (target == null || takenSinceRaise < ITEMS_PER_RAISE || target.compareTo(key) <= 0) {
       return List.of();
     }
@@ -102,7 +102,7 @@ final class ScanStart {
   }
 
   /** This consumer has taken the item with a key. */
-  void taken(Bytes item) {
+  public void taken(Bytes item) {
     takenSinceRaise++;
     if (target == null || target.compareTo(key) <= 0 || item.compareTo(target) < 0) {
       target = item;

@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.queue;
+package io.cornerstone.recipes.queue.internal.line;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
@@ -14,23 +14,23 @@ import io.cornerstone.recipes.session.SessionKeeper;
 /**
  * Deletes the keys that a consumer has had in the line, when its next session begins. After a
  * restore the old lease stays for a TTL, and so would the keys of the backup, which can fill the
- * front. Belongs to the executor of {@link Takers}.
+ * front. Belongs to the executor of {@code Takers}.
  */
-final class StaleKeyCleaner implements Registration {
+public final class StaleKeyCleaner implements Registration {
   private final SessionKeeper sessions;
   private final Bytes folder;
   private final SerialExecutor owner;
   private final Slot nextSessions = new Slot();
   private LeaseId lease = LeaseId.NONE; // The last one. Keys of earlier ones wait for their TTL.
 
-  StaleKeyCleaner(SessionKeeper sessions, Bytes folder, SerialExecutor owner) {
+  public StaleKeyCleaner(SessionKeeper sessions, Bytes folder, SerialExecutor owner) {
     this.sessions = sessions;
     this.folder = folder;
     this.owner = owner;
   }
 
   /** The consumer joins the line with this session. */
-  void joined(Session session) {
+  public void joined(Session session) {
     if (!lease.equals(session.leaseId())) {
       began(session); // The keeper's report may come later.
       lease = session.leaseId();

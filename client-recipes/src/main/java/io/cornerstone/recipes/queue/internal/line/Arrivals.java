@@ -1,9 +1,10 @@
-package io.cornerstone.recipes.queue;
+package io.cornerstone.recipes.queue.internal.line;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
+import io.cornerstone.recipes.queue.internal.scan.EmptyRead;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,8 +16,6 @@ import java.util.stream.Collectors;
  * are free, and when the next delayed one is due.
  */
 final class Arrivals {
-  static final long NEVER = Long.MAX_VALUE;
-
   private static final int DELAYED_MAX = 64;
 
   private final QueueKeys layout;
@@ -27,7 +26,7 @@ final class Arrivals {
   private long free;
 
   /** From this time on, items may be due that are not in {@code delayed}. */
-  private long horizonMillis = NEVER;
+  private long horizonMillis = EmptyRead.NEVER;
 
   Arrivals(QueueKeys layout) {
     this.layout = layout;
@@ -41,17 +40,19 @@ final class Arrivals {
 
   long dueMillis() {
     return Math.min(
-        horizonMillis, delayed.isEmpty() ? NEVER : QueueKeys.dueMillis(delayed.first()));
+        horizonMillis, delayed.isEmpty() ? EmptyRead.NEVER : QueueKeys.dueMillis(delayed.first()));
   }
 
   /** Starts again from a read that found no item for this consumer. */
-  void reset(ClaimResult.Empty<?> read) {
+  void reset(EmptyRead read) {
     revision = read.revision();
     free = read.yielded();
     delayed.clear();
     delayed.addAll(read.delayed());
     horizonMillis =
-        read.hasMoreDelayed() && !delayed.isEmpty() ? QueueKeys.dueMillis(delayed.last()) : NEVER;
+        read.hasMoreDelayed() && !delayed.isEmpty()
+            ? QueueKeys.dueMillis(delayed.last())
+            : EmptyRead.NEVER;
     horizonMillis = Math.min(horizonMillis, read.sweepMillis());
   }
 

@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.queue;
+package io.cornerstone.recipes.queue.internal.scan;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * Watches a range of the queue, so that later reads need not scan it again. It reports the events,
  * or that some are lost.
  */
-final class RangeWatch implements WatchListener {
+public final class RangeWatch implements WatchListener {
   private final Consumer<List<WatchEvent>> onEvents;
   private final Runnable onLost;
   private volatile boolean isClosed;
@@ -27,7 +27,7 @@ final class RangeWatch implements WatchListener {
   }
 
   /** Both listeners run on the callback executor. A server without room causes a loss. */
-  static Registration start(
+  public static Registration start(
       Client client, Watch watch, Consumer<List<WatchEvent>> onEvents, Runnable onLost) {
     RangeWatch listener = new RangeWatch(onEvents, onLost);
     Watcher watcher = watch.listen(new WatchRetry(client, listener));
