@@ -32,6 +32,7 @@ public final class TimerComparison {
         --round-trip MILLIS of a link before each server (0: no link)
         --timers N          that are set for the next day (100000)
         --earlier-runs N    whose deleted keys the store of etcd-old has (200000)
+        --threads N         that run the handler (10, the default of db-scheduler)
         --at-once N         timers that are due at the same time (10000)\
       """;
 
@@ -67,6 +68,7 @@ public final class TimerComparison {
   private final Duration roundTrip;
   private final int timers;
   private final int atOnce;
+  private final int threads;
   private final int earlierRuns;
 
   private TimerComparison(String[] words) {
@@ -78,6 +80,7 @@ public final class TimerComparison {
                 "--postgres",
                 "--timers",
                 "--at-once",
+                "--threads",
                 "--earlier-runs",
                 "--round-trip"),
             words);
@@ -88,6 +91,7 @@ public final class TimerComparison {
     this.roundTrip = DelayedLink.roundTrip(arguments);
     this.timers = arguments.count("--timers", 100_000);
     this.atOnce = arguments.count("--at-once", 10_000);
+    this.threads = arguments.count("--threads", 10);
     this.earlierRuns = arguments.count("--earlier-runs", 200_000);
     for (Scheduler one : schedulers) {
       if (one.isOurs()) {
@@ -139,7 +143,8 @@ public final class TimerComparison {
               one.isOurs() ? CornerstoneTimers.class.getName() : PEER,
               server.endpoint(),
               Integer.toString(timers),
-              Integer.toString(atOnce));
+              Integer.toString(atOnce),
+              Integer.toString(threads));
       Process load =
           new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
       return load.inputReader(StandardCharsets.UTF_8).lines().toList().stream()

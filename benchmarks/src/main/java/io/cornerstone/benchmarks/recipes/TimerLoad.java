@@ -29,7 +29,6 @@ public final class TimerLoad {
   static final String RESULT = "timers";
 
   private static final int SETTERS = 16;
-  private static final int HANDLERS = 10; // The default of db-scheduler.
   private static final int SINGLES = 500;
   private static final Duration SINGLES_SPAN = Duration.ofSeconds(10); // One poll of db-scheduler.
   private static final Duration WAIT_MAX = Duration.ofMinutes(2);
@@ -46,24 +45,29 @@ public final class TimerLoad {
    * Prints the sets per second, the median and the 99th percentile of the delay in milliseconds,
    * the runs per second, and the seconds from the common due time to the last run.
    *
-   * @param arguments the address, the number of timers, and the number that are due at once
+   * @param arguments the address, the number of timers, the number that are due at once, and the
+   *     number of threads for the handler
    */
   public static void run(String[] arguments, Function<String, TimerClient> connect)
       throws InterruptedException, ExecutionException {
     try (TimerClient client = connect.apply(arguments[0])) {
       System.out.println(
           new TimerLoad(client)
-              .measure(Integer.parseInt(arguments[1]), Integer.parseInt(arguments[2])));
+              .measure(
+                  Integer.parseInt(arguments[1]),
+                  Integer.parseInt(arguments[2]),
+                  Integer.parseInt(arguments[3])));
     }
   }
 
-  private String measure(int count, int atOnce) throws InterruptedException, ExecutionException {
+  private String measure(int count, int atOnce, int threads)
+      throws InterruptedException, ExecutionException {
     Instant tomorrow = now().plus(Duration.ofDays(1));
     Stopwatch setting = Stopwatch.start();
     setAll("later-", count, tomorrow::plusSeconds);
     double setsPerSecond = count / setting.seconds();
 
-    client.start(HANDLERS, due -> delays.add(Duration.between(due, Instant.now())));
+    client.start(threads, due -> delays.add(Duration.between(due, Instant.now())));
     Instant first = afterSetting(SINGLES, setsPerSecond);
     setAll("single-", SINGLES, i -> first.plusMillis(i * SINGLES_SPAN.toMillis() / SINGLES));
     requireAhead(first);

@@ -25,6 +25,9 @@ public final class DbSchedulerTimers implements TimerClient {
   private static final String TASK = "reminders";
   private static final int CONNECTIONS = 16;
 
+  /** For polls and heartbeats, beside one for each thread of the handler. */
+  private static final int SPARE_CONNECTIONS = 6;
+
   /** The columns and indexes that db-scheduler prescribes for PostgreSQL. */
   private static final String SCHEMA =
       """
@@ -68,6 +71,7 @@ public final class DbSchedulerTimers implements TimerClient {
 
   @Override
   public void start(int threads, Consumer<Instant> handler) {
+    pool.setMaximumPoolSize(Math.max(CONNECTIONS, threads + SPARE_CONNECTIONS));
     OneTimeTask<String> task =
         Tasks.oneTime(TASK, String.class)
             .execute((instance, context) -> handler.accept(context.getExecution().executionTime));
