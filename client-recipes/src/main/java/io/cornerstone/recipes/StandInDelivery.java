@@ -1,5 +1,7 @@
 package io.cornerstone.recipes;
 
+import static java.util.Objects.requireNonNull;
+
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Registration;
@@ -40,7 +42,7 @@ record StandInDelivery<T>(StandInHold hold, T payload, int deliveries) implement
 
   @Override
   public CompletableFuture<Void> nack(Duration delay) {
-    Arguments.requireNotNegative(delay, "delay");
+    requireNonNull(delay, "delay");
     return release().thenAccept(outcome -> {});
   }
 

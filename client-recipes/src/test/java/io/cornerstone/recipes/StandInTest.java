@@ -7,6 +7,7 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.queue.Delivery;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -72,6 +73,13 @@ class StandInTest {
     failed.fail(new IOException("expected by the test")).join();
     assertThatThrownBy(failed.ack(PUT)::join).hasCauseInstanceOf(HoldLostException.class);
     assertThat(other.isComplete()).isFalse();
+  }
+
+  @Test
+  void aNackMayHaveANegativeDelay() {
+    Delivery<String> item = standIn.delivery("order");
+    item.nack(Duration.ofSeconds(-1)).join();
+    assertThat(item.isHeld()).isFalse();
   }
 
   @Test

@@ -92,7 +92,7 @@ public interface Delivery<T> extends Hold {
    * Returns the item to the queue, where it can be taken again after a delay. After the last
    * permitted delivery, it becomes a dead letter instead. Has no effect if the item was lost.
    *
-   * @throws IllegalArgumentException if the delay is negative
+   * @param delay a negative one counts as zero
    */
   @CanIgnoreReturnValue
   CompletableFuture<Void> nack(Duration delay);

@@ -2,7 +2,6 @@ package io.cornerstone.recipes.queue;
 
 import static java.util.Objects.requireNonNull;
 
-import io.cornerstone.recipes.internal.plumbing.Arguments;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -31,13 +30,15 @@ public final class ItemOptions {
   }
 
   /**
-   * Sets the time, from the call of put, during which the item cannot be taken.
-   *
-   * @throws IllegalArgumentException if the delay is negative
+   * Sets the time, from the call of put, during which the item cannot be taken. A negative delay
+   * counts as zero, so a deadline may have passed already.
    */
   public ItemOptions withDelay(Duration delay) {
-    return new ItemOptions(
-        priority, Arguments.requireNotNegative(delay, "delay"), deduplicationKey, resends);
+    return new ItemOptions(priority, atLeastZero(delay), deduplicationKey, resends);
+  }
+
+  static Duration atLeastZero(Duration delay) {
+    return requireNonNull(delay, "delay").isNegative() ? Duration.ZERO : delay;
   }
 
   /**

@@ -298,8 +298,7 @@ final class TakenItem<T> extends AbstractHold
 
   @Override
   public CompletableFuture<Void> nack(Duration delay) {
-    return giveBack(giveBacks.after(Arguments.requireNotNegative(delay, "delay")))
-        .thenAccept(done -> {});
+    return giveBack(giveBacks.after(ItemOptions.atLeastZero(delay))).thenAccept(done -> {});
   }
 
   @Override
