@@ -2,7 +2,9 @@ package io.cornerstone.recipes.fleet;
 
 import static io.cornerstone.recipes.fleet.FleetRecipe.*;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.SimulatedEtcd;
 import io.cornerstone.testkit.simulation.SimulatedMember;
@@ -10,6 +12,7 @@ import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.Traffic.Counts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +29,13 @@ class FleetCostTest {
   /** Further uses of a recipe that has another row. The short form ends after their work. */
   private static final Set<FleetRecipe> VARIANTS =
       Set.of(QUEUE_OF_ONE_LANE, QUEUE_WITH_BACKLOG, DELAYED_ITEMS, TIMERS_OF_ONE_LANE);
+
+  /**
+   * The requests that start and cancel watchers, for one item in a line of more than 32. If the
+   * line turns, a consumer watches 16 keys, the line and the queue on its way to the front.
+   */
+  private static final Map<FleetRecipe, Integer> WATCH_REQUESTS =
+      Map.of(QUEUE, 0, TIMERS, 0, QUEUE_OF_ONE_LANE, 36, DELAYED_ITEMS, 42, TIMERS_OF_ONE_LANE, 42);
 
   /** The most that a phase may cost, as a constant and a part for each instance of the fleet. */
   record Limit(int requests, int requestsEach, int events, int eventsEach, int bytesEach) {
@@ -152,7 +162,11 @@ class FleetCostTest {
 
       int units = row.recipe().work(use);
       fleet.advance(1_000);
-      check("unit", row.unit(), units);
+      Counts unit = check("unit", row.unit(), units);
+      Integer watchRequests = WATCH_REQUESTS.get(row.recipe());
+      if (watchRequests != null && size > 32) {
+        assertThat(unit.watchRequests()).isCloseTo(watchRequests, within(6.0));
+      }
       if (!IS_LONG && VARIANTS.contains(row.recipe())) {
         return;
       }
@@ -186,10 +200,12 @@ class FleetCostTest {
       fleet.advance(15_000);
     }
 
-    private void check(String phase, Limit limit, int units) {
+    @CanIgnoreReturnValue
+    private Counts check(String phase, Limit limit, int units) {
       Counts counts = fleet.traffic.take().per(units);
       System.out.printf("%-22s %4d %-12s %s%n", row, size, phase, counts);
       limit.check(phase + " of " + size, counts, size, units);
+      return counts;
     }
   }
 }

@@ -6,6 +6,7 @@ import io.cornerstone.client.internal.GrpcClient;
 import io.cornerstone.client.internal.env.Network;
 import io.cornerstone.client.observe.CallObserver;
 import io.cornerstone.client.observe.ClientObserver;
+import io.cornerstone.protocol.WatchRequest;
 import io.cornerstone.protocol.WatchResponse;
 import io.cornerstone.testkit.simulation.internal.ClientLoop;
 import io.cornerstone.testkit.simulation.internal.ProcessExecutor;
@@ -26,32 +27,32 @@ import java.util.concurrent.TimeUnit;
 public final class Traffic {
   private long requests;
   private long events;
-  private long watchers;
+  private long watchRequests;
   private long bytes;
 
   /**
-   * @param watchers how many were started
+   * @param watchRequests those that start or cancel a watcher, which {@code requests} leaves out
    * @param bytes in both directions
    */
-  public record Counts(double requests, double events, double watchers, double bytes) {
+  public record Counts(double requests, double events, double watchRequests, double bytes) {
     public Counts per(double units) {
-      return new Counts(requests / units, events / units, watchers / units, bytes / units);
+      return new Counts(requests / units, events / units, watchRequests / units, bytes / units);
     }
 
     @Override
     public String toString() {
-      return "%7.1f requests %7.1f events %6.1f watchers %9.0f bytes"
-          .formatted(requests, events, watchers, bytes);
+      return "%7.1f requests %7.1f events %6.1f watch requests %9.0f bytes"
+          .formatted(requests, events, watchRequests, bytes);
     }
   }
 
   /** Returns the counts since the last call. */
   public Counts take() {
     Counts counts =
-        new Counts((double) requests, (double) events, (double) watchers, (double) bytes);
+        new Counts((double) requests, (double) events, (double) watchRequests, (double) bytes);
     requests = 0;
     events = 0;
-    watchers = 0;
+    watchRequests = 0;
     bytes = 0;
     return counts;
   }
@@ -91,11 +92,19 @@ public final class Traffic {
     }
   }
 
+  private void countWatchRequest(byte[] encoded) {
+    try {
+      WatchRequest request = WatchRequest.parseFrom(encoded);
+      watchRequests += request.hasCreateRequest() || request.hasCancelRequest() ? 1 : 0;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   private void countWatchResponse(byte[] encoded) {
     try {
       WatchResponse response = WatchResponse.parseFrom(encoded);
       events += response.getEventsCount();
-      watchers += response.getCreated() ? 1 : 0;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -105,7 +114,11 @@ public final class Traffic {
     return new Marshaller<>() {
       @Override
       public InputStream stream(T request) {
-        return new ByteArrayInputStream(count(inner.stream(request)));
+        byte[] encoded = count(inner.stream(request));
+        if (method.getFullMethodName().endsWith("/Watch")) {
+          countWatchRequest(encoded);
+        }
+        return new ByteArrayInputStream(encoded);
       }
 
       @Override
