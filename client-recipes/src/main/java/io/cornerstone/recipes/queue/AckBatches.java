@@ -10,7 +10,6 @@ import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.plumbing.Retry;
-import io.cornerstone.recipes.queue.TakenItem.Ending;
 import io.cornerstone.recipes.session.Session;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

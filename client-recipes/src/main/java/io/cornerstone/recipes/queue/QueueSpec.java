@@ -2,7 +2,6 @@ package io.cornerstone.recipes.queue;
 
 import static java.util.Objects.requireNonNull;
 
-import io.cornerstone.client.Bytes;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.internal.environment.BackoffPolicy;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
@@ -15,7 +14,7 @@ import java.util.random.RandomGenerator;
 /**
  * Settings of a queue object, which all its parts use.
  *
- * @param onUndecodable runs on any thread if this process cannot read an item that it has taken
+ * @param onFailure runs on any thread if an attempt at an item has failed in this process
  */
 record QueueSpec<T>(
     QueueKeys layout,
@@ -24,7 +23,7 @@ record QueueSpec<T>(
     InstantSource clock,
     RecentRevision recent,
     Attempts attempts,
-    AtomicReference<Runnable> onUndecodable) {
+    AtomicReference<Runnable> onFailure) {
   QueueSpec(QueueKeys layout, Codec<T> codec, QueueOptions options, InstantSource clock) {
     this(
         layout,
@@ -36,18 +35,8 @@ record QueueSpec<T>(
         new AtomicReference<>(() -> {}));
   }
 
-  /** Decodes the payload of an item that this process has taken. */
-  T decodeTaken(Bytes body) {
-    try {
-      return codec.decode(body);
-    } catch (RuntimeException e) {
-      reportUndecodable();
-      throw e;
-    }
-  }
-
-  void reportUndecodable() {
-    requireNonNull(onUndecodable.get()).run();
+  void reportFailure() {
+    requireNonNull(onFailure.get()).run();
   }
 
   /**

@@ -135,6 +135,11 @@ final class TakenItem<T> extends AbstractHold
     return session;
   }
 
+  /** Whether nothing has begun to end the delivery. */
+  boolean isInProgress() {
+    return !isEnding && settlement == null;
+  }
+
   @Override
   public boolean hasSessionEnded() {
     return session.state().isFinal();
@@ -155,12 +160,12 @@ final class TakenItem<T> extends AbstractHold
     if (body == null) {
       throw new IllegalStateException("the payload of the item was deleted: " + id);
     }
-    return spec.decodeTaken(body);
+    return spec.codec().decode(body);
   }
 
   @Override
-  public void reportUndecodable() {
-    spec.reportUndecodable();
+  public void reportFailure() {
+    spec.reportFailure();
   }
 
   @Override
@@ -344,9 +349,10 @@ final class TakenItem<T> extends AbstractHold
     List<Op> ops = way.ops(spec.layout(), this);
     begin(
         next,
-        () ->
-            steps.whenDone(
-                workStopped, done -> settle(ops, next), failure -> reopen(next, failure)),
+        () -> {
+          reportFailure();
+          steps.whenDone(workStopped, done -> settle(ops, next), failure -> reopen(next, failure));
+        },
         before ->
             steps.whenDone(
                 before.done(),
@@ -408,14 +414,7 @@ final class TakenItem<T> extends AbstractHold
     return begun;
   }
 
-  /** A settlement that has begun, with its operations. */
-  record Ending(TakenItem<?> item, List<Op> ops, Settlement settlement) {
-    Op op() {
-      return new Op.Nested(item.compares(), ops, List.of(item.readBody()));
-    }
-  }
-
-  private Op readBody() {
+  Op readBody() {
     return Op.get(spec.layout().body(id), GetOptions.DEFAULT.withKeysOnly());
   }
 

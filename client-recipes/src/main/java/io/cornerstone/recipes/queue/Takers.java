@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,9 @@ final class Takers<T> implements TakerLine.Listener {
 
   /** Each completes when its attempt has ended, and its items have a caller or are back. */
   private final List<CompletableFuture<Void>> attempts = new ArrayList<>();
+
+  /** The deliveries that have not ended. Each removes itself, on any thread. */
+  private final Set<TakenItem<T>> delivered = ConcurrentHashMap.newKeySet();
 
   private State state = State.IDLE;
   private boolean isClosing;
@@ -104,7 +108,7 @@ final class Takers<T> implements TakerLine.Listener {
     this.owner = new SerialExecutor(Environment.of(sessions.client()));
     this.claims = new Claims<>(sessions, spec, owner, fleet, this::mayHaveMissed);
     this.staleKeys = new StaleKeyCleaner(sessions, spec.layout().takersInLine(), owner);
-    spec.onUndecodable().set(() -> owner.execute(this::giveWay));
+    spec.onFailure().set(() -> owner.execute(this::giveWay));
   }
 
   /**
@@ -218,7 +222,7 @@ final class Takers<T> implements TakerLine.Listener {
     }
   }
 
-  /** This process cannot decode an item, so the next ones should go to other consumers. */
+  /** An attempt has failed in this process, so the next ones should go to other consumers. */
   private void giveWay() {
     if (line != null && state != State.JOINING && line.mustLeaveAfterFailure()) {
       leaveLine();
@@ -300,11 +304,12 @@ final class Takers<T> implements TakerLine.Listener {
       CompletableFuture<Void> attempt) {
     hasLostRace = result instanceof ClaimResult.Claimed<T> claim && claim.items().isEmpty();
     if (result instanceof ClaimResult.Claimed<T> claimed) {
-      claimed.items().forEach(item -> item.keepUntilEnd(keepOpen.get()));
+      boolean overlaps = line != null && delivered.stream().anyMatch(TakenItem::isInProgress);
+      claimed.items().forEach(this::keepUntilEnd);
       var unused = handOut(claimed.items()).whenComplete((done, failure) -> attempt.complete(null));
       if (line != null
           && !claimed.items().isEmpty()
-          && line.mustLeaveAfterClaim(claimed.leavesBacklog())) {
+          && line.mustLeaveAfterClaim(claimed.leavesBacklog(), overlaps)) {
         leaveLine();
       }
       advance();
@@ -319,6 +324,12 @@ final class Takers<T> implements TakerLine.Listener {
       failed(session, failed.cause());
       advance();
     }
+  }
+
+  private void keepUntilEnd(TakenItem<T> item) {
+    delivered.add(item);
+    item.keepUntilEnd(() -> delivered.remove(item));
+    item.keepUntilEnd(keepOpen.get());
   }
 
   private void await(Session session, EmptyRead empty) {

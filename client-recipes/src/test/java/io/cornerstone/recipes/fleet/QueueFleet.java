@@ -9,6 +9,7 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.recipes.CoordinatedQueue;
+import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.fleet.Fleet.Instance;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
@@ -16,6 +17,7 @@ import io.cornerstone.recipes.internal.layout.TimerKeys;
 import io.cornerstone.recipes.queue.ItemOptions;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.testkit.simulation.World;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,6 +43,8 @@ final class QueueFleet {
   final Map<String, Long> dueMillis = new LinkedHashMap<>();
   final Map<String, Long> waits = new LinkedHashMap<>();
   final Set<Integer> workers = new HashSet<>();
+  final List<Integer> attempts = new ArrayList<>(); // The index of the consumer of each.
+  final Set<Integer> broken = new HashSet<>(); // The handlers of these consumers throw.
   long workMillis;
 
   QueueFleet(World world, boolean isOfTimers, int lanes) {
@@ -59,6 +63,10 @@ final class QueueFleet {
       Function<String, Callable<?>> handler =
           item ->
               () -> {
+                attempts.add(index);
+                if (broken.contains(index)) {
+                  throw new IOException("No space left on device");
+                }
                 waits.putIfAbsent(item, fleet.millis() - dueMillis.getOrDefault(item, 0L));
                 workers.add(index);
                 Fleet.sleep(instance.client(), workMillis);
@@ -73,6 +81,22 @@ final class QueueFleet {
 
   void add(int count) {
     add(count, Codec.UTF8);
+  }
+
+  /** Adds a process that has this many consumers of the queue in one session. */
+  void addProcess(int count) {
+    Instance instance = fleet.start();
+    Coordinator coordinator = Coordinator.of(instance.client());
+    for (int i = 0; i < count; i++) {
+      var unused =
+          coordinator
+              .queue(NAME, Codec.UTF8)
+              .onItem(
+                  lanes,
+                  item -> waits.put(item, fleet.millis() - dueMillis.getOrDefault(item, 0L)));
+      fleet.advance(50);
+    }
+    consumers.add(new Consumer(instance, coordinator));
   }
 
   /** Adds keys to the line whose sessions go on, as those of processes with a deadlock. */

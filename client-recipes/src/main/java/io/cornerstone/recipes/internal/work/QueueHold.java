@@ -16,8 +16,11 @@ public interface QueueHold extends Hold {
    */
   Optional<Bytes> body();
 
-  /** Reports that this process cannot read the item, so that it lets other consumers go first. */
-  void reportUndecodable();
+  /**
+   * Reports that the attempt has failed, so that this process lets other consumers go first. Giving
+   * the item back reports that by itself.
+   */
+  void reportFailure();
 
   boolean hasSessionEnded();
 

@@ -145,7 +145,7 @@ final class ClaimedTimer {
     TimerState state = TimerState.decode(stored).orElse(null);
     if (state == null) {
       LOG.warn("a timer has an unknown format, and is left to others: timers={}", keys.name());
-      hold.reportUndecodable();
+      hold.reportFailure();
       Bytes delayed = keys.queue().later(postponedUntil(), id);
       return List.of(Op.put(delayed, hold.countBefore().encode()));
     } else if (!ownsItem(state)) {
@@ -163,7 +163,7 @@ final class ClaimedTimer {
       return outcome.apply(state);
     } catch (IllegalArgumentException e) {
       LOG.warn("a timer is left to others: timers={}: {}", keys.name(), e.getMessage());
-      hold.reportUndecodable();
+      hold.reportFailure();
       return new Next(state.wakingAt(postponedUntil()), hold.countBefore());
     }
   }

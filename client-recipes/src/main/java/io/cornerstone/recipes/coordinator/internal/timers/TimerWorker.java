@@ -57,12 +57,7 @@ public final class TimerWorker {
   public record Attempt(
       String key, Bytes payload, Instant scheduledAt, int number, QueueHold hold) {
     public <T> T decode(Codec<T> codec) {
-      try {
-        return codec.decode(payload);
-      } catch (RuntimeException e) {
-        hold.reportUndecodable();
-        throw e;
-      }
+      return codec.decode(payload);
     }
   }
 
@@ -189,6 +184,9 @@ public final class TimerWorker {
         failed.context().run(() -> log(claimed, failed.failure()));
       } else if (end instanceof WorkEnd.CutOff && sequel != Attempts.Sequel.UNCOUNTED) {
         LOG.info("a timer was lost while it ran: timers={}, key={}", keys.name(), timer.key());
+      }
+      if (sequel == Attempts.Sequel.RETRY || sequel == Attempts.Sequel.GIVE_UP) {
+        item().reportFailure();
       }
       return switch (sequel) {
         case DONE -> {

@@ -12,6 +12,7 @@ import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.layout.ContenderNames;
 import io.cornerstone.recipes.internal.plumbing.Retry;
@@ -43,6 +44,8 @@ import org.jspecify.annotations.Nullable;
  * FAR        a watched key is deleted, or events are lost  READING
  * READING    all keys ahead are known                      FOLLOWING
  *            otherwise                                     FAR
+ * FOLLOWING  moveToEnd                                     MOVING
+ * MOVING     the request is answered or refused            FOLLOWING
  * any        leave                                         LEFT
  * </pre>
  */
@@ -52,12 +55,17 @@ final class LinePlace {
   private final Client client;
   private final Bytes folder;
   private final Listener listener;
-  private final ContenderKey key;
   private final Map<Bytes, Registration> keyWatchers = new LinkedHashMap<>();
   private final Slot lineWatcher = new Slot();
-  private final List<WatchEvent> duringRead = new ArrayList<>();
+  private final List<WatchEvent> duringRequest = new ArrayList<>();
 
   private State state = State.ENTERING;
+  private ContenderKey key;
+
+  /** A transaction cannot delete and create the same key, so moves alternate between two. */
+  private @Nullable ContenderKey spareKey;
+
+  private CompletableFuture<?> lastMove = ParkingFuture.completedFuture(null);
   private LineView view;
   private long createRevision;
 
@@ -66,6 +74,7 @@ final class LinePlace {
     FAR,
     READING,
     FOLLOWING,
+    MOVING,
     LEFT
   }
 
@@ -79,7 +88,7 @@ final class LinePlace {
      */
     void onEntered(long revision, boolean isAtFront);
 
-    /** The consumer has reached the front, or its rank there may have changed. */
+    /** The keys ahead of the consumer may have changed. */
     void onMoved();
 
     /** The place is of no more use: after a failure, or since events or the key are gone. */
@@ -133,6 +142,7 @@ final class LinePlace {
       }
     }
     nearest.forEach(ahead -> keyWatchers.computeIfAbsent(ahead, this::watchKey));
+    listener.onMoved();
   }
 
   private Registration watchKey(Bytes ahead) {
@@ -189,32 +199,39 @@ final class LinePlace {
       return;
     }
     view = LineView.later(folder, key.key(), answer.revision(), answer.get(0).kvs());
-    List<WatchEvent> events = List.copyOf(duringRead);
-    duringRead.clear();
+    List<WatchEvent> events = takeEventsDuringRequest();
     if (view.zone() == Zone.FAR && !view.isRemoved()) {
       lineWatcher.put(() -> {});
       watchNearest();
     } else {
       state = State.FOLLOWING;
       closeKeyWatchers();
-      deleted(events);
+      follow(events);
     }
   }
 
-  private void deleted(List<WatchEvent> events) {
+  private List<WatchEvent> takeEventsDuringRequest() {
+    List<WatchEvent> events = List.copyOf(duringRequest);
+    duringRequest.clear();
+    return events;
+  }
+
+  private void follow(List<WatchEvent> events) {
     if (state == State.READING) {
-      duringRead.addAll(events);
+      duringRequest.addAll(events);
       return;
     }
     changed(events);
-    if (state == State.FOLLOWING && view.zone() == Zone.FRONT) {
+    if (state == State.FOLLOWING) {
       listener.onMoved();
     }
   }
 
   /** Takes changes of the line, among other events. */
   void changed(List<WatchEvent> events) {
-    if (state == State.FOLLOWING) {
+    if (state == State.MOVING) {
+      duringRequest.addAll(events);
+    } else if (state == State.FOLLOWING) {
       view.apply(events);
       if (view.isRemoved()) {
         broken(null);
@@ -222,9 +239,60 @@ final class LinePlace {
     }
   }
 
+  /** Whether the view is outdated by a move that is under way. */
+  boolean isMoving() {
+    return state == State.MOVING;
+  }
+
   /**
-   * Removes the consumers ahead from the line. Those that are alive join it again; one of an
-   * earlier release goes on watching without a key. After a failure, the next cause tries again.
+   * Exchanges the key for one at the end of the line, in one request. Only for a consumer that has
+   * entered at the front, since it must go on passing all changes of the line.
+   */
+  void moveToEnd() {
+    if (state != State.FOLLOWING) {
+      return;
+    }
+    state = State.MOVING;
+    ContenderKey next =
+        spareKey == null ? new ContenderKey(session, folder, Bytes.EMPTY) : spareKey;
+    spareKey = next;
+    List<Op> before =
+        List.of(LineView.removal(key.key(), createRevision), LineView.readAtEntry(folder));
+    CompletableFuture<TxnResult> entry = next.enter(before, failure -> session.state().isFinal());
+    lastMove = entry;
+    owner.whenDone(entry, answer -> moved(next, answer), refusal -> endMove());
+  }
+
+  private void moved(ContenderKey next, TxnResult entry) {
+    if (state != State.MOVING) {
+      return;
+    }
+    if (!entry.succeeded()) { // A repeated request has read nothing.
+      broken(null);
+      return;
+    }
+    spareKey = key;
+    key = next;
+    createRevision = entry.revision();
+    view = LineView.atEntry(folder, key.key(), entry.revision(), entry.get(1).kvs());
+    if (view.zone() == Zone.FRONT) {
+      endMove();
+    } else {
+      broken(null); // The line has grown, and a place behind the front needs other watchers.
+    }
+  }
+
+  /** After a refusal, the consumer keeps the place that it had. */
+  private void endMove() {
+    if (state == State.MOVING) {
+      state = State.FOLLOWING;
+      follow(takeEventsDuringRequest());
+    }
+  }
+
+  /**
+   * Removes the consumers ahead from the line. Those that are alive join it again; one of 0.6.0 or
+   * earlier goes on watching without a key. After a failure, the next cause tries again.
    */
   void evictAhead() {
     List<Op> evictions = view.evictions();
@@ -249,7 +317,14 @@ final class LinePlace {
     state = State.LEFT;
     closeKeyWatchers();
     lineWatcher.close();
-    return key.abandon();
+    List<ContenderKey> keys = spareKey == null ? List.of(key) : List.of(key, spareKey);
+    // A key that a move is still creating could not be deleted yet.
+    return lastMove.handle((entry, failure) -> keys).thenCompose(LinePlace::abandon);
+  }
+
+  private static CompletableFuture<Void> abandon(List<ContenderKey> keys) {
+    return ParkingFuture.allOf(
+        keys.stream().map(ContenderKey::abandon).toArray(CompletableFuture<?>[]::new));
   }
 
   private final class Deletions implements WatchListener {
@@ -257,7 +332,7 @@ final class LinePlace {
 
     @Override
     public void onEvents(WatchBatch batch) {
-      whileOpen(() -> deleted(batch.events()));
+      whileOpen(() -> follow(batch.events()));
     }
 
     @Override

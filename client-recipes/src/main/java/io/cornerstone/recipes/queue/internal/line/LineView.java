@@ -5,6 +5,7 @@ import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetOptions.SortOrder;
 import io.cornerstone.client.kv.GetOptions.SortTarget;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
@@ -23,7 +24,7 @@ import java.util.Set;
  * from a read, the rank is too low, which costs events but delays no item.
  */
 public final class LineView {
-  /** The number of consumers that watch the queue. */
+  /** This many consumers at the head of the line watch the queue. */
   public static final int FRONT = 16;
 
   /** A consumer that has moved up follows the whole line if fewer than this are ahead of it. */
@@ -137,22 +138,44 @@ public final class LineView {
     return hasMovedUp || ahead.size() + 1 + behind.size() > FRONT;
   }
 
+  /**
+   * Whether this consumer is at the front, and may not be the last in the line. One that has moved
+   * up does not see who joins, and assumes that others do.
+   */
+  boolean hasOthersBehind() {
+    return zone() == Zone.FRONT && (hasMovedUp || !behind.isEmpty());
+  }
+
+  /** Whether this consumer must watch the queue. */
+  boolean watchesQueue() {
+    return zone() == Zone.FRONT || isBehindOneSession();
+  }
+
+  /** The nearest keys may be the whole front, and one death would then leave no watcher. */
+  private boolean isBehindOneSession() {
+    List<LeaseId> leases = ahead.stream().limit(FRONT).map(KeyValue::lease).distinct().toList();
+    return leases.size() == 1 && !leases.get(0).equals(ContenderNames.leaseInName(own));
+  }
+
   /** The keys that a consumer in the zone {@code FAR} watches. */
   List<Bytes> nearest() {
     return ahead.stream().limit(FRONT).map(KeyValue::key).toList();
   }
 
   /**
-   * The operations that remove the consumers ahead from the line; none unless this one is at the
-   * front. They spare a consumer that has joined again with the same key.
+   * The operations that remove the nearest consumers ahead from the line; none unless this one
+   * watches the queue.
    */
   List<Op> evictions() {
     return ahead.stream()
-        .filter(kv -> zone() == Zone.FRONT)
-        .<Op>map(
-            kv ->
-                Op.when(Compare.createRevision(kv.key(), Relation.EQUAL, kv.createRevision()))
-                    .then(Op.delete(kv.key())))
+        .limit(watchesQueue() ? FRONT : 0)
+        .map(kv -> removal(kv.key(), kv.createRevision()))
         .toList();
+  }
+
+  /** Deletes a key of the line, but spares a consumer that has joined again with the same key. */
+  static Op removal(Bytes key, long createRevision) {
+    return Op.when(Compare.createRevision(key, Relation.EQUAL, createRevision))
+        .then(Op.delete(key));
   }
 }

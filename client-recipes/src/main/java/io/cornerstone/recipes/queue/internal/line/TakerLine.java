@@ -1,9 +1,11 @@
 package io.cornerstone.recipes.queue.internal.line;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.client.watch.Watch;
 import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
@@ -14,6 +16,7 @@ import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.watch.KeyWatch;
 import io.cornerstone.recipes.internal.watch.WatchRetry;
+import io.cornerstone.recipes.queue.internal.line.LineView.Zone;
 import io.cornerstone.recipes.queue.internal.line.TurnRule.Claim;
 import io.cornerstone.recipes.queue.internal.line.TurnRule.Items;
 import io.cornerstone.recipes.queue.internal.line.TurnRule.Place;
@@ -32,9 +35,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tells a waiting consumer when it is its turn. Belongs to the executor of {@code Takers}.
  *
- * <p>The first {@link LineView#FRONT} consumers in the line watch the queue, and the others only
- * wait for a {@linkplain LinePlace place} among those. {@link TurnRule} makes the decisions; this
- * class watches, and sets the timer. Claims are correct without the line.
+ * <p>The first {@link LineView#FRONT} consumers in the line watch the queue, and so does one that
+ * waits behind that many keys of one other session. The others only wait for a {@linkplain
+ * LinePlace place} at the front. {@link TurnRule} makes the decisions; this class watches, and sets
+ * the timer. Claims are correct without the line.
  */
 public final class TakerLine implements LinePlace.Listener {
   private static final long REPLAYED_REVISIONS_MAX = 1000;
@@ -56,11 +60,12 @@ public final class TakerLine implements LinePlace.Listener {
 
   private State state = State.JOINING;
   private Coverage coverage = Coverage.NONE;
-  private boolean hasWaitedAtFront;
+  private boolean hasWaited;
+  private boolean mustMoveToEnd;
   private boolean isOverdue; // The turn has come because nobody ahead has acted.
   private long seenRevision; // All events up to this revision have arrived.
   private long readRevision; // Of the last read that found no free item.
-  private @Nullable Watcher watcher;
+  private @Nullable Changes watcher;
   private @Nullable Registration sessionEnd;
   private @Nullable Registration clockMoves;
   private @Nullable Registration timer;
@@ -76,7 +81,7 @@ public final class TakerLine implements LinePlace.Listener {
 
   /** How much of the changes of the items the watcher reports. */
   private enum Coverage {
-    /** It is behind the front, or its watcher has not started yet. */
+    /** The consumer has no watcher, or that has not started yet. */
     NONE,
 
     /** The watcher has started after the last read began, so changes may be missing. */
@@ -149,7 +154,9 @@ public final class TakerLine implements LinePlace.Listener {
 
   @Override
   public void onMoved() {
-    if (watcher == null) {
+    if (!place.view().watchesQueue()) {
+      stopWatching();
+    } else if (watcher == null) {
       watchItems();
     } else if (state == State.WAITING && coverage == Coverage.WHOLE) {
       decide(/* isWokenByClock= */ false);
@@ -159,12 +166,18 @@ public final class TakerLine implements LinePlace.Listener {
   /** Leaves out the line, which the place follows already, and those who join it. */
   private void watchItems() {
     Client client = session.client();
-    watcher =
-        client
-            .watch()
-            .range(KeyRange.between(layout.allLater().key(), layout.allTaken().rangeEnd()))
-            .listen(new WatchRetry(client, new Changes()));
-    owner.whenDone(watcher.created(), revision -> watchStarted(), reportedByTheWatcher -> {});
+    Changes changes = new Changes();
+    watcher = changes;
+    Watcher started =
+        changes.start(
+            client
+                .watch()
+                .range(KeyRange.between(layout.allLater().key(), layout.allTaken().rangeEnd())),
+            new WatchRetry(client, changes));
+    owner.whenDone(
+        started.created(),
+        revision -> changes.unlessClosed(this::watchStarted),
+        reportedByTheWatcher -> {});
   }
 
   private void watchStarted() {
@@ -176,12 +189,21 @@ public final class TakerLine implements LinePlace.Listener {
 
   private void watch() {
     Client client = session.client();
-    watcher =
-        client
-            .watch()
-            .range(layout.takeable())
-            .from(seenRevision + 1)
-            .listen(new WatchRetry(client, new Changes(), () -> owner.execute(this::poll)));
+    Changes changes = new Changes();
+    watcher = changes;
+    changes.start(
+        client.watch().range(layout.takeable()).from(seenRevision + 1),
+        new WatchRetry(client, changes, () -> owner.execute(this::poll)));
+  }
+
+  private void stopWatching() {
+    if (watcher != null) {
+      watcher.close();
+      watcher = null;
+    }
+    coverage = Coverage.NONE;
+    freeSinceMillis = EmptyRead.NEVER;
+    setTimer(EmptyRead.NEVER);
   }
 
   /**
@@ -207,30 +229,50 @@ public final class TakerLine implements LinePlace.Listener {
     setTimer(EmptyRead.NEVER);
   }
 
-  /** Takes note of a claim that has won items, and returns whether the consumer must leave. */
-  public boolean mustLeaveAfterClaim(boolean leavesBacklog) {
-    Claim won = new Claim(isOverdue, leavesBacklog, hasWaitedAtFront);
+  /**
+   * Takes note of a claim that has won items, and returns whether the consumer must leave.
+   *
+   * @param overlaps whether an item of an earlier claim is still in progress
+   */
+  public boolean mustLeaveAfterClaim(boolean leavesBacklog, boolean overlaps) {
+    Claim won = new Claim(isOverdue, leavesBacklog, hasWaited, overlaps);
     isOverdue = false;
     freeSinceMillis = EmptyRead.NEVER;
     if (TurnRule.evictsAfter(won, standing())) {
       place.evictAhead();
     }
-    return TurnRule.afterClaim(won, standing()) == Step.LEAVE;
+    return mustLeaveFor(TurnRule.afterClaim(won, standing()));
   }
 
   /** Returns whether the consumer must join the line again after a read that found no item. */
   public boolean mustLeaveAfter(EmptyRead read) {
     boolean holdsBackNewItem = !heldBackAtEntry.containsAll(read.heldBack());
-    return TurnRule.afterEmptyRead(holdsBackNewItem, standing()) == Step.LEAVE;
+    return mustLeaveFor(TurnRule.afterEmptyRead(holdsBackNewItem, standing()));
   }
 
-  /** Returns whether the consumer must leave because it cannot decode an item. */
+  /** Takes note of a failed attempt, and returns whether the consumer must leave. */
   public boolean mustLeaveAfterFailure() {
-    return TurnRule.afterFailure(standing()) == Step.LEAVE;
+    return mustLeaveFor(TurnRule.afterFailure(standing()));
   }
 
   private Place standing() {
-    return new Place(isCrowded());
+    LineView view = place.view();
+    return new Place(view.zone() == Zone.FRONT, view.isCrowded(), view.hasOthersBehind());
+  }
+
+  /** Carries out a step, except for leaving, which is up to the caller. */
+  private boolean mustLeaveFor(Step step) {
+    mustMoveToEnd |= step == Step.MOVE_TO_END && !place.isMoving();
+    moveIfWaiting();
+    return step == Step.LEAVE;
+  }
+
+  /** A consumer that finds further items moves only after the last, so a backlog costs one move. */
+  private void moveIfWaiting() {
+    if (mustMoveToEnd && state == State.WAITING) {
+      mustMoveToEnd = false;
+      place.moveToEnd();
+    }
   }
 
   /** Waits for a turn after a read that found no free item. */
@@ -243,12 +285,13 @@ public final class TakerLine implements LinePlace.Listener {
       listener.onTurn();
       return;
     }
-    hasWaitedAtFront = true;
+    hasWaited = true;
     readRevision = read.revision();
     freeSinceMillis = read.yielded() == 0 ? EmptyRead.NEVER : freeSinceMillis;
     arrivals.reset(read);
     arrivals.itemsChanged(unseen);
     unseen.clear();
+    moveIfWaiting();
     decide(/* isWokenByClock= */ false);
   }
 
@@ -268,6 +311,9 @@ public final class TakerLine implements LinePlace.Listener {
   private void decide(boolean isWokenByClock) {
     long now = clock.millis();
     freeSinceMillis = arrivals.free() == 0 ? EmptyRead.NEVER : Math.min(freeSinceMillis, now);
+    if (place.isMoving()) {
+      return; // The end of the move brings the new rank.
+    }
     Items items = new Items(arrivals.free(), Math.min(freeSinceMillis, arrivals.dueMillis()));
     Turn turn = TurnRule.next(place.view().rank(), items, now, isWokenByClock);
     if (turn instanceof Turn.At later) {
@@ -310,10 +356,7 @@ public final class TakerLine implements LinePlace.Listener {
   /** Completes when the key in the line is gone. */
   public CompletableFuture<Void> leave() {
     state = State.LEFT;
-    setTimer(EmptyRead.NEVER);
-    if (watcher != null) {
-      watcher.close();
-    }
+    stopWatching();
     if (sessionEnd != null) {
       sessionEnd.close();
     }
@@ -323,15 +366,37 @@ public final class TakerLine implements LinePlace.Listener {
     return place.leave();
   }
 
+  /** One watcher. What it reports after its close has no effect. Only steps use the fields. */
   private final class Changes implements WatchListener {
+    private Registration running = () -> {};
+    private boolean isClosed;
+
+    @CanIgnoreReturnValue
+    Watcher start(Watch watch, WatchRetry retrying) {
+      Watcher started = watch.listen(retrying);
+      running = started::close;
+      return started;
+    }
+
     @Override
     public void onEvents(WatchBatch batch) {
-      owner.execute(() -> changed(batch.events()));
+      owner.execute(() -> unlessClosed(() -> changed(batch.events())));
     }
 
     @Override
     public void onClosed(WatchEnd end) {
-      owner.execute(() -> onBroken(KeyWatch.refusal(end).orElse(null)));
+      owner.execute(() -> unlessClosed(() -> onBroken(KeyWatch.refusal(end).orElse(null))));
+    }
+
+    void unlessClosed(Runnable step) {
+      if (!isClosed) {
+        step.run();
+      }
+    }
+
+    void close() {
+      isClosed = true;
+      running.close();
     }
   }
 }

@@ -9,6 +9,7 @@ import io.cornerstone.recipes.queue.internal.scan.EmptyRead;
 final class TurnRule {
   private static final long PATIENCE_MILLIS = 200;
   private static final long PATIENCE_MILLIS_PER_RANK = 50;
+  private static final long PATIENCE_MILLIS_MAX = 1_000;
 
   /** When a consumer tries to take an item. */
   sealed interface Turn {
@@ -34,8 +35,9 @@ final class TurnRule {
    * Where a consumer stands.
    *
    * @param isCrowded whether others may be waiting for a place at the front
+   * @param hasOthersBehind whether it is at the front, and may not be the last in the line
    */
-  record Place(boolean isCrowded) {}
+  record Place(boolean isAtFront, boolean isCrowded, boolean hasOthersBehind) {}
 
   /**
    * A claim that has won items.
@@ -43,12 +45,19 @@ final class TurnRule {
    * @param wasOverdue whether it followed an {@link Turn.Overdue} turn
    * @param leavesBacklog whether an item is left for each consumer at the front
    * @param hasWaited whether the consumer has watched the queue without an item since it joined
+   * @param overlaps whether an item of an earlier claim is still in progress
    */
-  record Claim(boolean wasOverdue, boolean leavesBacklog, boolean hasWaited) {}
+  record Claim(boolean wasOverdue, boolean leavesBacklog, boolean hasWaited, boolean overlaps) {}
 
   /** What becomes of the place of a consumer. */
   enum Step {
     STAY,
+
+    /**
+     * The consumer exchanges its key for one at the end when it next finds no item. It keeps its
+     * watcher, so the line must be short enough to end within the front.
+     */
+    MOVE_TO_END,
 
     /** The consumer deletes its key. It joins at the end when it next finds no item. */
     LEAVE
@@ -75,24 +84,38 @@ final class TurnRule {
   }
 
   private static long patienceMillis(int rank) {
-    return rank == 0 ? 0 : PATIENCE_MILLIS + PATIENCE_MILLIS_PER_RANK * rank;
+    long growing = PATIENCE_MILLIS + PATIENCE_MILLIS_PER_RANK * rank;
+    return rank == 0 ? 0 : Math.min(PATIENCE_MILLIS_MAX, growing);
   }
 
   /** Whether to remove those ahead. Otherwise dead consumers would collect at the front. */
   static boolean evictsAfter(Claim claim, Place place) {
     // A backlog that is older than this place at the front has made all live ones ahead leave.
     boolean findsOldBacklog = claim.leavesBacklog() && !claim.hasWaited();
-    return place.isCrowded() && (claim.wasOverdue() || findsOldBacklog);
+    return claim.wasOverdue() || (findsOldBacklog && place.isCrowded() && place.isAtFront());
   }
 
-  /** A consumer with a backlog no longer waits, so it makes room at the front. */
+  /**
+   * A consumer with a backlog no longer waits, so it makes room at the front. One whose items
+   * overlap lets others share the work. One that keeps up stays, which costs no request.
+   */
   static Step afterClaim(Claim claim, Place place) {
-    return place.isCrowded() && claim.leavesBacklog() ? Step.LEAVE : Step.STAY;
+    if (place.isCrowded() && claim.leavesBacklog()) {
+      return Step.LEAVE;
+    }
+    return claim.overlaps() ? giveWay(place) : Step.STAY;
   }
 
-  /** The consumer cannot decode an item, so the next ones should go to others. */
+  /** The cause of a failed attempt may lie in this process, so others should get the next ones. */
   static Step afterFailure(Place place) {
-    return place.isCrowded() ? Step.LEAVE : Step.STAY;
+    return giveWay(place);
+  }
+
+  private static Step giveWay(Place place) {
+    if (!place.hasOthersBehind()) {
+      return Step.STAY;
+    }
+    return place.isCrowded() ? Step.LEAVE : Step.MOVE_TO_END;
   }
 
   /**

@@ -25,6 +25,14 @@ class LineMutationTest extends PlantedBugs {
             "the line turns for ever for an item that no consumer can take",
             "place.isCrowded() && holdsBackNewItem",
             "place.isCrowded()"),
+        inRule("a consumer that keeps up gives way", "claim.overlaps() ?", "true ?"),
+        inRule("the last consumer gives way", "!place.hasOthersBehind()", "false"),
+        inRule(
+            "a dead consumer stays in a short line",
+            "return claim.wasOverdue() ||",
+            "return (claim.wasOverdue() && place.isCrowded()) ||"),
+        bug("one session holds the front", "LineView", " || isBehindOneSession()", "")
+            .detectedBy(LineViewTest.class),
         bug(
                 "a consumer misses its removal from the line",
                 "LineView",

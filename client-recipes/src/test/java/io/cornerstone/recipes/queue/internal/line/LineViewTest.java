@@ -116,6 +116,48 @@ class LineViewTest {
     assertThat(view.evictions()).hasSize(1);
   }
 
+  /** Keys of one session, just ahead of the own one. */
+  private static List<KeyValue> ofSession(int lease, int count) {
+    LeaseId id = new LeaseId(lease);
+    return IntStream.rangeClosed(1, count)
+        .mapToObj(
+            i -> {
+              Bytes key = FOLDER.concat(Bytes.of(id.hex() + "-" + (i + 1)));
+              return new KeyValue(key, Bytes.EMPTY, OWN - i, OWN - i, 1, id);
+            })
+        .toList();
+  }
+
+  @Test
+  void aConsumerBehindSixteenKeysOfOneOtherSessionWatchesTheQueue() {
+    assertThat(entered(ofSession(7, 16)).watchesQueue()).isTrue();
+    assertThat(entered(ofSession(OWN, 16)).watchesQueue()).isFalse();
+
+    List<KeyValue> mixed = new ArrayList<>(ofSession(7, 15));
+    mixed.add(consumer(1));
+    assertThat(entered(mixed).watchesQueue()).isFalse();
+  }
+
+  @Test
+  void aConsumerBehindOneSessionEvictsOnlyTheNearestKeys() {
+    List<KeyValue> read = new ArrayList<>(List.of(consumer(OWN)));
+    read.addAll(ofSession(7, 16));
+    read.add(consumer(1));
+    assertThat(LineView.later(FOLDER, consumer(OWN).key(), READ, read).evictions()).hasSize(16);
+  }
+
+  @Test
+  void aConsumerAtTheFrontKnowsWhetherOthersAreBehindIt() {
+    LineView view = entered(ahead(2));
+    assertThat(view.hasOthersBehind()).isFalse();
+    view.apply(joins(OWN + 1));
+    assertThat(view.hasOthersBehind()).isTrue();
+    view.apply(leaves(OWN + 1, READ));
+    assertThat(view.hasOthersBehind()).isFalse();
+    assertThat(movedUp(15).hasOthersBehind()).isTrue();
+    assertThat(movedUp(16).hasOthersBehind()).isFalse();
+  }
+
   @Test
   void onlyAConsumerAtTheFrontEvicts() {
     assertThat(movedUp(15).evictions()).hasSize(15);

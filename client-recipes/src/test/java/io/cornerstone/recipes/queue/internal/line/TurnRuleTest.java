@@ -9,6 +9,7 @@ import io.cornerstone.recipes.queue.internal.line.TurnRule.Step;
 import io.cornerstone.recipes.queue.internal.line.TurnRule.Turn;
 import io.cornerstone.recipes.queue.internal.scan.EmptyRead;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -17,8 +18,10 @@ class TurnRuleTest {
 
   @SuppressWarnings("ImmutableEnumChecker") // A place is a record of booleans.
   enum Line {
-    SHORT(new Place(false)),
-    CROWDED(new Place(true));
+    LAST(new Place(true, false, false)),
+    SHORT(new Place(true, false, true)),
+    CROWDED(new Place(true, true, true)),
+    BEHIND_FRONT(new Place(false, true, false));
 
     final Place place;
 
@@ -43,6 +46,8 @@ class TurnRuleTest {
           1,  0,  20000, true,  20250
           15, 15, 10000, false, 10950
           15, 16, 10000, false, now
+          16, 1,  10000, false, 11000
+          32, 1,  10000, false, 11000
           """)
   void theTurnFollowsFromTheRankAndTheItems(
       int rank, long free, long since, boolean isWokenByClock, String turn) {
@@ -67,24 +72,33 @@ class TurnRuleTest {
   @CsvSource(
       textBlock =
           """
-          # line, overdue, backlog, has waited, evicts, step
-          SHORT,   false, false, true,  false, STAY
-          SHORT,   true,  false, true,  false, STAY
-          SHORT,   false, true,  false, false, STAY
-          CROWDED, false, false, false, false, STAY
-          CROWDED, true,  false, true,  true,  STAY
-          CROWDED, false, true,  true,  false, LEAVE
-          CROWDED, false, true,  false, true,  LEAVE
+          # line, overdue, backlog, has waited, overlaps, evicts, step
+          LAST,         false, false, true,  true,  false, STAY
+          LAST,         true,  false, true,  false, true,  STAY
+          SHORT,        false, false, true,  false, false, STAY
+          SHORT,        false, false, true,  true,  false, MOVE_TO_END
+          SHORT,        true,  false, true,  false, true,  STAY
+          SHORT,        false, true,  false, false, false, STAY
+          CROWDED,      false, false, false, false, false, STAY
+          CROWDED,      false, false, true,  true,  false, LEAVE
+          CROWDED,      true,  false, true,  false, true,  STAY
+          CROWDED,      false, true,  true,  false, false, LEAVE
+          CROWDED,      false, true,  false, false, true,  LEAVE
+          BEHIND_FRONT, false, false, true,  true,  false, STAY
+          BEHIND_FRONT, true,  false, true,  false, true,  STAY
+          BEHIND_FRONT, false, true,  false, false, false, LEAVE
           """)
-  void afterAClaim(
-      Line line, boolean overdue, boolean backlog, boolean hasWaited, boolean evicts, Step step) {
-    Claim claim = new Claim(overdue, backlog, hasWaited);
-    assertThat(TurnRule.evictsAfter(claim, line.place)).isEqualTo(evicts);
-    assertThat(TurnRule.afterClaim(claim, line.place)).isEqualTo(step);
+  @SuppressWarnings("NullAway") // No cell is empty.
+  void afterAClaim(ArgumentsAccessor row) {
+    Place place = row.get(0, Line.class).place;
+    Claim claim =
+        new Claim(row.getBoolean(1), row.getBoolean(2), row.getBoolean(3), row.getBoolean(4));
+    assertThat(TurnRule.evictsAfter(claim, place)).isEqualTo(row.getBoolean(5));
+    assertThat(TurnRule.afterClaim(claim, place)).isEqualTo(row.get(6, Step.class));
   }
 
   @ParameterizedTest
-  @CsvSource({"SHORT, STAY", "CROWDED, LEAVE"})
+  @CsvSource({"LAST, STAY", "SHORT, MOVE_TO_END", "CROWDED, LEAVE", "BEHIND_FRONT, STAY"})
   void afterAFailure(Line line, Step step) {
     assertThat(TurnRule.afterFailure(line.place)).isEqualTo(step);
   }
