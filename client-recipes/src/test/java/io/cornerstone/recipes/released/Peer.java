@@ -87,6 +87,18 @@ public interface Peer extends AutoCloseable {
     void close();
   }
 
+  /** A queue and timers with one name, which have a short back-off and no dead letters. */
+  interface Handlers extends AutoCloseable {
+    /** Puts an item, and sets a timer for now. Their payloads are "item n" and "timer n". */
+    void add(int number) throws InterruptedException;
+
+    /** Starts a consumer of each, with eight lanes. The handler gets the payloads. */
+    void handle(Consumer<String> handler);
+
+    @Override
+    void close();
+  }
+
   /** The timers with one name, which exist since 0.4.0. */
   interface Timers extends AutoCloseable {
     void set(String key, Instant time) throws InterruptedException;

@@ -26,6 +26,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,10 @@ import java.util.stream.Stream;
  */
 public final class RecipesPeer implements Peer {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  /** When a loader is collected, its Netty unregisters the native methods of the present one. */
+  private static final Map<Path, URLClassLoader> LOADERS = new HashMap<>();
+
   private static final Duration TTL = Duration.ofMinutes(5);
 
   private final Client client;
@@ -56,7 +61,16 @@ public final class RecipesPeer implements Peer {
   }
 
   /** Loads this class anew, on the jars of a built source tree. The server has the client. */
-  static URLClassLoader loaderOf(Path tree) throws IOException {
+  static synchronized URLClassLoader loaderOf(Path tree) throws IOException {
+    URLClassLoader loader = LOADERS.get(tree);
+    if (loader == null) {
+      loader = newLoader(tree);
+      LOADERS.put(tree, loader);
+    }
+    return loader;
+  }
+
+  private static URLClassLoader newLoader(Path tree) throws IOException {
     Path recipes;
     try (Stream<Path> files = Files.list(tree.resolve("client-recipes/target"))) {
       recipes =
