@@ -5,6 +5,7 @@
 name: cornerstone
 
 # The service "one" builds the image for all three. No registry has it.
+# To start or update "two" or "three" alone, run "docker compose build" first.
 x-image: &image ${COMPOSE_PROJECT_NAME:-cornerstone}-one
 
 x-environment: &environment
