@@ -1,5 +1,6 @@
 package io.cornerstone.testkit.junit;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.TestInstance.Lifecycle.PER_CLASS;
 
@@ -11,12 +12,18 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** With {@code PER_CLASS}, JUnit creates the test instance before its callbacks for the class. */
 class OneInstanceIT {
@@ -161,6 +168,51 @@ class OneInstanceIT {
 
     @Test
     void needsNoCluster() {}
+  }
+
+  @Test
+  void aClusterThatNeedsAnEarlierCallbackStartsAfterIt() throws IOException {
+    Cases.assertPass(WithATemporaryFolder.class, 1);
+    try (ServerSocket other = new ServerSocket(PORT, 1, InetAddress.getLoopbackAddress())) {
+      WithAFreedPort.other = other;
+      Cases.assertPass(WithAFreedPort.class, 1);
+    }
+  }
+
+  @TestInstance(PER_CLASS)
+  static class WithATemporaryFolder {
+    @TempDir static Path folder;
+
+    @RegisterExtension
+    static final ClusterExtension CLUSTER =
+        ClusterExtension.of(
+            CONFIG.withServer(
+                server ->
+                    server.withStorage(server.storage().withDataDir(folder.resolve("member")))));
+
+    @Test
+    void hasItsCluster() {
+      assertThat(isListening()).isTrue();
+    }
+  }
+
+  @TestInstance(PER_CLASS)
+  @ExtendWith(WithAFreedPort.FreesThePort.class)
+  @WithCluster(clientPort = PORT, backend = "jvm")
+  static class WithAFreedPort {
+    static @Nullable ServerSocket other;
+
+    static class FreesThePort implements BeforeAllCallback {
+      @Override
+      public void beforeAll(ExtensionContext context) throws IOException {
+        requireNonNull(other).close();
+      }
+    }
+
+    @Test
+    void hasItsCluster() {
+      assertThat(isListening()).isTrue();
+    }
   }
 
   private static boolean isListening() {
