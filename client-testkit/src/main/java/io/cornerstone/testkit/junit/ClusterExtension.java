@@ -9,6 +9,7 @@ import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestClusterConfig;
 import io.cornerstone.testkit.history.client.ClientHistory;
 import io.cornerstone.testkit.namespace.TestNamespace;
+import io.cornerstone.testkit.tap.Warnings;
 import java.lang.reflect.Constructor;
 import java.util.List;
 import java.util.Optional;
@@ -163,7 +164,8 @@ public final class ClusterExtension
 
   /**
    * Starts a cluster with a fixed port before the only instance of a {@link Lifecycle#PER_CLASS}
-   * test, which JUnit creates before it calls {@link #beforeAll}.
+   * test, which JUnit creates before it calls {@link #beforeAll}. If the cluster cannot start yet,
+   * that method starts it, after the callbacks of earlier extensions.
    */
   @Override
   public void preConstructTestInstance(
@@ -171,8 +173,22 @@ public final class ClusterExtension
     // With an instance per test, the extension may be that of a method, and the class has no scope.
     boolean hasOneInstance = context.getTestInstanceLifecycle().orElse(null) == Lifecycle.PER_CLASS;
     if (hasOneInstance && scope(context).setup().config().clientPort().isPresent()) {
-      beforeAll(context);
+      startEarly(context, scope(context));
     }
+  }
+
+  private void startEarly(ExtensionContext context, Scope scope) {
+    if (started(context, scope, TestCluster.class) == null) {
+      TestCluster cluster;
+      try {
+        cluster = TestCluster.start(scope.setup().config()); // The store would keep a failure.
+      } catch (RuntimeException e) {
+        Warnings.log("the cluster starts after the test's constructor, because of " + e, null);
+        return;
+      }
+      var unused = opened(scope.context(), scope, TestCluster.class, () -> cluster);
+    }
+    beforeAll(context);
   }
 
   @Override
