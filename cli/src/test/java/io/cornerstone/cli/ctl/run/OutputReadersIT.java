@@ -72,6 +72,53 @@ class OutputReadersIT {
     assertThat(Files.readAllLines(directory.resolve("log"))).contains("stopping");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "exec > >(: >reader.on; exec tee log); serve \"wait $!\"",
+        "mkfifo pipe; { : >reader.on; exec tee log; } <pipe & exec >pipe; serve wait",
+        "mkfifo pipe; { : >reader.on; exec tee log; } <pipe & exec >pipe; serve 'exec >&-; wait'"
+      })
+  void aTrapThatWaitsForItsReaderRunsToItsEnd(String script) throws Exception {
+    CompletableFuture<Integer> exit = start(script);
+    await("reader.on");
+
+    console.requestStop();
+
+    assertThat(exit.get()).isZero();
+  }
+
+  /** Such a reader would publish a dump that lacks its end. */
+  @Test
+  void aReaderDoesNotTakeTheStopForTheEndOfItsInput() throws Exception {
+    CompletableFuture<Integer> exit =
+        start(
+            """
+            (trap 'sleep 0.3; exit' TERM; : >slow.on; while :; do sleep 0.02; done) &
+            exec > >(: >reader.on; while read -r row; do :; done; : >published)
+            serve :
+            """);
+    List.of("reader.on", "slow.on").forEach(this::await);
+
+    console.requestStop();
+
+    assertThat(exit.get()).isZero();
+    assertThat(directory.resolve("published")).doesNotExist();
+  }
+
+  @Test
+  void aReaderThatIgnoresTheSignalSeesTheEndOfItsInput() throws Exception {
+    CompletableFuture<Integer> exit =
+        start("exec > >(trap '' TERM; : >reader.on; cat >log; : >flushed); serve 'echo last'");
+    await("reader.on");
+
+    console.requestStop();
+
+    assertThat(exit.get()).isZero();
+    assertThat(directory.resolve("flushed")).exists();
+    assertThat(directory.resolve("log")).hasContent("last");
+  }
+
   @Test
   void otherDescendantsGetTheSignalAtOnceAndReadersAfterThem() throws Exception {
     CompletableFuture<Integer> exit =
