@@ -21,8 +21,8 @@ final class ProcessTree {
    * Sends SIGTERM to all, and SIGKILL to those that are left after {@code grace}.
    *
    * <p>A script that cleans up would die of SIGPIPE without the readers of its output. So these and
-   * their descendants get SIGTERM only when the others have ended, or as soon as {@code isUrgent}
-   * holds.
+   * their descendants get SIGTERM only when the others have ended or wait for them, or as soon as
+   * {@code isUrgent} holds.
    *
    * @return the processes that still run, such as those of another user
    */
@@ -30,22 +30,33 @@ final class ProcessTree {
       throws InterruptedException {
     // The list comes first, because a process whose parent has ended is no longer a descendant.
     List<ProcessHandle> all = withDescendants(List.of(root));
-    List<ProcessHandle> spared =
-        isUrgent.getAsBoolean() ? List.of() : withDescendants(OutputReaders.among(all, root));
-    List<ProcessHandle> others = all.stream().filter(one -> !spared.contains(one)).toList();
-    others.forEach(ProcessHandle::destroy);
-    BooleanSupplier isGraceOver = after(grace);
+    OutputReaders readers = OutputReaders.among(isUrgent.getAsBoolean() ? List.of() : all, root);
+    try {
+      List<ProcessHandle> spared = withDescendants(readers.processes());
+      List<ProcessHandle> others = all.stream().filter(one -> !spared.contains(one)).toList();
+      others.forEach(ProcessHandle::destroy);
+      BooleanSupplier isGraceOver = after(grace);
 
-    awaitEnd(others, () -> isUrgent.getAsBoolean() || isGraceOver.getAsBoolean());
-    List<ProcessHandle> readers = withDescendants(running(spared));
-    if (!isGraceOver.getAsBoolean()) {
-      readers.forEach(ProcessHandle::destroy);
+      awaitEnd(
+          others,
+          () ->
+              spared.isEmpty()
+                  || isUrgent.getAsBoolean()
+                  || isGraceOver.getAsBoolean()
+                  || running(others).stream().allMatch(readers::areAwaitedBy));
+      List<ProcessHandle> late = withDescendants(running(spared));
+      if (!isGraceOver.getAsBoolean()) {
+        late.forEach(ProcessHandle::destroy);
+        readers.close();
+      }
+
+      List<ProcessHandle> known = Stream.concat(others.stream(), late.stream()).toList();
+      List<ProcessHandle> left = withDescendants(awaitEnd(known, isGraceOver));
+      left.forEach(ProcessHandle::destroyForcibly);
+      return awaitEnd(left, after(KILL_TIME));
+    } finally {
+      readers.close();
     }
-
-    List<ProcessHandle> known = Stream.concat(others.stream(), readers.stream()).toList();
-    List<ProcessHandle> left = withDescendants(awaitEnd(known, isGraceOver));
-    left.forEach(ProcessHandle::destroyForcibly);
-    return awaitEnd(left, after(KILL_TIME));
   }
 
   /** Parents come first. A script would otherwise see its child end, and run its next line. */

@@ -57,7 +57,7 @@ class ProcessTreeIT {
   void aSparedReaderIsKilledWithItsScript() throws Exception {
     Process script =
         start(
-            "mkfifo %1$s; sleep 60 <%1$s & exec 2>%1$s; trap '' TERM; echo on; wait; echo next"
+            "mkfifo %1$s; sleep 60 <%1$s & exec 2>%1$s; trap '' TERM; echo on; read line"
                 .formatted(output + ".pipe"));
 
     assertThat(ProcessTree.terminate(script.toHandle(), Duration.ofMillis(100), () -> false))
