@@ -21,6 +21,7 @@ class LocksBesideNestingSimulationTest {
   private static final Duration WORK = Duration.ofMillis(10);
   private static final Duration PAUSE = Duration.ofMillis(100);
   private static final Duration EVENT = Duration.ofMillis(300);
+  private static final List<String> PAIRS = List.of("ab", "cd", "ac", "ab", "bd");
 
   /** One call of the other code. */
   enum Other {
@@ -48,14 +49,20 @@ class LocksBesideNestingSimulationTest {
     HANDS_OVER {
       @Override
       void call(Coordinator one, int number) throws Exception {
-        CoordinatedHold hold = one.lock(inTurns(number)).acquire(WAIT);
-        var unused =
-            onThread(
-                one,
-                () -> {
-                  sleep(one, EVENT);
-                  hold.close();
-                });
+        handOver(one, EVENT, inTurns(number));
+      }
+    },
+    HANDS_OVER_A_PAIR {
+      @Override
+      void call(Coordinator one, int number) throws Exception {
+        handOver(one, WORK, "a", "b");
+      }
+    },
+    /** Asks for the next pair while workers still have earlier ones. */
+    HANDS_OVER_PAIRS_IN_A_PIPELINE {
+      @Override
+      void call(Coordinator one, int number) throws Exception {
+        handOver(one, EVENT, PAIRS.get(number % PAIRS.size()).split(""));
       }
     },
     HANDS_OVER_ONCE_AND_NESTS {
@@ -66,6 +73,20 @@ class LocksBesideNestingSimulationTest {
     };
 
     abstract void call(Coordinator one, int number) throws Exception;
+
+    private static void handOver(Coordinator one, Duration work, String... names) throws Exception {
+      List<CoordinatedHold> holds = new ArrayList<>();
+      for (String name : names) {
+        holds.add(one.lock(name).acquire(WAIT));
+      }
+      var unused =
+          onThread(
+              one,
+              () -> {
+                sleep(one, work);
+                holds.forEach(CoordinatedHold::close);
+              });
+    }
 
     private static String inTurns(int number) {
       return number % 2 == 0 ? "a" : "b";
@@ -103,16 +124,23 @@ class LocksBesideNestingSimulationTest {
     return millis;
   }
 
-  /** A stall takes over 2,100 ms, so a limit below that shows that notes have ended each cycle. */
+  /**
+   * A stall takes over 2,100 ms, so a limit below that shows that notes have ended each cycle. A
+   * thread that hands pairs over may stall once. A second stall of one request takes 4,200 ms.
+   */
   @ParameterizedTest
   @CsvSource({
-    "LONG_HOLDS,                3, 2500, 2500",
-    "NESTS_WITH_RUN,            1, 1000, 1000",
-    "NESTS_WITH_RUN,            2, 2000, 1000",
-    "NESTS_WITH_ACQUIRE,        1, 1000, 1000",
-    "NESTS_WITH_ACQUIRE,        2, 2000, 1000",
-    "HANDS_OVER,                1, 1000, 1000",
-    "HANDS_OVER_ONCE_AND_NESTS, 1, 3000, 3000"
+    "LONG_HOLDS,                     3, 2500, 2500",
+    "NESTS_WITH_RUN,                 1, 1000, 1000",
+    "NESTS_WITH_RUN,                 2, 2000, 1000",
+    "NESTS_WITH_ACQUIRE,             1, 1000, 1000",
+    "NESTS_WITH_ACQUIRE,             2, 2000, 1000",
+    "HANDS_OVER,                     1, 3000, 1000",
+    "HANDS_OVER_A_PAIR,              1, 1000, 1000",
+    "HANDS_OVER_A_PAIR,              2, 4000, 4000",
+    "HANDS_OVER_PAIRS_IN_A_PIPELINE, 1, 4000, 4000",
+    "HANDS_OVER_PAIRS_IN_A_PIPELINE, 2, 4000, 4000",
+    "HANDS_OVER_ONCE_AND_NESTS,      1, 3000, 3000"
   })
   void neitherSideStarves(Other other, int instances, long jointMillisMax, long otherMillisMax) {
     Pair.run(
