@@ -63,8 +63,27 @@ class GivingWayMutationTest extends PlantedBugs {
           new Mutation(
               "habits: each own release is a nesting",
               HABITS,
-              "if (hasNestedRequest)",
-              "if (true)"),
+              "isOwnThread && hasNestedRequest",
+              "isOwnThread"),
+          new Mutation(
+              "habits: each release by another thread is a hand-over",
+              HABITS,
+              "else if (isThreadWaiting)",
+              "else if (!isOwnThread)"),
+          new Mutation(
+              "habits: a wait never ends", HABITS, "() -> isThreadWaiting = false", "() -> {}"),
+          new Mutation(
+              "habits: a stall is not noticed", WAITS, "hasHold(not(Tracker::isNoted))", "false"),
+          new Mutation(
+              "habits: a stall is forgotten",
+              HABITS,
+              "compareAndSet(Habit.HANDS_OVER, Habit.NESTS)",
+              "compareAndSet(Habit.HANDS_OVER, Habit.UNKNOWN)"),
+          new Mutation(
+              "habits: a wait for the own lock is a stall",
+              HABITS,
+              "return isThreadWaiting",
+              "return true"),
           new Mutation(
               "habits: a second release counts", HABITS, "isReleased.getAndSet(true)", "false"),
           new Mutation(

@@ -3,6 +3,7 @@ package io.cornerstone.recipes.simulation;
 import static io.cornerstone.recipes.simulation.Pair.SECOND;
 import static io.cornerstone.recipes.simulation.Pair.WAIT;
 import static io.cornerstone.recipes.simulation.Pair.onThread;
+import static io.cornerstone.recipes.simulation.Pair.sleep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +12,7 @@ import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.internal.layout.WaitNote;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
@@ -18,12 +20,27 @@ import org.junit.jupiter.api.Test;
 
 /** Which holds from {@code acquire} the wait notes of a thread name. */
 class HandedOverHoldsSimulationTest {
+  private static final Duration LONG_WAIT = Duration.ofSeconds(3);
+
   private static CoordinatedHold acquire(Pair pair, String name) throws Exception {
     return pair.anna.lock(name).acquire(WAIT);
   }
 
-  private static void handOver(Pair pair, CoordinatedHold hold) {
-    pair.world.await(onThread(pair.anna, hold::close));
+  /** A worker closes the hold while this thread waits for another lock. */
+  private static void handOver(Pair pair, CoordinatedHold hold) throws Exception {
+    var worker = closeLater(pair, hold, SECOND.dividedBy(2));
+    var unused = notesOfAWait(pair);
+    pair.world.await(worker);
+  }
+
+  private static CompletableFuture<Void> closeLater(
+      Pair pair, CoordinatedHold hold, Duration work) {
+    return onThread(
+        pair.anna,
+        () -> {
+          sleep(pair.anna, work);
+          hold.close();
+        });
   }
 
   private static void nest(Pair pair) throws Exception {
@@ -32,14 +49,18 @@ class HandedOverHoldsSimulationTest {
     outer.close();
   }
 
-  /** Waits for a busy lock, and returns the names in each note of that wait. */
   private static List<List<String>> notesOfAWait(Pair pair) throws Exception {
+    return notesOfAWait(pair, SECOND);
+  }
+
+  /** Waits for a busy lock, and returns the names in each note at the end of that wait. */
+  private static List<List<String>> notesOfAWait(Pair pair, Duration wait) throws Exception {
     CoordinatedHold busy = pair.bert.lock("busy").acquire(WAIT);
     CompletableFuture<Void> due = new CompletableFuture<>();
     CompletableFuture<GetResult> notes =
         due.thenCompose(now -> pair.admin.kv().get(KeyRange.prefix(WaitNote.prefix("busy"))));
     var unused = notes.thenRun(busy::release);
-    Environment.of(pair.admin).after(SECOND, () -> due.complete(null));
+    Environment.of(pair.admin).after(wait, () -> due.complete(null));
     pair.anna.lock("busy").run(WAIT, hold -> {});
     return notes.join().kvs().stream()
         .map(kv -> WaitNote.decode(kv.value()).orElseThrow().held())
@@ -66,6 +87,48 @@ class HandedOverHoldsSimulationTest {
           pair.anna
               .lock("b")
               .run(WAIT, hold -> assertThat(notesOfAWait(pair)).containsExactly(List.of("b")));
+        });
+  }
+
+  @Test
+  void aReleaseWhileTheThreadDoesNotWaitIsNoHandOver() {
+    Pair.run(
+        pair -> {
+          CoordinatedHold outer = acquire(pair, "a");
+          CoordinatedHold inner = acquire(pair, "b");
+          pair.world.await(closeLater(pair, inner, SECOND));
+          pair.world.await(closeLater(pair, outer, SECOND));
+
+          assertNotesAFurtherHold(pair);
+        });
+  }
+
+  @Test
+  void aHoldThatStaysOpenThroughALongWaitIsNotedAndSoAreLaterOnes() {
+    Pair.run(
+        pair -> {
+          handOver(pair, acquire(pair, "a"));
+          CoordinatedHold outer = acquire(pair, "outer");
+
+          assertThat(notesOfAWait(pair, LONG_WAIT)).containsExactly(List.of("outer"));
+          handOver(pair, outer);
+          assertNotesAFurtherHold(pair);
+        });
+  }
+
+  @Test
+  void aLongWaitIsNoNestingIfItOutlastsTheHoldOrIsForThatLock() {
+    Pair.run(
+        pair -> {
+          handOver(pair, acquire(pair, "a"));
+          var worker = closeLater(pair, acquire(pair, "a"), SECOND.plusMillis(800));
+          assertThat(notesOfAWait(pair, LONG_WAIT)).isEmpty();
+          pair.world.await(worker);
+          worker = closeLater(pair, acquire(pair, "a"), LONG_WAIT);
+          acquire(pair, "a").close();
+          pair.world.await(worker);
+
+          assertNotesNoFurtherHold(pair);
         });
   }
 

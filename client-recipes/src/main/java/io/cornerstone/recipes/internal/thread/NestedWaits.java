@@ -13,7 +13,9 @@ import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.thread.ThreadHabits.Tracker;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +26,9 @@ import java.util.stream.Stream;
 public final class NestedWaits {
   /** A lock that is free is usually acquired sooner, and then costs no note. */
   private static final Duration DELAY = Duration.ofMillis(10);
+
+  /** About as long as a request for several names stands still before it gives way unasked. */
+  private static final Duration STALL = Duration.ofSeconds(2);
 
   private static final int HELD_MAX = 100;
 
@@ -54,23 +59,62 @@ public final class NestedWaits {
   /** Reports that the calling thread waits for locks, until it closes the result. */
   public Registration await(List<String> names) {
     Thread thread = Thread.currentThread();
-    boolean needsNote = false;
-    for (Held held : holdsOf(thread)) {
-      if (!held.names().containsAll(names)) {
-        held.tracker().onNestedRequest();
-      }
-      needsNote |= held.tracker().isNoted();
-    }
-    if (!needsNote) {
+    List<Held> outer = holdsOf(thread);
+    if (outer.isEmpty()) {
       return () -> {};
     }
-    Slot note = new Slot();
-    Runnable write = () -> note.put(WaitNotes.write(session, names, noteOf(thread, names)));
-    Registration timer = Environment.of(session.client()).after(DELAY, write);
-    return () -> {
-      timer.close();
+    List<Registration> parts = new ArrayList<>();
+    for (Held held : outer) {
+      if (!held.names().containsAll(names)) {
+        parts.add(held.tracker().beginNestedWait());
+      }
+    }
+    Wait wait = new Wait(thread, names);
+    parts.add(Environment.of(session.client()).after(DELAY, wait::onDelay));
+    parts.add(wait);
+    return () -> parts.forEach(Registration::close);
+  }
+
+  /** The note of one wait. */
+  private final class Wait implements Registration {
+    private final Thread thread;
+    private final List<String> names;
+    private final Slot stallTimer = new Slot();
+    private final Slot note = new Slot();
+
+    Wait(Thread thread, List<String> names) {
+      this.thread = thread;
+      this.names = names;
+    }
+
+    void onDelay() {
+      if (hasHold(Tracker::isNoted)) {
+        write();
+      }
+      if (hasHold(not(Tracker::isNoted))) {
+        stallTimer.put(Environment.of(session.client()).after(STALL, this::onStall));
+      }
+    }
+
+    private void onStall() {
+      if (hasHold(Tracker::onStall)) {
+        write();
+      }
+    }
+
+    private boolean hasHold(Predicate<Tracker> test) {
+      return holdsOf(thread).stream().map(Held::tracker).anyMatch(test);
+    }
+
+    private void write() {
+      note.put(WaitNotes.write(session, names, noteOf(thread, names)));
+    }
+
+    @Override
+    public void close() {
+      stallTimer.close();
       note.close();
-    };
+    }
   }
 
   /** A thread that waits for a lock that it has acquired has left the release to another thread. */

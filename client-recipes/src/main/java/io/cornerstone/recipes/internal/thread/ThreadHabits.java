@@ -1,6 +1,7 @@
 package io.cornerstone.recipes.internal.thread;
 
 import com.google.common.collect.MapMaker;
+import io.cornerstone.client.Registration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -11,10 +12,15 @@ import java.util.concurrent.atomic.AtomicReference;
  * show a cycle that does not exist. Thread-safe.
  *
  * <pre>
- * UNKNOWN              another thread releases a hold                       HANDS_OVER
+ * UNKNOWN              another thread releases a hold while the thread      HANDS_OVER
+ *                      waits for another lock
  * UNKNOWN, HANDS_OVER  the thread releases a hold under which it has asked  NESTS
  *                      for another lock
+ * HANDS_OVER           a hold stays open through a long wait of the thread  NESTS
  * </pre>
+ *
+ * <p>A thread can also take two locks and then hand both over. Releases do not tell that from two
+ * single hand-overs, but a wait that stands still without its note does.
  */
 public final class ThreadHabits {
   /** Neither the values nor the trackers refer to a thread, so an entry ends with its thread. */
@@ -36,8 +42,15 @@ public final class ThreadHabits {
       return true;
     }
 
-    /** Reports that the thread asks for another lock while this hold is open. */
-    default void onNestedRequest() {}
+    /** Reports that the thread waits for another lock, until the result is closed. */
+    default Registration beginNestedWait() {
+      return () -> {};
+    }
+
+    /** Reports that such a wait stands still. Returns whether this hold is noted only from now. */
+    default boolean onStall() {
+      return false;
+    }
 
     /** Reports that the calling thread releases the hold. Only the first call counts. */
     default void onRelease() {}
@@ -53,6 +66,7 @@ public final class ThreadHabits {
   private final class Acquired implements Tracker {
     private final AtomicReference<Habit> habit;
     private final AtomicBoolean isReleased = new AtomicBoolean();
+    private volatile boolean isThreadWaiting;
     private boolean hasNestedRequest; // Only the acquiring thread uses it.
 
     Acquired(AtomicReference<Habit> habit) {
@@ -65,8 +79,17 @@ public final class ThreadHabits {
     }
 
     @Override
-    public void onNestedRequest() {
+    public Registration beginNestedWait() {
       hasNestedRequest = true;
+      isThreadWaiting = true;
+      return () -> isThreadWaiting = false;
+    }
+
+    @Override
+    public boolean onStall() {
+      return isThreadWaiting
+          && !isReleased.get()
+          && habit.compareAndSet(Habit.HANDS_OVER, Habit.NESTS);
     }
 
     @Override
@@ -75,10 +98,10 @@ public final class ThreadHabits {
         return;
       }
       boolean isOwnThread = habit.equals(habits.get(Thread.currentThread()));
-      if (!isOwnThread) {
-        habit.compareAndSet(Habit.UNKNOWN, Habit.HANDS_OVER);
-      } else if (hasNestedRequest) {
+      if (isOwnThread && hasNestedRequest) {
         habit.set(Habit.NESTS);
+      } else if (isThreadWaiting) {
+        habit.compareAndSet(Habit.UNKNOWN, Habit.HANDS_OVER);
       }
     }
   }

@@ -21,7 +21,13 @@ class ThreadHabitsTest {
   }
 
   private Reference<Thread> trackOnNewThread(List<Tracker> trackers) throws InterruptedException {
-    Thread thread = new Thread(() -> trackers.add(habits.track()));
+    Runnable acquireAndWait =
+        () -> {
+          Tracker tracker = habits.track();
+          var unused = tracker.beginNestedWait();
+          trackers.add(tracker);
+        };
+    Thread thread = new Thread(acquireAndWait);
     thread.start();
     thread.join();
     return new WeakReference<>(thread);
