@@ -63,13 +63,8 @@ class GivingWayMutationTest extends PlantedBugs {
           new Mutation(
               "habits: each own release is a nesting",
               HABITS,
-              "isOwnThread && hasNestedRequest",
-              "isOwnThread"),
-          new Mutation(
-              "habits: each release by another thread is a hand-over",
-              HABITS,
-              "else if (isThreadWaiting)",
-              "else if (!isOwnThread)"),
+              "if (hasNestedRequest)",
+              "if (true)"),
           new Mutation(
               "habits: a wait never ends", HABITS, "() -> isThreadWaiting = false", "() -> {}"),
           new Mutation(

@@ -26,11 +26,8 @@ class HandedOverHoldsSimulationTest {
     return pair.anna.lock(name).acquire(WAIT);
   }
 
-  /** A worker closes the hold while this thread waits for another lock. */
   private static void handOver(Pair pair, CoordinatedHold hold) throws Exception {
-    var worker = closeLater(pair, hold, SECOND.dividedBy(2));
-    var unused = notesOfAWait(pair);
-    pair.world.await(worker);
+    pair.world.await(closeLater(pair, hold, Duration.ZERO));
   }
 
   private static CompletableFuture<Void> closeLater(
@@ -91,19 +88,6 @@ class HandedOverHoldsSimulationTest {
   }
 
   @Test
-  void aReleaseWhileTheThreadDoesNotWaitIsNoHandOver() {
-    Pair.run(
-        pair -> {
-          CoordinatedHold outer = acquire(pair, "a");
-          CoordinatedHold inner = acquire(pair, "b");
-          pair.world.await(closeLater(pair, inner, SECOND));
-          pair.world.await(closeLater(pair, outer, SECOND));
-
-          assertNotesAFurtherHold(pair);
-        });
-  }
-
-  @Test
   void aHoldThatStaysOpenThroughALongWaitIsNotedAndSoAreLaterOnes() {
     Pair.run(
         pair -> {
@@ -125,6 +109,7 @@ class HandedOverHoldsSimulationTest {
           assertThat(notesOfAWait(pair, LONG_WAIT)).isEmpty();
           pair.world.await(worker);
           worker = closeLater(pair, acquire(pair, "a"), LONG_WAIT);
+          acquire(pair, "b").close();
           acquire(pair, "a").close();
           pair.world.await(worker);
 

@@ -52,6 +52,12 @@ class LocksBesideNestingSimulationTest {
         handOver(one, EVENT, inTurns(number));
       }
     },
+    HANDS_OVER_LONG_WORK {
+      @Override
+      void call(Coordinator one, int number) throws Exception {
+        handOver(one, Pair.SECOND, inTurns(number));
+      }
+    },
     HANDS_OVER_A_PAIR {
       @Override
       void call(Coordinator one, int number) throws Exception {
@@ -135,8 +141,9 @@ class LocksBesideNestingSimulationTest {
     "NESTS_WITH_RUN,                 2, 2000, 1000",
     "NESTS_WITH_ACQUIRE,             1, 1000, 1000",
     "NESTS_WITH_ACQUIRE,             2, 2000, 1000",
-    "HANDS_OVER,                     1, 3000, 1000",
-    "HANDS_OVER_A_PAIR,              1, 1000, 1000",
+    "HANDS_OVER,                     1, 1000, 1000",
+    "HANDS_OVER_LONG_WORK,           1, 2000, 2000",
+    "HANDS_OVER_A_PAIR,              1, 3000, 3000",
     "HANDS_OVER_A_PAIR,              2, 4000, 4000",
     "HANDS_OVER_PAIRS_IN_A_PIPELINE, 1, 4000, 4000",
     "HANDS_OVER_PAIRS_IN_A_PIPELINE, 2, 4000, 4000",

@@ -12,8 +12,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * show a cycle that does not exist. Thread-safe.
  *
  * <pre>
- * UNKNOWN              another thread releases a hold while the thread      HANDS_OVER
- *                      waits for another lock
+ * UNKNOWN              another thread releases a hold                       HANDS_OVER
  * UNKNOWN, HANDS_OVER  the thread releases a hold under which it has asked  NESTS
  *                      for another lock
  * HANDS_OVER           a hold stays open through a long wait of the thread  NESTS
@@ -98,10 +97,10 @@ public final class ThreadHabits {
         return;
       }
       boolean isOwnThread = habit.equals(habits.get(Thread.currentThread()));
-      if (isOwnThread && hasNestedRequest) {
-        habit.set(Habit.NESTS);
-      } else if (isThreadWaiting) {
+      if (!isOwnThread) {
         habit.compareAndSet(Habit.UNKNOWN, Habit.HANDS_OVER);
+      } else if (hasNestedRequest) {
+        habit.set(Habit.NESTS);
       }
     }
   }
