@@ -146,6 +146,28 @@ class TakingTurnsSimulationTest {
         });
   }
 
+  /** Each item would wait for the next one, which comes before the patience ends. */
+  @ParameterizedTest
+  @CsvSource({"3, 0", "3, 1", "3, 2", "20, 1"})
+  void aDeadConsumerDelaysOnlyTheFirstItemsOfAFastFlow(int size, int dead) {
+    run(
+        false,
+        128,
+        rig -> {
+          rig.add(size);
+          rig.end(dead, "die");
+          rig.workMillis = LONG_MILLIS;
+          for (int i = 0; i < 40; i++) {
+            rig.put(0);
+            rig.fleet.advance(100);
+          }
+          rig.awaitAll();
+          assertThat(rig.waits.values()).filteredOn(wait -> wait >= 100).hasSizeBetween(1, 6);
+          rig.fleet.advance(500);
+          assertThat(rig.line()).hasSize(size - 1);
+        });
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {16, 40})
   void theDeathOfAProcessThatHasTheWholeFrontDelaysItemsByASecond(int consumers) {
