@@ -14,6 +14,7 @@ import io.cornerstone.recipes.internal.layout.ContenderNames;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -123,6 +124,12 @@ public final class LineView {
   /** The number of consumers ahead. In the zone {@code FAR}, there may be more. */
   int rank() {
     return ahead.size();
+  }
+
+  /** The key of the first consumer in the line, if this one is behind it at the front. */
+  Optional<KeyValue> head() {
+    boolean isKnown = zone() == Zone.FRONT && !ahead.isEmpty();
+    return isKnown ? Optional.of(ahead.get(ahead.size() - 1)) : Optional.empty();
   }
 
   /** Whether the key of this consumer is gone. */

@@ -53,6 +53,7 @@ public final class TakerLine implements LinePlace.Listener {
   private final Listener listener;
   private final LinePlace place;
   private final Arrivals arrivals;
+  private final HeadSilence silence = new HeadSilence();
   private final Set<KeyValue> heldBackAtEntry;
 
   /** The events since the consumer began to take, some of which its last read may have missed. */
@@ -226,6 +227,7 @@ public final class TakerLine implements LinePlace.Listener {
     state = State.TAKING;
     coverage = coverage == Coverage.NONE ? Coverage.NONE : Coverage.WHOLE;
     unseen.clear();
+    silence.pause();
     setTimer(EmptyRead.NEVER);
   }
 
@@ -235,7 +237,9 @@ public final class TakerLine implements LinePlace.Listener {
    * @param overlaps whether an item of an earlier claim is still in progress
    */
   public boolean mustLeaveAfterClaim(boolean leavesBacklog, boolean overlaps) {
-    Claim won = new Claim(isOverdue, leavesBacklog, hasWaited, overlaps);
+    LineView view = place.view();
+    boolean isHeadSilent = TurnRule.isSilentTooLong(view.rank(), silence.millisOf(view.head()));
+    Claim won = new Claim(isOverdue || isHeadSilent, leavesBacklog, hasWaited, overlaps);
     isOverdue = false;
     freeSinceMillis = EmptyRead.NEVER;
     if (TurnRule.evictsAfter(won, standing())) {
@@ -299,6 +303,7 @@ public final class TakerLine implements LinePlace.Listener {
     if (!events.isEmpty()) {
       seenRevision = events.get(events.size() - 1).modRevision();
     }
+    silence.changed(events);
     place.changed(events);
     if (state == State.TAKING) {
       unseen.addAll(events);
@@ -311,6 +316,7 @@ public final class TakerLine implements LinePlace.Listener {
   private void decide(boolean isWokenByClock) {
     long now = clock.millis();
     freeSinceMillis = arrivals.free() == 0 ? EmptyRead.NEVER : Math.min(freeSinceMillis, now);
+    silence.look(place.view().head(), arrivals.free() > 0, now);
     if (place.isMoving()) {
       return; // The end of the move brings the new rank.
     }

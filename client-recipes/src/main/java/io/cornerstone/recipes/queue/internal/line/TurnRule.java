@@ -42,7 +42,8 @@ final class TurnRule {
   /**
    * A claim that has won items.
    *
-   * @param wasOverdue whether it followed an {@link Turn.Overdue} turn
+   * @param wasOverdue whether it followed an {@link Turn.Overdue} turn, or the first consumer has
+   *     been {@linkplain #isSilentTooLong silent too long}
    * @param leavesBacklog whether an item is left for each consumer at the front
    * @param hasWaited whether the consumer has watched the queue without an item since it joined
    * @param overlaps whether an item of an earlier claim is still in progress
@@ -81,6 +82,11 @@ final class TurnRule {
       return isWokenByClock ? new Turn.Overdue() : new Turn.Now();
     }
     return new Turn.At(Math.min(items.sinceMillis(), EmptyRead.NEVER - patience) + patience);
+  }
+
+  /** The short waits of many items count as one long wait. See {@link HeadSilence}. */
+  static boolean isSilentTooLong(int rank, long silenceMillis) {
+    return silenceMillis > patienceMillis(rank);
   }
 
   private static long patienceMillis(int rank) {

@@ -31,6 +31,8 @@ class LineMutationTest extends PlantedBugs {
             "a dead consumer stays in a short line",
             "return claim.wasOverdue() ||",
             "return (claim.wasOverdue() && place.isCrowded()) ||"),
+        bug("a live first consumer counts as silent", "HeadSilence", "sumMillis = 0;", "")
+            .detectedBy(HeadSilenceTest.class),
         bug("one session holds the front", "LineView", " || isBehindOneSession()", "")
             .detectedBy(LineViewTest.class),
         bug(
