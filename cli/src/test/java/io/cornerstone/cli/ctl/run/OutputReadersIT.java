@@ -77,7 +77,7 @@ class OutputReadersIT {
       strings = {
         "exec > >(: >reader.on; exec tee log); serve \"wait $!\"",
         "mkfifo pipe; { : >reader.on; exec tee log; } <pipe & exec >pipe; serve wait",
-        "mkfifo pipe; { : >reader.on; exec tee log; } <pipe & exec >pipe; serve 'wait >/dev/null'"
+        "mkfifo pipe; { : >reader.on; exec tee log; } <pipe & exec >pipe; serve 'exec >&-; wait'"
       })
   void aTrapThatWaitsForItsReaderRunsToItsEnd(String script) throws Exception {
     CompletableFuture<Integer> exit = start(script);
@@ -86,18 +86,6 @@ class OutputReadersIT {
     console.requestStop();
 
     assertThat(exit.get()).isZero();
-  }
-
-  @Test
-  void aTrapThatClosesItsOutputCanWaitForTheLastLines() throws Exception {
-    CompletableFuture<Integer> exit =
-        start("exec > >(: >reader.on; sort >log); serve \"echo last; exec >&-; wait $!\"");
-    await("reader.on");
-
-    console.requestStop();
-
-    assertThat(exit.get()).isZero();
-    assertThat(directory.resolve("log")).hasContent("last");
   }
 
   /** Such a reader would publish a dump that lacks its end. */
@@ -111,6 +99,22 @@ class OutputReadersIT {
             serve :
             """);
     List.of("reader.on", "slow.on").forEach(this::await);
+
+    console.requestStop();
+
+    assertThat(exit.get()).isZero();
+    assertThat(directory.resolve("published")).doesNotExist();
+  }
+
+  @Test
+  void aTrapThatClosesItsOutputAndWaitsPublishesNothing() throws Exception {
+    CompletableFuture<Integer> exit =
+        start(
+            """
+            exec > >(: >reader.on; while read -r row; do :; done; : >published)
+            serve "exec >&-; wait $!"
+            """);
+    await("reader.on");
 
     console.requestStop();
 
