@@ -5,7 +5,6 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,18 +75,6 @@ final class OutputReaders implements AutoCloseable {
           && pipes.keySet().containsAll(children);
     } catch (IOException e) {
       return false; // The system does not tell, or the process has just gone.
-    }
-  }
-
-  /** Returns whether a process has one of the pipes open, under any descriptor. */
-  boolean areFedBy(ProcessHandle process) {
-    List<Path> read = pipes.keySet().stream().flatMap(one -> target(one, INPUT).stream()).toList();
-    try (Stream<Path> links = Files.list(file(process, "fd"))) {
-      return links
-          .flatMap(link -> target(process, Integer.parseInt(link.toFile().getName())).stream())
-          .anyMatch(read::contains);
-    } catch (IOException | UncheckedIOException e) {
-      return true; // The process has just gone, and the readers must not see that.
     }
   }
 

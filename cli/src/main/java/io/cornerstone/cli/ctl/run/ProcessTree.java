@@ -37,16 +37,13 @@ final class ProcessTree {
       others.forEach(ProcessHandle::destroy);
       BooleanSupplier isGraceOver = after(grace);
 
-      BooleanSupplier isOver = () -> isUrgent.getAsBoolean() || isGraceOver.getAsBoolean();
-      BooleanSupplier areAwaited = () -> running(others).stream().allMatch(readers::areAwaitedBy);
-      awaitEnd(others, () -> isOver.getAsBoolean() || areAwaited.getAsBoolean());
-      List<ProcessHandle> waiting = running(others);
-      if (!isOver.getAsBoolean()
-          && !waiting.isEmpty()
-          && waiting.stream().noneMatch(readers::areFedBy)) {
-        readers.close(); // The script has closed its output, and waits for the last lines.
-        awaitEnd(others, isOver);
-      }
+      awaitEnd(
+          others,
+          () ->
+              spared.isEmpty()
+                  || isUrgent.getAsBoolean()
+                  || isGraceOver.getAsBoolean()
+                  || running(others).stream().allMatch(readers::areAwaitedBy));
       List<ProcessHandle> late = withDescendants(running(spared));
       if (!isGraceOver.getAsBoolean()) {
         late.forEach(ProcessHandle::destroy);
