@@ -79,18 +79,13 @@ public final class CoordinatedDoubleBarrier {
 
   private record Inside(Round round, Session session, Registration counted) implements State {}
 
-  CoordinatedDoubleBarrier(
-      Context context,
-      Multiset<String> entered,
-      UnfinishedRounds unfinished,
-      String name,
-      int members) {
+  CoordinatedDoubleBarrier(Context context, Multiset<String> entered, String name, int members) {
     Arguments.requirePositive(members, "members");
     this.context = context;
     this.name = name;
     this.members = members;
     this.entered = entered;
-    this.unfinished = unfinished;
+    this.unfinished = UnfinishedRounds.of(context);
   }
 
   /**

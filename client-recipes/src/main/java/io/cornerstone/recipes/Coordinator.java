@@ -18,7 +18,6 @@ import io.cornerstone.recipes.coordinator.internal.LeaderLoop;
 import io.cornerstone.recipes.coordinator.internal.LeaderWork;
 import io.cornerstone.recipes.coordinator.internal.NameUse;
 import io.cornerstone.recipes.coordinator.internal.PeriodicRuns;
-import io.cornerstone.recipes.coordinator.internal.UnfinishedRounds;
 import io.cornerstone.recipes.coordinator.internal.partitions.Owners;
 import io.cornerstone.recipes.coordinator.internal.partitions.PartitionMember;
 import io.cornerstone.recipes.coordinator.internal.schedule.Scheduler;
@@ -70,13 +69,11 @@ public final class Coordinator implements AutoCloseable {
   private final Closer closer;
   private final Map<String, PartitionMember> partitionMembers = new ConcurrentHashMap<>();
   private final Multiset<String> entered = ConcurrentHashMultiset.create(); // Double barriers.
-  private final UnfinishedRounds unfinishedRounds;
 
   private Coordinator(Client client, boolean ownsClient, CoordinatorOptions options) {
     this.context = Context.of(client, options);
     this.scheduler = new Scheduler(context, options);
     this.locks = new NamedLocks(context);
-    this.unfinishedRounds = new UnfinishedRounds(context);
     this.closer = new Closer(context, ownsClient);
   }
 
@@ -431,8 +428,7 @@ public final class Coordinator implements AutoCloseable {
    * @param members how many must enter; the same for all instances
    */
   public CoordinatedDoubleBarrier doubleBarrier(String name, int members) {
-    return new CoordinatedDoubleBarrier(
-        context, entered, unfinishedRounds, Arguments.requireName(name), members);
+    return new CoordinatedDoubleBarrier(context, entered, Arguments.requireName(name), members);
   }
 
   /** The client, for keys and for the asynchronous recipes. */

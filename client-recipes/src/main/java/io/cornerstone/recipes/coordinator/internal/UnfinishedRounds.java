@@ -20,8 +20,15 @@ public final class UnfinishedRounds {
   /** The revision of the mark of the latest such round, by the name of its barrier. */
   private final Map<String, Long> marks = new ConcurrentHashMap<>();
 
-  public UnfinishedRounds(Context context) {
+  private UnfinishedRounds(Context context) {
     this.context = context;
+  }
+
+  @SuppressWarnings("deprecation") // Attachments are meant for the recipes.
+  public static UnfinishedRounds of(Context context) {
+    return context
+        .sessions()
+        .attachment(UnfinishedRounds.class, () -> new UnfinishedRounds(context));
   }
 
   /** Remembers a round until its stragglers have left, also if the name is never used again. */

@@ -32,27 +32,29 @@ public final class ThreadHabits {
   }
 
   /** Follows one hold. */
-  public interface Tracker {
+  public static class Tracker {
     /** For a hold that says nothing about the habit of its thread, and is always in its notes. */
-    Tracker NONE = new Tracker() {};
+    public static final Tracker NONE = new Tracker();
+
+    private Tracker() {}
 
     /** Whether the wait notes of the thread name this hold. */
-    default boolean isNoted() {
+    public boolean isNoted() {
       return true;
     }
 
     /** Reports that the thread waits for another lock, until the result is closed. */
-    default Registration beginNestedWait() {
+    public Registration beginNestedWait() {
       return () -> {};
     }
 
     /** Reports that such a wait stands still. Returns whether this hold is noted only from now. */
-    default boolean onStall() {
+    public boolean onStall() {
       return false;
     }
 
     /** Reports that the calling thread releases the hold. Only the first call counts. */
-    default void onRelease() {}
+    public void onRelease() {}
   }
 
   /** Returns the tracker for a hold that the calling thread takes with {@code acquire}. */
@@ -62,7 +64,7 @@ public final class ThreadHabits {
             Thread.currentThread(), thread -> new AtomicReference<>(Habit.UNKNOWN)));
   }
 
-  private final class Acquired implements Tracker {
+  private final class Acquired extends Tracker {
     private final AtomicReference<Habit> habit;
     private final AtomicBoolean isReleased = new AtomicBoolean();
     private volatile boolean isThreadWaiting;
