@@ -3,6 +3,7 @@ package io.cornerstone.recipes.coordinator.internal;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.CoordinatorOptions;
@@ -53,10 +54,10 @@ public record Context(
     lifecycle.add(Lifecycle.Phase.RELEASE, sender::close);
     QuotaCheck quota =
         new QuotaCheck(sessions.client(), Bytes.of(JobKeys.ROOT), options.historyRetention());
-    options
-        .historyRetention()
-        .map(span -> Compactor.start(sessions.client(), span))
-        .ifPresent(compactor -> sessions.onEnded(compactor::close));
+    if (options.historyRetention().isPresent()) {
+      Registration compactor = Compactor.start(sessions.client(), options.historyRetention().get());
+      sessions.onEnded(compactor::close);
+    }
     WorkInterceptor interceptor = options.interceptor();
     Runner runner =
         new Runner(
@@ -102,9 +103,9 @@ public record Context(
             ? Optional.of(ThisProcess.identity(client, options.applicationName().orElse(""), name))
             : Optional.empty();
     var unused = sessions.attachment(Describer.class, () -> new Describer(name, identity));
-    options
-        .stopMargin()
-        .ifPresent(time -> sessions.attachment(StopMargin.class, () -> new StopMargin(time)));
+    if (options.stopMargin().isPresent()) {
+      sessions.attachment(StopMargin.class, () -> new StopMargin(options.stopMargin().get()));
+    }
     return sessions;
   }
 
