@@ -2,6 +2,7 @@ package io.cornerstone.cli.ctl.run;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cornerstone.client.fake.Eventually;
 import java.io.InputStream;
@@ -120,6 +121,46 @@ class OutputReadersIT {
 
     assertThat(exit.get()).isZero();
     assertThat(directory.resolve("published")).doesNotExist();
+  }
+
+  /** Like a JVM, this reader goes on reading while it handles the signal. */
+  @Test
+  void aReaderHasAsMuchTimeToStopAsTheScriptTook() throws Exception {
+    CompletableFuture<Integer> exit =
+        start(
+            """
+            copy() { trap '' TERM; : >reader.on; while read -r row; do :; done; : >published; }
+            exec > >(trap 'sleep 0.1; kill -9 $!; exit' TERM; copy <&0 & wait)
+            serve 'sleep 2'
+            """);
+    await("reader.on");
+
+    console.requestStop();
+
+    assertThat(exit.get()).isZero();
+    assertThat(directory.resolve("published")).doesNotExist();
+  }
+
+  /** Unlike a shell, most programs collect only the child that they wait for. */
+  @Test
+  void aChildThatHasEndedDoesNotHideTheWaitForTheReader() throws Exception {
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/perl")), "needs Perl");
+    CompletableFuture<Integer> exit =
+        start(
+            """
+            exec > >(: >reader.on; exec tee log)
+            reader=$!
+            sleep 60 &
+            exec /usr/bin/perl -e '
+              $SIG{TERM} = sub { close STDOUT; waitpid $ARGV[0], 0; exit 0 };
+              open my $on, ">", "script.on";
+              sleep 1 while 1' "$reader"
+            """);
+    await("reader.on");
+
+    console.requestStop();
+
+    assertThat(exit.get()).isZero();
   }
 
   @Test
