@@ -64,11 +64,11 @@ final class OutputReaders implements AutoCloseable {
    */
   boolean areAwaitedBy(ProcessHandle process) {
     try {
-      List<String> sleeps = sleepCount(process);
-      List<ProcessHandle> children = process.children().toList();
+      Optional<String> sleeps = ProcessStatus.of(process).sleepCount();
+      List<ProcessHandle> children = process.children().filter(ProcessStatus::isRunning).toList();
       String place = Files.readString(file(process, "wchan"), ISO_8859_1);
       boolean waitsForChild = place.contains("do_wait") || place.contains("sigsuspend");
-      boolean hasSleptThroughout = sleeps.equals(sleepCount(process));
+      boolean hasSleptThroughout = sleeps.equals(ProcessStatus.of(process).sleepCount());
       return waitsForChild
           && hasSleptThroughout
           && !children.isEmpty()
@@ -76,12 +76,6 @@ final class OutputReaders implements AutoCloseable {
     } catch (IOException e) {
       return false; // The system does not tell, or the process has just gone.
     }
-  }
-
-  private static List<String> sleepCount(ProcessHandle process) throws IOException {
-    return Files.readAllLines(file(process, "status"), ISO_8859_1).stream()
-        .filter(line -> line.startsWith("voluntary_ctxt_switches:"))
-        .toList();
   }
 
   /** Lets the readers see the end of their input. */

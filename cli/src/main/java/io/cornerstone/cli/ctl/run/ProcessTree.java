@@ -1,9 +1,5 @@
 package io.cornerstone.cli.ctl.run;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +31,7 @@ final class ProcessTree {
       List<ProcessHandle> spared = withDescendants(readers.processes());
       List<ProcessHandle> others = all.stream().filter(one -> !spared.contains(one)).toList();
       others.forEach(ProcessHandle::destroy);
+      long signalled = System.nanoTime();
       BooleanSupplier isGraceOver = after(grace);
 
       awaitEnd(
@@ -47,6 +44,7 @@ final class ProcessTree {
       List<ProcessHandle> late = withDescendants(running(spared));
       if (!isGraceOver.getAsBoolean()) {
         late.forEach(ProcessHandle::destroy);
+        awaitReaders(late, Duration.ofNanos(System.nanoTime() - signalled), grace);
         readers.close();
       }
 
@@ -57,6 +55,19 @@ final class ProcessTree {
     } finally {
       readers.close();
     }
+  }
+
+  /**
+   * A reader may go on reading while it handles the signal, as a JVM does. So it gets the time that
+   * it would have had if it had not been spared. Half of the remaining grace is kept for readers
+   * that need the end of their input to stop.
+   */
+  private static void awaitReaders(List<ProcessHandle> readers, Duration spared, Duration grace)
+      throws InterruptedException {
+    Duration limit = grace.minus(spared).dividedBy(2);
+    List<ProcessHandle> stopping =
+        readers.stream().filter(one -> !ProcessStatus.of(one).ignoresSigterm()).toList();
+    awaitEnd(stopping, after(spared.compareTo(limit) < 0 ? spared : limit));
   }
 
   /** Parents come first. A script would otherwise see its child end, and run its next line. */
@@ -85,18 +96,6 @@ final class ProcessTree {
   }
 
   private static List<ProcessHandle> running(List<ProcessHandle> processes) {
-    return processes.stream().filter(one -> one.isAlive() && !isZombie(one)).toList();
-  }
-
-  /** In a container without an init process, an orphan that has ended counts as alive for ever. */
-  private static boolean isZombie(ProcessHandle process) {
-    try {
-      Path file = Path.of("/proc", Long.toString(process.pid()), "status");
-      List<String> status = Files.readAllLines(file, StandardCharsets.ISO_8859_1);
-      // The state is that of the first thread, which may end before the others.
-      return status.contains("State:\tZ (zombie)") && status.contains("Threads:\t1");
-    } catch (IOException e) {
-      return false; // This is not Linux, or the process has just gone.
-    }
+    return processes.stream().filter(ProcessStatus::isRunning).toList();
   }
 }

@@ -1,0 +1,51 @@
+package io.cornerstone.cli.ctl.run;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** What Linux tells about a process. It is empty on other systems, and once the process is gone. */
+record ProcessStatus(List<String> lines) {
+  private static final int SIGTERM = 15;
+
+  static ProcessStatus of(ProcessHandle process) {
+    try {
+      Path file = Path.of("/proc", Long.toString(process.pid()), "status");
+      return new ProcessStatus(Files.readAllLines(file, ISO_8859_1));
+    } catch (IOException e) {
+      return new ProcessStatus(List.of());
+    }
+  }
+
+  /** A process that has ended counts as alive until its parent collects it, which may be never. */
+  static boolean isRunning(ProcessHandle process) {
+    return process.isAlive() && !of(process).isZombie();
+  }
+
+  private boolean isZombie() {
+    // The state is that of the first thread, which may end before the others.
+    return lines.contains("State:\tZ (zombie)") && lines.contains("Threads:\t1");
+  }
+
+  boolean ignoresSigterm() {
+    return new BigInteger(field("SigIgn").orElse("0"), 16).testBit(SIGTERM - 1);
+  }
+
+  /** Changes whenever the process has gone to sleep again. */
+  Optional<String> sleepCount() {
+    return field("voluntary_ctxt_switches");
+  }
+
+  private Optional<String> field(String name) {
+    String start = name + ":\t";
+    return lines.stream()
+        .filter(line -> line.startsWith(start))
+        .map(line -> line.substring(start.length()))
+        .findFirst();
+  }
+}
