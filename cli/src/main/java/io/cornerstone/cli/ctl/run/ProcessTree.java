@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 /** Ends a process together with its descendants. */
 final class ProcessTree {
   private static final Duration KILL_TIME = Duration.ofSeconds(1);
+  private static final Duration READER_TIME = Duration.ofSeconds(1);
   private static final long LOOK_MILLIS = 20;
 
   private ProcessTree() {}
@@ -43,8 +44,7 @@ final class ProcessTree {
                   || running(others).stream().allMatch(readers::areAwaitedBy));
       List<ProcessHandle> late = withDescendants(running(spared));
       if (!isGraceOver.getAsBoolean()) {
-        late.forEach(ProcessHandle::destroy);
-        awaitReaders(late, Duration.ofNanos(System.nanoTime() - signalled), grace);
+        stopReaders(late, Duration.ofNanos(System.nanoTime() - signalled), isGraceOver);
         readers.close();
       }
 
@@ -58,16 +58,18 @@ final class ProcessTree {
   }
 
   /**
-   * A reader may go on reading while it handles the signal, as a JVM does. So it gets the time that
-   * it would have had if it had not been spared. Half of the remaining grace is kept for readers
-   * that need the end of their input to stop.
+   * A reader may go on reading while it handles the signal, as a JVM does, and must not see the end
+   * of its input then. The wait is short, since another reader may need that end in order to stop.
    */
-  private static void awaitReaders(List<ProcessHandle> readers, Duration spared, Duration grace)
+  private static void stopReaders(
+      List<ProcessHandle> readers, Duration spared, BooleanSupplier isGraceOver)
       throws InterruptedException {
-    Duration limit = grace.minus(spared).dividedBy(2);
+    // The list comes first, because a handler may begin by ignoring further signals.
     List<ProcessHandle> stopping =
         readers.stream().filter(one -> !ProcessStatus.of(one).ignoresSigterm()).toList();
-    awaitEnd(stopping, after(spared.compareTo(limit) < 0 ? spared : limit));
+    readers.forEach(ProcessHandle::destroy);
+    BooleanSupplier isTimeOver = after(spared.compareTo(READER_TIME) < 0 ? spared : READER_TIME);
+    awaitEnd(stopping, () -> isTimeOver.getAsBoolean() || isGraceOver.getAsBoolean());
   }
 
   /** Parents come first. A script would otherwise see its child end, and run its next line. */

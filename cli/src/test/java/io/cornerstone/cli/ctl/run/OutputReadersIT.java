@@ -124,21 +124,39 @@ class OutputReadersIT {
   }
 
   /** Like a JVM, this reader goes on reading while it handles the signal. */
-  @Test
-  void aReaderHasAsMuchTimeToStopAsTheScriptTook() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {":", "trap \"\" TERM"})
+  void aReaderHasTimeToStopBeforeItsInputEnds(String firstStep) throws Exception {
     CompletableFuture<Integer> exit =
         start(
             """
             copy() { trap '' TERM; : >reader.on; while read -r row; do :; done; : >published; }
-            exec > >(trap 'sleep 0.1; kill -9 $!; exit' TERM; copy <&0 & wait)
-            serve 'sleep 2'
-            """);
+            exec > >(trap '%s; sleep 0.05; kill -9 $!; exit' TERM; copy <&0 & wait)
+            serve 'sleep 1'
+            """
+                .formatted(firstStep));
     await("reader.on");
 
     console.requestStop();
 
     assertThat(exit.get()).isZero();
     assertThat(directory.resolve("published")).doesNotExist();
+  }
+
+  @Test
+  void aReaderThatStopsOnlyAtTheEndOfItsInputLeavesTimeForTheRestOfTheTrap() throws Exception {
+    CompletableFuture<Integer> exit =
+        start(
+            """
+            copy() { trap '' TERM; : >reader.on; exec cat >log; }
+            exec > >(trap : TERM; copy <&0 & until wait; do :; done)
+            serve "sleep 3.3; exec >&-; wait $!; sleep 3.5"
+            """);
+    await("reader.on");
+
+    console.requestStop();
+
+    assertThat(exit.get()).isZero();
   }
 
   /** Unlike a shell, most programs collect only the child that they wait for. */
