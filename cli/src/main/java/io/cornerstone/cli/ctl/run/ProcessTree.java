@@ -45,6 +45,9 @@ final class ProcessTree {
       List<ProcessHandle> late = withDescendants(running(spared));
       if (!isGraceOver.getAsBoolean()) {
         stopReaders(late, Duration.ofNanos(System.nanoTime() - signalled), isGraceOver);
+      }
+      // After the grace, the input must last until the readers are killed.
+      if (!isGraceOver.getAsBoolean()) {
         readers.close();
       }
 

@@ -13,6 +13,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(30)
@@ -65,6 +67,27 @@ class ProcessTreeIT {
 
     assertThat(script.waitFor()).isEqualTo(137);
     assertThat(started).hasSize(2).allMatch(one -> one.info().command().isEmpty());
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void aReaderThatIsStoppingAtTheEndOfTheGraceSeesNoEndOfItsInput() throws Exception {
+    Process script =
+        start(
+            """
+            pipe=%s; mkfifo "$pipe"
+            copy() { trap '' TERM; : >"$pipe.on"; while read -r row; do :; done; echo published; }
+            (trap : TERM; copy <"$pipe" & until wait; do :; done) <"$pipe" &
+            exec 2>"$pipe"
+            until [ -e "$pipe.on" ]; do sleep 0.02; done
+            trap 'sleep 0.6; exit' TERM; echo on; read line
+            """
+                .formatted(output + ".pipe"));
+
+    assertThat(ProcessTree.terminate(script.toHandle(), Duration.ofSeconds(1), () -> false))
+        .isEmpty();
+
+    assertThat(printed()).containsExactly("on");
   }
 
   /** Returns when the script has printed its first line. */
