@@ -30,6 +30,9 @@ class TakingTurnsSimulationTest {
   /** The time for some round trips. */
   private static final long PROMPT_MILLIS = 50;
 
+  /** The least time that a consumer waits for those ahead. */
+  private static final long PATIENCE_MILLIS = 200;
+
   private interface Script {
     void run(QueueFleet rig) throws Exception;
   }
@@ -91,6 +94,7 @@ class TakingTurnsSimulationTest {
         rig -> {
           rig.add(3);
           rig.broken.addAll(List.of(0, 1, 2));
+          rig.fleet.setClocks(); // A clock that is ahead takes a repeated item out of turn.
           rig.put(0);
           rig.world.await("three attempts", () -> rig.attempts.size() == 3);
           assertThat(rig.attempts).containsExactly(0, 1, 2);
@@ -181,7 +185,10 @@ class TakingTurnsSimulationTest {
           rig.end(0, "die");
           rig.putOneByOne(10);
           assertThat(rig.longestWait()).isBetween(900L, 1_000 + SLOW_SYNCS_MILLIS);
-          assertThat(rig.medianWait()).isLessThan(PROMPT_MILLIS);
+          List<Long> waits = List.copyOf(rig.waits.values());
+          int evictions = (consumers + 15) / 16; // Each removes up to 16 keys.
+          assertThat(waits).filteredOn(wait -> wait >= PATIENCE_MILLIS).hasSize(evictions);
+          assertThat(waits.subList(5, 10)).allMatch(wait -> wait < PROMPT_MILLIS);
         });
   }
 
