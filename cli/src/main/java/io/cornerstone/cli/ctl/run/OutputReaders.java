@@ -3,8 +3,10 @@ package io.cornerstone.cli.ctl.run;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
+import static java.util.function.Predicate.not;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,16 +34,25 @@ final class OutputReaders implements AutoCloseable {
   /**
    * Finds the candidates whose standard input is the pipe of the command's output or error. There
    * are none without {@code /proc}.
+   *
+   * <p>There are also none if one of them or of their descendants outlives SIGTERM. Nothing tells
+   * whether such a process needs the end of its input in order to stop, or must not see it.
    */
   static OutputReaders among(List<ProcessHandle> candidates, ProcessHandle command) {
     List<Path> outputs =
-        Stream.of(OUTPUT, ERROR).flatMap(number -> target(command, number).stream()).toList();
+        Stream.of(OUTPUT, ERROR).flatMap(number -> target(link(command, number)).stream()).toList();
+    List<ProcessHandle> found =
+        candidates.stream()
+            .filter(one -> !one.equals(command))
+            .filter(one -> target(link(one, INPUT)).filter(outputs::contains).isPresent())
+            .filter(OutputReaders::readsPipe)
+            .toList();
     OutputReaders readers = new OutputReaders();
-    candidates.stream()
-        .filter(one -> !one.equals(command))
-        .filter(one -> target(one, INPUT).filter(outputs::contains).isPresent())
-        .filter(OutputReaders::readsPipe)
-        .forEach(readers::add);
+    if (found.stream()
+        .flatMap(one -> Stream.concat(Stream.of(one), one.descendants()))
+        .noneMatch(one -> ProcessStatus.of(one).outlivesSigterm())) {
+      found.forEach(readers::add);
+    }
     return readers;
   }
 
@@ -59,22 +70,34 @@ final class OutputReaders implements AutoCloseable {
   }
 
   /**
-   * Returns whether a process sleeps until a child ends, and has no children but these readers. A
-   * trap that calls {@code wait} cannot go on then.
+   * Returns whether a process or one of its descendants may still write to these readers. It cannot
+   * if it has closed their pipes, or if it waits for the end of the readers.
    */
-  boolean areAwaitedBy(ProcessHandle process) {
+  boolean areNeededBy(ProcessHandle process) {
     try {
-      Optional<String> sleeps = ProcessStatus.of(process).sleepCount();
+      ProcessStatus before = ProcessStatus.of(process);
       List<ProcessHandle> children = process.children().filter(ProcessStatus::isRunning).toList();
-      String place = Files.readString(file(process, "wchan"), ISO_8859_1);
-      boolean waitsForChild = place.contains("do_wait") || place.contains("sigsuspend");
-      boolean hasSleptThroughout = sleeps.equals(ProcessStatus.of(process).sleepCount());
-      return waitsForChild
-          && hasSleptThroughout
-          && !children.isEmpty()
-          && pipes.keySet().containsAll(children);
-    } catch (IOException e) {
-      return false; // The system does not tell, or the process has just gone.
+      List<ProcessHandle> others = children.stream().filter(not(pipes::containsKey)).toList();
+      boolean awaitsReaders = !children.isEmpty() && others.isEmpty() && awaitsChild(process);
+      boolean canWrite = !awaitsReaders && hasPipeOpen(process);
+      // A process that has run meanwhile may have moved a descriptor, or started a child.
+      boolean hasRun = !ProcessStatus.of(process).hasSleptSince(before);
+      return canWrite || hasRun || others.stream().anyMatch(this::areNeededBy);
+    } catch (IOException | UncheckedIOException e) {
+      return true; // The system does not tell, or the process has just gone.
+    }
+  }
+
+  private static boolean awaitsChild(ProcessHandle process) throws IOException {
+    String place = Files.readString(file(process, "wchan"), ISO_8859_1);
+    return place.contains("do_wait") || place.contains("sigsuspend");
+  }
+
+  private boolean hasPipeOpen(ProcessHandle process) throws IOException {
+    List<Path> inputs =
+        pipes.keySet().stream().flatMap(reader -> target(link(reader, INPUT)).stream()).toList();
+    try (Stream<Path> links = Files.list(file(process, "fd"))) {
+      return links.flatMap(link -> target(link).stream()).anyMatch(inputs::contains);
     }
   }
 
@@ -90,9 +113,9 @@ final class OutputReaders implements AutoCloseable {
     }
   }
 
-  private static Optional<Path> target(ProcessHandle process, int descriptor) {
+  private static Optional<Path> target(Path link) {
     try {
-      return Optional.of(Files.readSymbolicLink(link(process, descriptor)));
+      return Optional.of(Files.readSymbolicLink(link));
     } catch (IOException | UnsupportedOperationException e) {
       return Optional.empty(); // This is not Linux, or the process is gone or another user's.
     }

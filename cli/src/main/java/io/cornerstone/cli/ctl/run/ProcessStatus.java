@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What Linux tells about a process. It is empty on other systems, and once the process is gone. */
 record ProcessStatus(List<String> lines) {
   private static final int SIGTERM = 15;
+  private static final String SLEEPS = "voluntary_ctxt_switches";
 
   static ProcessStatus of(ProcessHandle process) {
     try {
@@ -32,13 +34,20 @@ record ProcessStatus(List<String> lines) {
     return lines.contains("State:\tZ (zombie)") && lines.contains("Threads:\t1");
   }
 
-  boolean ignoresSigterm() {
-    return new BigInteger(field("SigIgn").orElse("0"), 16).testBit(SIGTERM - 1);
+  /** Returns whether the process has a handler for SIGTERM, or ignores it. */
+  boolean outlivesSigterm() {
+    return Stream.of("SigCgt", "SigIgn")
+        .flatMap(name -> field(name).stream())
+        .anyMatch(signals -> new BigInteger(signals, 16).testBit(SIGTERM - 1));
   }
 
-  /** Changes whenever the process has gone to sleep again. */
-  Optional<String> sleepCount() {
-    return field("voluntary_ctxt_switches");
+  /** Returns whether the process has slept without a break since an earlier status. */
+  boolean hasSleptSince(ProcessStatus earlier) {
+    return isAsleep() && earlier.isAsleep() && field(SLEEPS).equals(earlier.field(SLEEPS));
+  }
+
+  private boolean isAsleep() {
+    return lines.contains("State:\tS (sleeping)");
   }
 
   private Optional<String> field(String name) {

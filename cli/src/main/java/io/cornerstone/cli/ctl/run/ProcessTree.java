@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 /** Ends a process together with its descendants. */
 final class ProcessTree {
   private static final Duration KILL_TIME = Duration.ofSeconds(1);
-  private static final Duration READER_TIME = Duration.ofSeconds(1);
   private static final long LOOK_MILLIS = 20;
 
   private ProcessTree() {}
@@ -17,9 +16,9 @@ final class ProcessTree {
   /**
    * Sends SIGTERM to all, and SIGKILL to those that are left after {@code grace}.
    *
-   * <p>A script that cleans up would die of SIGPIPE without the readers of its output. So these and
-   * their descendants get SIGTERM only when the others have ended or wait for them, or as soon as
-   * {@code isUrgent} holds.
+   * <p>A script that cleans up would die of SIGPIPE without its {@link OutputReaders}. So these and
+   * their descendants get SIGTERM only when the others no longer need them, or as soon as {@code
+   * isUrgent} holds.
    *
    * @return the processes that still run, such as those of another user
    */
@@ -27,12 +26,11 @@ final class ProcessTree {
       throws InterruptedException {
     // The list comes first, because a process whose parent has ended is no longer a descendant.
     List<ProcessHandle> all = withDescendants(List.of(root));
-    OutputReaders readers = OutputReaders.among(isUrgent.getAsBoolean() ? List.of() : all, root);
-    try {
+    try (OutputReaders readers =
+        OutputReaders.among(isUrgent.getAsBoolean() ? List.of() : all, root)) {
       List<ProcessHandle> spared = withDescendants(readers.processes());
       List<ProcessHandle> others = all.stream().filter(one -> !spared.contains(one)).toList();
       others.forEach(ProcessHandle::destroy);
-      long signalled = System.nanoTime();
       BooleanSupplier isGraceOver = after(grace);
 
       awaitEnd(
@@ -41,38 +39,17 @@ final class ProcessTree {
               spared.isEmpty()
                   || isUrgent.getAsBoolean()
                   || isGraceOver.getAsBoolean()
-                  || running(others).stream().allMatch(readers::areAwaitedBy));
+                  || running(others).stream().noneMatch(readers::areNeededBy));
       List<ProcessHandle> late = withDescendants(running(spared));
       if (!isGraceOver.getAsBoolean()) {
-        stopReaders(late, Duration.ofNanos(System.nanoTime() - signalled), isGraceOver);
-      }
-      // After the grace, the input must last until the readers are killed.
-      if (!isGraceOver.getAsBoolean()) {
-        readers.close();
+        late.forEach(ProcessHandle::destroy);
       }
 
       List<ProcessHandle> known = Stream.concat(others.stream(), late.stream()).toList();
       List<ProcessHandle> left = withDescendants(awaitEnd(known, isGraceOver));
       left.forEach(ProcessHandle::destroyForcibly);
       return awaitEnd(left, after(KILL_TIME));
-    } finally {
-      readers.close();
     }
-  }
-
-  /**
-   * A reader may go on reading while it handles the signal, as a JVM does, and must not see the end
-   * of its input then. The wait is short, since another reader may need that end in order to stop.
-   */
-  private static void stopReaders(
-      List<ProcessHandle> readers, Duration spared, BooleanSupplier isGraceOver)
-      throws InterruptedException {
-    // The list comes first, because a handler may begin by ignoring further signals.
-    List<ProcessHandle> stopping =
-        readers.stream().filter(one -> !ProcessStatus.of(one).ignoresSigterm()).toList();
-    readers.forEach(ProcessHandle::destroy);
-    BooleanSupplier isTimeOver = after(spared.compareTo(READER_TIME) < 0 ? spared : READER_TIME);
-    awaitEnd(stopping, () -> isTimeOver.getAsBoolean() || isGraceOver.getAsBoolean());
   }
 
   /** Parents come first. A script would otherwise see its child end, and run its next line. */

@@ -57,6 +57,7 @@ class OutputReadersIT {
       strings = {
         "exec > >(: >reader.on; exec tee log) 2>&1",
         "exec 2> >(: >reader.on; exec tee log) >/dev/null",
+        "trap : EXIT TERM; exec > >(exec tee log reader.on) 2>&1",
         "exec > >(cat | { : >reader.on; tee log; }) 2>&1",
         "mkfifo pipe; { : >reader.on; exec tee log; } <pipe & exec >pipe 2>&1"
       })
@@ -123,40 +124,70 @@ class OutputReadersIT {
     assertThat(directory.resolve("published")).doesNotExist();
   }
 
-  /** Like a JVM, this reader goes on reading while it handles the signal. */
+  /** Like a JVM, such a reader may need the time of the trap to stop before its input ends. */
   @ParameterizedTest
-  @ValueSource(strings = {":", "trap \"\" TERM"})
-  void aReaderHasTimeToStopBeforeItsInputEnds(String firstStep) throws Exception {
-    CompletableFuture<Integer> exit =
-        start(
-            """
-            copy() { trap '' TERM; : >reader.on; while read -r row; do :; done; : >published; }
-            exec > >(trap '%s; sleep 0.05; kill -9 $!; exit' TERM; copy <&0 & wait)
-            serve 'sleep 1'
-            """
-                .formatted(firstStep));
+  @ValueSource(strings = {"watcher reader", "cat | watcher reader"})
+  void aReaderThatHandlesTheSignalGetsItAtOnce(String reader) throws Exception {
+    CompletableFuture<Integer> exit = start("exec > >(" + reader + "); serve 'await reader.term'");
     await("reader.on");
 
     console.requestStop();
 
     assertThat(exit.get()).isZero();
-    assertThat(directory.resolve("published")).doesNotExist();
   }
 
-  @Test
-  void aReaderThatStopsOnlyAtTheEndOfItsInputLeavesTimeForTheRestOfTheTrap() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {":", "''"})
+  void aReaderThatOutlivesTheSignalSeesTheTrapCloseItsOutput(String handler) throws Exception {
     CompletableFuture<Integer> exit =
         start(
             """
-            copy() { trap '' TERM; : >reader.on; exec cat >log; }
-            exec > >(trap : TERM; copy <&0 & until wait; do :; done)
-            serve "sleep 3.3; exec >&-; wait $!; sleep 3.5"
+            copy() { trap '' TERM; : >reader.on; cat >log; : >flushed; }
+            exec > >(trap %s TERM; copy <&0 & until wait; do :; done)
+            serve 'echo last; exec >&-; await flushed'
+            """
+                .formatted(handler));
+    await("reader.on");
+
+    console.requestStop();
+
+    assertThat(exit.get()).isZero();
+    assertThat(directory.resolve("log")).hasContent("last");
+  }
+
+  @Test
+  void aTrapThatClosesItsOutputCanPollForTheEndOfItsReader() throws Exception {
+    CompletableFuture<Integer> exit =
+        start(
+            """
+            exec > >(: >reader.on; exec tee log)
+            serve "exec >&-; while kill -0 $! 2>/dev/null; do sleep 0.2; done"
             """);
     await("reader.on");
 
     console.requestStop();
 
     assertThat(exit.get()).isZero();
+  }
+
+  /** The pause gives a wrong signal the time to arrive. */
+  @ParameterizedTest
+  @ValueSource(strings = {"{ sleep 0.2; } >/dev/null; say", "(sleep 0.2; say) & exec >&-; wait $!"})
+  void theReaderStaysWhileAnotherDescriptorOrAChildHasThePipe(String trap) throws Exception {
+    CompletableFuture<Integer> exit =
+        start(
+            """
+            say() { echo stopping; until [ -s log ]; do sleep 0.02; done; }
+            exec > >(: >reader.on; exec cat >log)
+            serve '%s'
+            """
+                .formatted(trap));
+    await("reader.on");
+
+    console.requestStop();
+
+    assertThat(exit.get()).isZero();
+    assertThat(directory.resolve("log")).hasContent("stopping");
   }
 
   /** Unlike a shell, most programs collect only the child that they wait for. */
@@ -199,24 +230,30 @@ class OutputReadersIT {
     CompletableFuture<Integer> exit =
         start(
             """
-            exec > >(watcher reader) 2>/dev/null
+            exec > >(: >reader.on; exec sleep 60) 2>/dev/null
+            reader=$!
             watcher idle </dev/null &
             : | watcher piped &
-            serve 'await idle.term; await piped.term; sleep 0.2; [ ! -e reader.term ] || exit 3'
+            serve 'await idle.term; await piped.term; sleep 0.2; kill -0 $reader || exit 3
+              wait $reader; echo $? >reader.code'
             """);
     List.of("reader.on", "idle.on", "piped.on").forEach(this::await);
 
     console.requestStop();
 
     assertThat(exit.get()).isZero();
-    assertThat(directory.resolve("reader.term")).exists();
+    assertThat(directory.resolve("reader.code")).hasContent("143");
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aLostLeaseSparesNobody(boolean isStopping) throws Exception {
     CompletableFuture<Integer> exit =
-        start("exec > >(watcher reader); serve ': >script.term; await reader.term'");
+        start(
+            """
+            exec > >(: >reader.on; exec tee log)
+            serve ": >script.term; while kill -0 $! 2>/dev/null; do sleep 0.02; done"
+            """);
     await("reader.on");
     if (isStopping) {
       console.requestStop();
