@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.SimulatedEtcd;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.testkit.simulation.SimulatedBackup;
@@ -179,17 +180,35 @@ class TakingTurnsSimulationTest {
         false,
         1,
         rig -> {
-          rig.addProcess(consumers);
-          rig.addProcess(16);
-          rig.fleet.advance(1_000);
-          rig.end(0, "die");
-          rig.putOneByOne(10);
+          putAfterTheDeathOfAProcess(rig, consumers);
           assertThat(rig.longestWait()).isBetween(900L, 1_000 + SLOW_SYNCS_MILLIS);
           List<Long> waits = List.copyOf(rig.waits.values());
           int evictions = (consumers + 15) / 16; // Each removes up to 16 keys.
           assertThat(waits).filteredOn(wait -> wait >= PATIENCE_MILLIS).hasSize(evictions);
           assertThat(waits.subList(5, 10)).allMatch(wait -> wait < PROMPT_MILLIS);
         });
+  }
+
+  /** Where the server chooses the ids of watchers, the item after an eviction takes longer. */
+  @ParameterizedTest
+  @ValueSource(ints = {16, 40})
+  void mostItemsArePromptAfterTheDeathOfAProcess(int consumers) {
+    Simulation.run(
+        1,
+        world -> {
+          SimulatedEtcd.only();
+          QueueFleet rig = new QueueFleet(world, false, 1);
+          putAfterTheDeathOfAProcess(rig, consumers);
+          assertThat(rig.medianWait()).isLessThan(PROMPT_MILLIS);
+        });
+  }
+
+  private static void putAfterTheDeathOfAProcess(QueueFleet rig, int consumers) throws Exception {
+    rig.addProcess(consumers);
+    rig.addProcess(16);
+    rig.fleet.advance(1_000);
+    rig.end(0, "die");
+    rig.putOneByOne(10);
   }
 
   /** The delays cover each phase of the move that follows the second item. */
