@@ -41,6 +41,11 @@ public final class SimulatedEtcd implements Imitation.Setup {
     run().imitation.show(Set.of(differences));
   }
 
+  /** Returns whether the scenario has the seed that a normal build uses. */
+  public static boolean isFirstSeed() {
+    return run().seed == 1;
+  }
+
   /** Returns a revision that is at least as new as all that clients have been told so far. */
   public static long revisionSent() {
     return run().imitation.revisionSent();

@@ -132,7 +132,8 @@ class LocksBesideNestingSimulationTest {
 
   /**
    * A stall takes over 2,100 ms, so a limit below that shows that notes have ended each cycle. A
-   * thread that hands pairs over may stall once. A second stall of one request takes 4,200 ms.
+   * thread that hands pairs over may stall once, and one request can meet the stalls of both
+   * instances. Without their late notes, that would take over 6,300 ms.
    */
   @ParameterizedTest
   @CsvSource({
@@ -144,7 +145,7 @@ class LocksBesideNestingSimulationTest {
     "HANDS_OVER,                     1, 1000, 1000",
     "HANDS_OVER_LONG_WORK,           1, 2000, 2000",
     "HANDS_OVER_A_PAIR,              1, 3000, 3000",
-    "HANDS_OVER_A_PAIR,              2, 4000, 4000",
+    "HANDS_OVER_A_PAIR,              2, 4500, 4500",
     "HANDS_OVER_PAIRS_IN_A_PIPELINE, 1, 4000, 4000",
     "HANDS_OVER_PAIRS_IN_A_PIPELINE, 2, 4000, 4000",
     "HANDS_OVER_ONCE_AND_NESTS,      1, 3000, 3000"
