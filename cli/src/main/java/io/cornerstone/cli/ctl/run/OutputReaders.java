@@ -33,27 +33,39 @@ final class OutputReaders implements AutoCloseable {
 
   /**
    * Finds the candidates whose standard input is the pipe of the command's output or error. There
-   * are none without {@code /proc}.
-   *
-   * <p>There are also none if one of them or of their descendants outlives SIGTERM. Nothing tells
-   * whether such a process needs the end of its input in order to stop, or must not see it.
+   * are none without {@code /proc}. There are also none unless all of them can be spared.
    */
   static OutputReaders among(List<ProcessHandle> candidates, ProcessHandle command) {
-    List<Path> outputs =
-        Stream.of(OUTPUT, ERROR).flatMap(number -> target(link(command, number)).stream()).toList();
-    List<ProcessHandle> found =
-        candidates.stream()
-            .filter(one -> !one.equals(command))
-            .filter(one -> target(link(one, INPUT)).filter(outputs::contains).isPresent())
-            .filter(OutputReaders::readsPipe)
-            .toList();
+    List<ProcessHandle> found = readersOf(List.of(command), candidates);
     OutputReaders readers = new OutputReaders();
-    if (found.stream()
-        .flatMap(one -> Stream.concat(Stream.of(one), one.descendants()))
-        .noneMatch(one -> ProcessStatus.of(one).outlivesSigterm())) {
+    if (canSpare(ProcessTree.withDescendants(found), candidates)) {
       found.forEach(readers::add);
     }
     return readers;
+  }
+
+  private static boolean canSpare(List<ProcessHandle> readers, List<ProcessHandle> candidates) {
+    // Nothing tells whether such a process needs the end of its input to stop, or must not see it.
+    boolean outlivesSignal =
+        readers.stream().anyMatch(one -> ProcessStatus.of(one).outlivesSigterm());
+    // A later stage that is not spared would break the pipeline, or wait in vain for its end.
+    boolean feedsOthers = !readersOf(readers, candidates).isEmpty();
+    return !outlivesSignal && !feedsOthers;
+  }
+
+  /** Returns the other candidates that read the output or error of these writers from a pipe. */
+  private static List<ProcessHandle> readersOf(
+      List<ProcessHandle> writers, List<ProcessHandle> candidates) {
+    List<Path> outputs =
+        writers.stream()
+            .flatMap(one -> Stream.of(link(one, OUTPUT), link(one, ERROR)))
+            .flatMap(link -> target(link).stream())
+            .toList();
+    return candidates.stream()
+        .filter(not(writers::contains))
+        .filter(one -> target(link(one, INPUT)).filter(outputs::contains).isPresent())
+        .filter(OutputReaders::readsPipe)
+        .toList();
   }
 
   private void add(ProcessHandle reader) {

@@ -53,7 +53,7 @@ final class ProcessTree {
   }
 
   /** Parents come first. A script would otherwise see its child end, and run its next line. */
-  private static List<ProcessHandle> withDescendants(List<ProcessHandle> roots) {
+  static List<ProcessHandle> withDescendants(List<ProcessHandle> roots) {
     return roots.stream()
         .flatMap(root -> Stream.concat(Stream.of(root), root.descendants()))
         .distinct()

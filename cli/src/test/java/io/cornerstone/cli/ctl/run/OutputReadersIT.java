@@ -90,6 +90,23 @@ class OutputReadersIT {
     assertThat(exit.get()).isZero();
   }
 
+  @Test
+  void aReaderThatFeedsAnotherChildOfTheScriptIsNotSpared() throws Exception {
+    CompletableFuture<Integer> exit =
+        start(
+            """
+            mkfifo pipe
+            tee reader.on <pipe | (trap '' TERM; exec cat >copy) &
+            exec >pipe
+            serve wait
+            """);
+    List.of("reader.on", "copy").forEach(this::await);
+
+    console.requestStop();
+
+    assertThat(exit.get()).isZero();
+  }
+
   /** Such a reader would publish a dump that lacks its end. */
   @Test
   void aReaderDoesNotTakeTheStopForTheEndOfItsInput() throws Exception {
