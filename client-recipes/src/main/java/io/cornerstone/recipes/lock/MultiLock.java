@@ -29,10 +29,10 @@ import java.util.concurrent.CompletableFuture;
  * }</pre>
  *
  * <p>The order of the names does not matter, and there are no deadlocks: one transaction joins all
- * queues at the same position. A waiting request gives way to code that nests the same locks, and
- * to any waiter once its holders have not changed for two seconds. It does so by joining all queues
- * again at their ends. The hold is lost when any of the names is lost. For threads, failures and
- * cancelling see {@link Mutex}.
+ * queues at the same position. A waiting request lets others go first if they nest these locks. It
+ * also does so if a holder takes over two seconds while others wait behind the request. It then
+ * joins all queues again at their ends. The hold is lost when any of the names is lost. For
+ * threads, failures and cancelling see {@link Mutex}.
  */
 public final class MultiLock {
   /** The greatest number of names; a server accepts 128 operations in a request by default. */
