@@ -50,6 +50,8 @@ public final class LiveTarget implements BeforeAllCallback, BeforeEachCallback, 
     assumeTrue(config.backend() instanceof Backend.InJvm || RealEtcd.isAvailable(), "no etcd");
     cluster = TestCluster.start(config);
     client = newClient();
+    // A write has an unknown outcome if the connection opens just as the connect timeout ends.
+    await(client().kv().withTimeout(Duration.ofSeconds(20)).get(Bytes.of("connect")));
   }
 
   @Override
