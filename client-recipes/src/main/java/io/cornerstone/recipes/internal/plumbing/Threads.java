@@ -50,6 +50,9 @@ public final class Threads {
 
   /** Whether a thread waits for its next task, in a pool of the JDK or in Tomcat's copy of one. */
   public static boolean isIdleInPool(Thread thread) {
+    if (thread.isInterrupted()) {
+      return false; // It is about to wake up, so the next look would contradict this one.
+    }
     return waitsIn(thread, ".ThreadPoolExecutor", "getTask")
         || waitsIn(thread, "java.util.concurrent.ForkJoinPool", "awaitWork");
   }

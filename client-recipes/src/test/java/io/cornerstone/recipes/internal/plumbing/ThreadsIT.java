@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.fake.Eventually;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -29,5 +32,30 @@ class ThreadsIT {
     }
     parked.join();
     assertThat(Threads.isGone(parked)).isTrue();
+  }
+
+  /** Closing would stop waiting for it, and take it for running work when it wakes up. */
+  @Test
+  void aWorkerIsNotIdleUntilItHasSeenItsInterrupt() throws Exception {
+    AtomicBoolean isPending = new AtomicBoolean();
+    ExecutorService pool =
+        Executors.newSingleThreadExecutor(
+            task ->
+                new Thread(task) {
+                  @Override
+                  public boolean isInterrupted() {
+                    return isPending.get();
+                  }
+                });
+    try {
+      Thread worker = pool.submit(Thread::currentThread).get();
+      Eventually.holds(() -> Threads.isIdleInPool(worker));
+
+      isPending.set(true);
+
+      assertThat(Threads.isIdleInPool(worker)).isFalse();
+    } finally {
+      pool.shutdown();
+    }
   }
 }
