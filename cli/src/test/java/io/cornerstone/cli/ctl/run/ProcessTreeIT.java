@@ -69,6 +69,7 @@ class ProcessTreeIT {
     assertThat(started).hasSize(2).allMatch(one -> one.info().command().isEmpty());
   }
 
+  /** The reader is spared, since it begins to ignore the signal only during the trap. */
   @Test
   @EnabledOnOs(OS.LINUX)
   void aReaderThatIsStoppingAtTheEndOfTheGraceSeesNoEndOfItsInput() throws Exception {
@@ -77,10 +78,11 @@ class ProcessTreeIT {
             """
             pipe=%s; mkfifo "$pipe"
             copy() { trap '' TERM; : >"$pipe.on"; while read -r row; do :; done; echo published; }
-            (trap : TERM; copy <"$pipe" & until wait; do :; done) <"$pipe" &
+            (: >"$pipe.ready"; read -r row; copy) <"$pipe" &
             exec 2>"$pipe"
-            until [ -e "$pipe.on" ]; do sleep 0.02; done
-            trap 'sleep 0.6; exit' TERM; echo on; read line
+            await() { until [ -e "$1" ]; do sleep 0.02; done; }
+            await "$pipe.ready"
+            trap 'echo row >&2; await "$pipe.on"; exit' TERM; echo on; read line
             """
                 .formatted(output + ".pipe"));
 
