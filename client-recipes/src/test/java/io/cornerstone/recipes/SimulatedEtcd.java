@@ -41,9 +41,9 @@ public final class SimulatedEtcd implements Imitation.Setup {
     run().imitation.show(Set.of(differences));
   }
 
-  /** Returns whether the scenario has the seed that a normal build uses. */
-  public static boolean isFirstSeed() {
-    return run().seed == 1;
+  /** Returns the seed of the running scenario. */
+  public static long seed() {
+    return run().seed;
   }
 
   /** Returns a revision that is at least as new as all that clients have been told so far. */

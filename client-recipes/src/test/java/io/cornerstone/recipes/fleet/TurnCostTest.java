@@ -67,9 +67,10 @@ class TurnCostTest {
           }
           Counts counts = rig.fleet.traffic.take().per(items);
           System.out.printf("timers: %-5s %3d %-18s %s%n", isOfTimers, consumers, load, counts);
-          // The figures are those of the first seed. Slow syncs change how many items overlap.
-          double tolerance = SimulatedEtcd.isFirstSeed() ? 0.3 : 0.5;
-          assertThat(counts.requests()).isCloseTo(requests, within(tolerance));
+          // The table has the figures of seed 1. Seed 2 has other figures in two rows.
+          Load dearer = isOfTimers ? Load.OVERLAPPING_ITEMS : Load.BURST;
+          double extra = SimulatedEtcd.seed() == 2 && consumers == 3 && load == dearer ? 0.4 : 0;
+          assertThat(counts.requests()).isCloseTo(requests + extra, within(0.3));
           assertThat(counts.watchRequests())
               .isCloseTo(watchRequests, within(0.3 + watchRequests / 10));
         });
