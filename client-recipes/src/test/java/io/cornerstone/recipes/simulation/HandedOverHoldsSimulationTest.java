@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 
 /** Which holds from {@code acquire} the wait notes of a thread name. */
 class HandedOverHoldsSimulationTest {
-  private static final Duration LONG_WAIT = Duration.ofSeconds(3);
+  private static final Duration SHORT_WAIT = Duration.ofMillis(400);
+  private static final Duration LONG_WAIT = SECOND;
 
   private static CoordinatedHold acquire(Pair pair, String name) throws Exception {
     return pair.anna.lock(name).acquire(WAIT);
@@ -47,7 +48,7 @@ class HandedOverHoldsSimulationTest {
   }
 
   private static List<List<String>> notesOfAWait(Pair pair) throws Exception {
-    return notesOfAWait(pair, SECOND);
+    return notesOfAWait(pair, SHORT_WAIT);
   }
 
   /** Waits for a busy lock, and returns the names in each note at the end of that wait. */
@@ -105,7 +106,7 @@ class HandedOverHoldsSimulationTest {
     Pair.run(
         pair -> {
           handOver(pair, acquire(pair, "a"));
-          var worker = closeLater(pair, acquire(pair, "a"), SECOND.plusMillis(800));
+          var worker = closeLater(pair, acquire(pair, "a"), SHORT_WAIT);
           assertThat(notesOfAWait(pair, LONG_WAIT)).isEmpty();
           pair.world.await(worker);
           worker = closeLater(pair, acquire(pair, "a"), LONG_WAIT);
@@ -159,7 +160,7 @@ class HandedOverHoldsSimulationTest {
         pair -> {
           CoordinatedHold earlier = acquire(pair, "a");
           CoordinatedHold rejected = acquire(pair, "b");
-          assertThatThrownBy(() -> pair.anna.lock("b").acquire(SECOND))
+          assertThatThrownBy(() -> pair.anna.lock("b").acquire(SHORT_WAIT))
               .isInstanceOf(TimeoutException.class);
           rejected.close();
           handOver(pair, earlier);

@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Coordinator;
-import io.cornerstone.recipes.SimulatedEtcd;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -51,12 +51,6 @@ class LocksBesideNestingSimulationTest {
       @Override
       void call(Coordinator one, int number) throws Exception {
         handOver(one, EVENT, inTurns(number));
-      }
-    },
-    HANDS_OVER_LONG_WORK {
-      @Override
-      void call(Coordinator one, int number) throws Exception {
-        handOver(one, Pair.SECOND, inTurns(number));
       }
     },
     HANDS_OVER_A_PAIR {
@@ -132,8 +126,8 @@ class LocksBesideNestingSimulationTest {
   }
 
   /**
-   * A stall takes over 2,100 ms, so a limit below that shows that notes have ended each cycle. A
-   * thread that hands pairs over may stall once. A second stall of one request takes 4,200 ms.
+   * Without a note, a cycle lasts over 2,100 ms, so a limit below that shows that notes have ended
+   * each one. A thread that hands pairs over may stall once, for about a second.
    */
   @ParameterizedTest
   @CsvSource({
@@ -143,12 +137,11 @@ class LocksBesideNestingSimulationTest {
     "NESTS_WITH_ACQUIRE,             1, 1000, 1000",
     "NESTS_WITH_ACQUIRE,             2, 2000, 1000",
     "HANDS_OVER,                     1, 1000, 1000",
-    "HANDS_OVER_LONG_WORK,           1, 2000, 2000",
-    "HANDS_OVER_A_PAIR,              1, 3000, 3000",
-    "HANDS_OVER_A_PAIR,              2, 4000, 4000",
-    "HANDS_OVER_PAIRS_IN_A_PIPELINE, 1, 4000, 4000",
-    "HANDS_OVER_PAIRS_IN_A_PIPELINE, 2, 4000, 4000",
-    "HANDS_OVER_ONCE_AND_NESTS,      1, 3000, 3000"
+    "HANDS_OVER_A_PAIR,              1, 2000, 2000",
+    "HANDS_OVER_A_PAIR,              2, 3000, 3000",
+    "HANDS_OVER_PAIRS_IN_A_PIPELINE, 1, 3000, 3000",
+    "HANDS_OVER_PAIRS_IN_A_PIPELINE, 2, 3000, 3000",
+    "HANDS_OVER_ONCE_AND_NESTS,      1, 2000, 2000"
   })
   void neitherSideStarves(Other other, int instances, long jointMillisMax, long otherMillisMax) {
     Pair.run(
@@ -173,11 +166,42 @@ class LocksBesideNestingSimulationTest {
               jointMillis.getMax(),
               otherMillis.getAverage(),
               otherMillis.getMax());
-          // With seed 2, one request meets the single stall of each instance.
-          boolean meetsBoth = other == Other.HANDS_OVER_A_PAIR && instances == 2;
-          long extra = meetsBoth && SimulatedEtcd.seed() == 2 ? 500 : 0;
-          assertThat(jointMillis.getMax()).isBetween(WORK.toMillis(), jointMillisMax + extra);
-          assertThat(otherMillis.getMax()).isBetween(WORK.toMillis(), otherMillisMax + extra);
+          assertThat(jointMillis.getMax()).isBetween(WORK.toMillis(), jointMillisMax);
+          assertThat(otherMillis.getMax()).isBetween(WORK.toMillis(), otherMillisMax);
         });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1000", "2, 1000", "1, 1500", "2, 1500"})
+  void aThreadThatHandsPairsOverCausesAtMostOneTimeout(int threads, long timeoutMillis) {
+    Pair.run(
+        pair -> {
+          CompletableFuture<Void> end = new CompletableFuture<>();
+          List<CompletableFuture<Void>> others = new ArrayList<>();
+          for (int i = 0; i < threads; i++) {
+            others.add(repeat(pair, Other.HANDS_OVER_A_PAIR, new LongSummaryStatistics(), end));
+          }
+          pair.world.advance(EVENT);
+
+          int timeouts = countTimeouts(pair, Duration.ofMillis(timeoutMillis));
+          end.complete(null);
+          others.forEach(pair.world::await);
+
+          assertThat(timeouts).isLessThanOrEqualTo(threads);
+        });
+  }
+
+  /** The pauses vary, so that some calls arrive between the two requests of the other code. */
+  private static int countTimeouts(Pair pair, Duration timeout) throws Exception {
+    int timeouts = 0;
+    for (int i = 0; i < 4 * CALLS; i++) {
+      sleep(pair.bert, PAUSE.plusMillis(5L * i));
+      try {
+        pair.bert.locks("a", "b").run(timeout, hold -> sleep(pair.bert, WORK));
+      } catch (TimeoutException e) {
+        timeouts++;
+      }
+    }
+    return timeouts;
   }
 }

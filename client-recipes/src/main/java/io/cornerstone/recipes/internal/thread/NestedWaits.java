@@ -27,8 +27,11 @@ public final class NestedWaits {
   /** A lock that is free is usually acquired sooner, and then costs no note. */
   private static final Duration DELAY = Duration.ofMillis(10);
 
-  /** About as long as a request for several names stands still before it gives way unasked. */
-  private static final Duration STALL = Duration.ofSeconds(2);
+  /**
+   * Below the usual timeouts, since a request for several names that times out ends the stall
+   * before it is noticed. A worker that keeps a hold for longer is mistaken for a nesting.
+   */
+  private static final Duration STALL = Duration.ofMillis(500);
 
   private static final int HELD_MAX = 100;
 
