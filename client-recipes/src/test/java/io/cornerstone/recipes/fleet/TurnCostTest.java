@@ -67,7 +67,7 @@ class TurnCostTest {
           }
           Counts counts = rig.fleet.traffic.take().per(items);
           System.out.printf("timers: %-5s %3d %-18s %s%n", isOfTimers, consumers, load, counts);
-          // The table has the figures of seed 1. Seed 2 has other figures in two rows.
+          // The table has the figures of seed 1. Slow syncs change how many items overlap.
           Load dearer = isOfTimers ? Load.OVERLAPPING_ITEMS : Load.BURST;
           double extra = SimulatedEtcd.seed() == 2 && consumers == 3 && load == dearer ? 0.4 : 0;
           assertThat(counts.requests()).isCloseTo(requests + extra, within(0.3));

@@ -138,8 +138,8 @@ class LocksBesideNestingSimulationTest {
     "NESTS_WITH_ACQUIRE,             2, 2000, 1000",
     "HANDS_OVER,                     1, 1000, 1000",
     "HANDS_OVER_A_PAIR,              1, 2000, 2000",
-    "HANDS_OVER_A_PAIR,              2, 3000, 3000",
-    "HANDS_OVER_PAIRS_IN_A_PIPELINE, 1, 3000, 3000",
+    "HANDS_OVER_A_PAIR,              2, 2000, 2000",
+    "HANDS_OVER_PAIRS_IN_A_PIPELINE, 1, 2000, 2000",
     "HANDS_OVER_PAIRS_IN_A_PIPELINE, 2, 3000, 3000",
     "HANDS_OVER_ONCE_AND_NESTS,      1, 2000, 2000"
   })
