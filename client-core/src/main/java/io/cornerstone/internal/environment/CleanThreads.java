@@ -1,7 +1,10 @@
 package io.cornerstone.internal.environment;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.security.PrivilegedAction;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates threads that inherit no thread-local values. A pooled thread would otherwise keep those
@@ -49,10 +52,39 @@ public final class CleanThreads {
    * thread that has nothing to pass on.
    */
   public static ThreadFactory around(ThreadFactory factory) {
-    return task ->
-        Waiting.join(
-            ParkingFuture.supplyAsync(
-                () -> factory.newThread(task),
-                maker -> create("cornerstone-thread-factory", true, maker).start()));
+    return task -> new Creation(factory, task).onCleanThread();
+  }
+
+  /** One call of a factory. It uses no future, since failing one needs free heap. */
+  private static final class Creation implements Runnable {
+    private final ThreadFactory factory;
+    private final Runnable task;
+    private @Nullable Thread created;
+    private @Nullable Throwable failure;
+
+    Creation(ThreadFactory factory, Runnable task) {
+      this.factory = factory;
+      this.task = task;
+    }
+
+    @Nullable Thread onCleanThread() {
+      Thread maker = create("cornerstone-thread-factory", true, this);
+      maker.start();
+      Uninterruptibles.joinUninterruptibly(maker);
+      if (failure != null) {
+        // After an Error, Netty would not shut down the remaining loops of a group.
+        throw new CompletionException(failure);
+      }
+      return created;
+    }
+
+    @Override
+    public void run() {
+      try {
+        created = factory.newThread(task);
+      } catch (RuntimeException | Error e) {
+        failure = e;
+      }
+    }
   }
 }
