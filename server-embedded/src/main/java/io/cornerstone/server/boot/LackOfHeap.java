@@ -25,15 +25,20 @@ final class LackOfHeap {
   static void outlast(Runnable step) {
     while (true) {
       try {
-        step.run();
+        runUnwrapped(step);
         return;
       } catch (OutOfMemoryError e) {
-        pause();
+        LockSupport.parkNanos(RETRY_NANOS);
       }
     }
   }
 
-  static void pause() {
-    LockSupport.parkNanos(RETRY_NANOS);
+  /** The JDK wraps the error if the heap is too full to link a lambda at its first use. */
+  private static void runUnwrapped(Runnable step) {
+    try {
+      step.run();
+    } catch (InternalError e) {
+      throw e.getCause() instanceof OutOfMemoryError lack ? lack : e;
+    }
   }
 }

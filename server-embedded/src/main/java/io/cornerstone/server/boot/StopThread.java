@@ -21,24 +21,26 @@ final class StopThread {
    */
   void start(Executor thread, Consumer<Throwable> stop) {
     LackOfHeap.prepare();
-    thread.execute(
-        () -> {
-          while (!awaitAndStop(stop)) {
-            LackOfHeap.pause();
-          }
-        });
+    final Runnable step = () -> awaitAndStop(stop); // Created while there is heap.
+    thread.execute(() -> LackOfHeap.outlast(step));
   }
 
-  private boolean awaitAndStop(Consumer<Throwable> stop) {
-    try {
-      decided.await();
-      final Throwable cause = failure;
-      if (cause != null) {
-        stop.accept(cause);
+  private void awaitAndStop(Consumer<Throwable> stop) {
+    awaitDecision();
+    final Throwable cause = failure;
+    if (cause != null) {
+      stop.accept(cause);
+    }
+  }
+
+  private void awaitDecision() {
+    while (true) {
+      try {
+        decided.await();
+        return;
+      } catch (InterruptedException e) {
+        // Like the other threads of a member, this one ignores interrupts.
       }
-      return true;
-    } catch (OutOfMemoryError | InterruptedException e) {
-      return false; // Like the other threads of a member, this one ignores interrupts.
     }
   }
 
