@@ -1,23 +1,34 @@
 package io.cornerstone.server.boot;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /** Outlasts a lack of heap, which the application has caused and may survive. */
 final class LackOfHeap {
   private static final long RETRY_NANOS = Duration.ofMillis(200).toNanos();
 
+  /**
+   * A class whose initializer has run out of heap stays unusable in the whole JVM. A failure can
+   * be the first use of dozens. These are known to break an instance or its client in that way.
+   */
+  static final List<String> FIRST_USED_AFTER_A_FAILURE =
+      List.of(
+          "java.util.logging.LogRecord", // gRPC logs a broken connection.
+          "java.util.stream.FindOps$FindSink$OfLong", // A client computes its backoff.
+          "io.grpc.netty.shaded.io.netty.channel.group.ChannelMatchers"); // A port closes.
+
   private LackOfHeap() {}
 
   /** Loads this class and those that it needs, which may be impossible later. */
   static void prepare() {
     LockSupport.parkNanos(0);
-    try {
-      // gRPC logs a broken connection with this class. One whose initializer has run out of heap
-      // stays unusable in the whole JVM.
-      Class.forName("java.util.logging.LogRecord");
-    } catch (ClassNotFoundException e) {
-      // Then gRPC cannot use it either.
+    for (String name : FIRST_USED_AFTER_A_FAILURE) {
+      try {
+        Class.forName(name);
+      } catch (ClassNotFoundException | LinkageError e) {
+        // Another version of the JDK or of gRPC may lack it, and a start does not need it.
+      }
     }
   }
 

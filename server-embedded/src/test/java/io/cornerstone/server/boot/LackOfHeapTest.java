@@ -59,6 +59,11 @@ class LackOfHeapTest {
     assertThat(attempts).isEqualTo(1);
   }
 
+  @Test
+  void theClassesThatArePreparedByNameExist() {
+    assertThat(LackOfHeap.FIRST_USED_AFTER_A_FAILURE).allSatisfy(name -> Class.forName(name));
+  }
+
   private void failOnce(Error error) {
     if (++attempts == 1) {
       throw error;
