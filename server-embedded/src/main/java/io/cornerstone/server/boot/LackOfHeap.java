@@ -9,8 +9,8 @@ final class LackOfHeap {
   private static final long RETRY_NANOS = Duration.ofMillis(200).toNanos();
 
   /**
-   * A class whose initializer has run out of heap stays unusable in the whole JVM. A failure can
-   * be the first use of dozens. These are known to break an instance or its client in that way.
+   * A class whose initializer has run out of heap stays unusable in the whole JVM. A failure can be
+   * the first use of dozens. These are known to break an instance or its client in that way.
    */
   static final List<String> FIRST_USED_AFTER_A_FAILURE =
       List.of(

@@ -181,6 +181,11 @@ public final class SystemEnv {
         return true;
       } catch (OutOfMemoryError e) {
         return false;
+      } catch (InternalError e) {
+        if (e.getCause() instanceof OutOfMemoryError) {
+          return false; // The JDK could not link a lambda.
+        }
+        throw e;
       }
     }
 

@@ -343,8 +343,8 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
     boolean atOnce = failures == 0 && transport.pool().hasHealthy();
     failures++;
     long pause = atOnce ? 0 : transport.backoff().pauseNanos(failures);
-    reopening = true;
     reopenTimer = transport.env().loop().schedule(pause, this::reopen);
+    reopening = true; // Only now, since the timer needs heap.
   }
 
   private long now() {

@@ -25,15 +25,32 @@ class LackOfHeapTest {
     }
   }
 
+  private void linkALambda() {
+    try {
+      allocate();
+    } catch (OutOfMemoryError e) {
+      throw new InternalError(e);
+    }
+  }
+
   @Test
   void theLoopRepeatsATimer() {
+    assertThatTheLoopRepeats(this::allocate);
+  }
+
+  @Test
+  void theLoopRepeatsATimerThatCouldNotLinkALambda() {
+    assertThatTheLoopRepeats(this::linkALambda);
+  }
+
+  private static void assertThatTheLoopRepeats(Runnable step) {
     Loop loop = SystemEnv.create().loop();
     CompletableFuture<Void> done = new CompletableFuture<>();
 
     loop.scheduleRepeatable(
         0,
         () -> {
-          allocate();
+          step.run();
           done.complete(null);
         });
 
