@@ -2,6 +2,7 @@ package io.cornerstone.client;
 
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.internal.environment.TimeLimits;
 import java.time.Duration;
 import java.util.Locale;
 
@@ -54,8 +55,10 @@ enum DurationBounds {
 
   /** The value in the format of files. */
   private static String text(Duration value) {
-    if (value.toMillis() % 1000 != 0 || value.isZero()) {
-      return value.toMillis() + "ms";
+    long millis = TimeLimits.millis(value);
+    boolean fitsMillis = millis != Long.MAX_VALUE && millis != Long.MIN_VALUE;
+    if (fitsMillis && (millis % 1000 != 0 || value.isZero())) {
+      return millis + "ms";
     }
     return value.toSeconds() % 3600 == 0 ? value.toHours() + "h" : value.toSeconds() + "s";
   }

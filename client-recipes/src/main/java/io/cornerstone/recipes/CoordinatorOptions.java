@@ -51,9 +51,12 @@ public final class CoordinatorOptions {
     return new CoordinatorOptions(copy);
   }
 
-  /** Sets the time after which the cluster frees what a dead process has held; positive. */
+  /**
+   * Sets the time after which the cluster frees what a dead process has held; positive, and at most
+   * about 285 years.
+   */
   public CoordinatorOptions withSessionTtl(Duration sessionTtl) {
-    Arguments.requirePositive(sessionTtl, "sessionTtl");
+    Arguments.requireTtl(sessionTtl, "sessionTtl");
     return with(copy -> copy.sessionTtl = sessionTtl);
   }
 

@@ -22,7 +22,8 @@ public interface Leases {
   /**
    * Grants a lease.
    *
-   * <p>Refused with {@code LEASE_EXIST} if the id is in use.
+   * <p>Refused with {@code LEASE_EXIST} if the id is in use, and with {@code LEASE_TTL_TOO_LARGE}
+   * if the TTL exceeds 9,000,000,000 seconds (285 years).
    *
    * @param id the id, or {@link LeaseId#NONE} for a random one
    * @param ttl lifetime without renewal. It is rounded up to whole seconds; the server may raise it

@@ -1,6 +1,7 @@
 package io.cornerstone.client.stm;
 
 import io.cornerstone.client.internal.callback.Delays;
+import io.cornerstone.internal.environment.TimeLimits;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 
@@ -32,6 +33,8 @@ interface ConflictBackoff {
   static long boundNanos(int conflicts, StmOptions options) {
     double factor = Math.scalb(1.0, Math.min(conflicts - 1, DOUBLINGS_MAX));
     return (long)
-        Math.min(options.backoffFirst().toNanos() * factor, options.backoffMax().toNanos());
+        Math.min(
+            TimeLimits.nanos(options.backoffFirst()) * factor,
+            TimeLimits.nanos(options.backoffMax()));
   }
 }

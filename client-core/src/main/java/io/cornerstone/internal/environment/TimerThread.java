@@ -30,9 +30,6 @@ public final class TimerThread implements Runnable {
   private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long END_WAIT_MILLIS = 1000;
 
-  /** 73 years, so that differences of times do not overflow. */
-  private static final long DELAY_NANOS_MAX = Long.MAX_VALUE / 4;
-
   private static final Object LOCK = new Object();
 
   @GuardedBy("LOCK")
@@ -68,7 +65,7 @@ public final class TimerThread implements Runnable {
   }
 
   private static Registration schedule(Duration delay, Runnable task, boolean isRelayed) {
-    long nanos = Math.max(0, Math.min(TimeUnit.NANOSECONDS.convert(delay), DELAY_NANOS_MAX));
+    long nanos = Math.max(0, TimeLimits.nanos(delay));
     synchronized (LOCK) {
       TimerThread owner = running;
       if (owner == null) {

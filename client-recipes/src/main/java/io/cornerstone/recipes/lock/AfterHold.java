@@ -3,6 +3,7 @@ package io.cornerstone.recipes.lock;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.JointAcquirer;
@@ -22,6 +23,9 @@ import java.util.concurrent.CompletableFuture;
  * gone. If the second lease ends during the wait, the request queues again with a new one.
  */
 abstract class AfterHold implements JointAcquirer.Entry {
+  /** The second lease lasts half as long again as the {@linkplain #delay delay}. */
+  static final Duration DELAY_MAX = TimeLimits.TTL_MAX.multipliedBy(2).dividedBy(3);
+
   private final Session session;
   private final QueueRule rule;
   private volatile Optional<Session> second = Optional.empty();

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.internal.contention.Acquirer;
@@ -103,10 +104,10 @@ public final class Mutex {
    * <p>Costs a lease for each request, and replaces {@link #withDelayAfterLoss}.
    *
    * @param minimum whole seconds, raised by the server to its minimum (2 s by default)
-   * @throws IllegalArgumentException if the time is not positive
+   * @throws IllegalArgumentException if the time is not positive, or exceeds about 285 years
    */
   public Mutex withMinimumHold(Duration minimum) {
-    Arguments.requirePositive(minimum, "minimum");
+    Arguments.requireTtl(minimum, "minimum");
     return new Mutex(this, () -> AfterHold.minimum(session, rule, minimum));
   }
 
@@ -117,10 +118,11 @@ public final class Mutex {
    *
    * <p>Costs a lease for each request, and replaces {@link #withMinimumHold}.
    *
-   * @throws IllegalArgumentException if the delay is not positive
+   * @throws IllegalArgumentException if the delay is not positive, or exceeds about 190 years
    */
   public Mutex withDelayAfterLoss(Duration delay) {
     Arguments.requirePositive(delay, "delay");
+    TimeLimits.requireAtMost(delay, AfterHold.DELAY_MAX, "delay");
     return new Mutex(this, () -> AfterHold.delay(session, rule, delay));
   }
 

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.internal.environment.BackoffPolicy;
+import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.work.Attempts;
 import java.time.Duration;
@@ -24,6 +25,9 @@ record QueueSpec<T>(
     RecentRevision recent,
     Attempts attempts,
     AtomicReference<Runnable> onFailure) {
+  /** Longer delays saturate, so that their end fits into a key. */
+  private static final long DELAY_MILLIS_MAX = Long.MAX_VALUE / 2;
+
   QueueSpec(QueueKeys layout, Codec<T> codec, QueueOptions options, InstantSource clock) {
     this(
         layout,
@@ -44,6 +48,9 @@ record QueueSpec<T>(
    * delay.
    */
   long dueMillis(Duration delay) {
+    if (TimeLimits.millis(delay) > DELAY_MILLIS_MAX) {
+      return clock.millis() + DELAY_MILLIS_MAX;
+    }
     return delay.isZero() ? 0 : clock.instant().plus(delay).plusNanos(999_999).toEpochMilli();
   }
 

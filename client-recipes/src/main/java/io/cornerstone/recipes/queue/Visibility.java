@@ -3,9 +3,9 @@ package io.cornerstone.recipes.queue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The time that a worker may keep an item. The user's threads set it and ask for it, and cannot
@@ -32,7 +32,7 @@ final class Visibility implements Registration {
 
   /** Ends the time after this duration, counted from now, instead of any earlier limit. */
   synchronized void limit(Duration duration) {
-    endNanos = environment.nanos() + TimeUnit.NANOSECONDS.convert(duration); // At most 292 years.
+    endNanos = environment.nanos() + TimeLimits.nanos(duration);
     long number = ++limits;
     timer.put(
         environment.after(

@@ -115,7 +115,8 @@ public final class Session implements AutoCloseable {
    * is granted.
    *
    * @param ttl the time after which the cluster ends the session of a dead process; in whole
-   *     seconds, and at least the minimum of the server (2 s by default)
+   *     seconds, and at least the minimum of the server (2 s by default). Above about 285 years,
+   *     the future fails with {@code LEASE_TTL_TOO_LARGE}
    * @throws IllegalArgumentException if the TTL is not positive
    */
   public static CompletableFuture<Session> open(Client client, Duration ttl) {

@@ -105,11 +105,11 @@ public final class SessionKeeper implements AutoCloseable {
    * cluster is unreachable.
    *
    * @param ttl see {@link Session#open(Client, Duration)}
-   * @throws IllegalArgumentException if the TTL is not positive
+   * @throws IllegalArgumentException if the TTL is not positive, or exceeds about 285 years
    */
   public static SessionKeeper start(Client client, Duration ttl) {
     requireNonNull(client, "client");
-    SessionKeeper keeper = new SessionKeeper(client, Arguments.requirePositive(ttl, "ttl"));
+    SessionKeeper keeper = new SessionKeeper(client, Arguments.requireTtl(ttl, "ttl"));
     keeper.steps.execute(keeper::open);
     return keeper;
   }

@@ -3,6 +3,7 @@ package io.cornerstone.testkit.cluster;
 import io.cornerstone.client.internal.GrpcClient;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.internal.environment.JobClock;
+import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.internal.environment.TimerThread;
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.internal.text.Durations;
@@ -63,6 +64,9 @@ public final class ClusterTime {
    *
    * <p>Elections, timeouts and calls in progress use the real time, and notice nothing. The other
    * clocks of this JVM and of its clients do not change.
+   *
+   * @throws IllegalArgumentException if the time is negative, or all advances together exceed about
+   *     292 years
    */
   public void advance(Duration by) {
     if (world == null) {
@@ -71,6 +75,7 @@ public final class ClusterTime {
     if (by.isNegative()) {
       throw new IllegalArgumentException("time does not go back: " + Durations.text(by));
     }
+    TimeLimits.requireAtMost(by, Duration.ofNanos(Long.MAX_VALUE).minus(ahead), "the advance");
     cluster.faults().note("the time moves ahead by " + Durations.text(by));
     MovableTime time = world.time();
     Lanes lanes = world.lanes();

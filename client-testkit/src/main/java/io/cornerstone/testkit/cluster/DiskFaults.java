@@ -1,5 +1,6 @@
 package io.cornerstone.testkit.cluster;
 
+import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.testkit.fault.Fault;
 import io.cornerstone.testkit.seam.FaultyDisk;
@@ -21,6 +22,9 @@ final class DiskFaults {
   }
 
   Fault slow(TestMember member, Duration sync) {
+    if (TimeLimits.nanos(sync) == TimeLimits.NANOS_MAX) {
+      return cluster.faults().hungDisk(member); // An endless sync would outlast its fault.
+    }
     FaultyDisk disk = disk(member);
     String what =
         "the disk of " + member.name() + " needs " + Durations.text(sync) + " more per sync";

@@ -1,5 +1,6 @@
 package io.cornerstone.testkit.cluster;
 
+import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.testkit.seam.RunningTime;
 import java.time.Duration;
@@ -19,7 +20,7 @@ public final class Polling {
    * @throws IllegalStateException if the deadline expires or the thread is interrupted
    */
   public static void await(Duration deadline, String what, BooleanSupplier condition) {
-    long until = RunningTime.jvmNanos() + deadline.toNanos();
+    long until = RunningTime.jvmNanos() + TimeLimits.nanos(deadline);
     while (!condition.getAsBoolean()) {
       if (RunningTime.jvmNanos() - until > 0) {
         throw new IllegalStateException(

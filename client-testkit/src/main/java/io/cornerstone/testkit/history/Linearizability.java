@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
@@ -28,7 +29,7 @@ public final class Linearizability {
    * @param limit the time after which to give up
    */
   public static <S, I> Verdict check(Model<S, I> model, List<Call<I>> calls, Duration limit) {
-    long deadline = System.nanoTime() + limit.toNanos();
+    long deadline = System.nanoTime() + TimeUnit.NANOSECONDS.convert(limit);
     Map<Object, List<Call<I>>> parts =
         calls.stream()
             .filter(call -> call.outcome().kind() != Outcome.Kind.FAILED)
@@ -55,7 +56,7 @@ public final class Linearizability {
     long unknown = calls.stream().filter(Call::isOptional).count();
     return new Verdict.Undecided(
         "no answer within %d ms and %,d states: there are %,d operations, %,d of unknown outcome. "
-                .formatted(limit.toMillis(), STATES_MAX, calls.size(), unknown)
+                .formatted(TimeUnit.MILLISECONDS.convert(limit), STATES_MAX, calls.size(), unknown)
             + "Fewer of them at a time, or a longer limit, may help.");
   }
 

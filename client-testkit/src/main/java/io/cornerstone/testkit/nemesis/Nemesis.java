@@ -2,6 +2,7 @@ package io.cornerstone.testkit.nemesis;
 
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.fault.Fault;
 import java.security.SecureRandom;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -155,7 +157,8 @@ public final class Nemesis {
   }
 
   private static Duration upTo(Duration max, SplittableRandom random) {
-    return Duration.ofMillis(random.nextLong(MILLIS_MIN, Math.max(MILLIS_MIN, max.toMillis()) + 1));
+    long millis = TimeUnit.NANOSECONDS.toMillis(TimeLimits.nanos(max));
+    return Duration.ofMillis(random.nextLong(MILLIS_MIN, Math.max(MILLIS_MIN, millis) + 1));
   }
 
   private static List<Integer> group(int members, int size, SplittableRandom random) {

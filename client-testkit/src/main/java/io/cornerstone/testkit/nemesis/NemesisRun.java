@@ -1,5 +1,6 @@
 package io.cornerstone.testkit.nemesis;
 
+import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestMember;
 import io.cornerstone.testkit.fault.Fault;
@@ -59,7 +60,7 @@ final class NemesisRun {
   /** Waits, unless the nemesis ends. */
   private boolean ends(Duration pause) {
     try {
-      return isOver.await(pause.toNanos(), TimeUnit.NANOSECONDS);
+      return isOver.await(TimeLimits.nanos(pause), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       return true; // Nobody interrupts this thread.
     }

@@ -10,7 +10,6 @@ import io.cornerstone.server.peer.PeerHash;
 import io.cornerstone.server.peer.PeerNetwork;
 import io.cornerstone.server.raft.Message;
 import io.cornerstone.server.snapshot.SnapshotSource;
-import io.cornerstone.testkit.wire.Effect;
 import io.cornerstone.testkit.wire.Lane;
 import java.io.IOException;
 import java.net.URI;
@@ -76,7 +75,7 @@ final class FaultyPeers implements PeerNetwork {
       if (started != null) {
         started.unreachable(to);
       }
-    } else if (!pair.there().has(Effect.Kind.DROP)) {
+    } else if (!pair.there().deliversNothing()) {
       sendLater(to, pair.there(), messages);
     }
   }
@@ -104,7 +103,7 @@ final class FaultyPeers implements PeerNetwork {
   @Override
   public CompletableFuture<Void> sendSnapshot(long to, long term, SnapshotSource snapshot) {
     Pair pair = lanes.apply(to);
-    if (pair.isCut() || pair.there().has(Effect.Kind.DROP)) {
+    if (pair.isCut() || pair.there().deliversNothing()) {
       snapshot.close();
       return ParkingFuture.failedFuture(new IOException("the connection is cut"));
     }
@@ -181,7 +180,7 @@ final class FaultyPeers implements PeerNetwork {
   }
 
   private static void pass(Lane lane, Runnable delivery) {
-    if (!lane.has(Effect.Kind.DROP) && !lane.losesNext()) {
+    if (!lane.deliversNothing() && !lane.losesNext()) {
       later(lane.delayNanos(), delivery);
     }
   }

@@ -1,5 +1,6 @@
 package io.cornerstone.testkit.seam;
 
+import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.server.boot.ServerRun;
 import io.cornerstone.server.boot.ServerSeams;
 import io.cornerstone.server.env.Clock;
@@ -107,6 +108,7 @@ public final class MemberFaults implements ServerSeams {
 
   /** Moves all clocks of the member ahead. */
   public void jump(Duration by) {
+    TimeLimits.requireAtMost(by, Duration.ofNanos(Long.MAX_VALUE - jumpNanos.get()), "the jump");
     jumpNanos.addAndGet(by.toNanos());
   }
 

@@ -1,5 +1,6 @@
 package io.cornerstone.testkit.simulation;
 
+import io.cornerstone.internal.environment.TimeLimits;
 import java.time.Duration;
 
 /** A machine of a simulation: a member of a cluster, or a process that uses one. */
@@ -32,6 +33,13 @@ public abstract sealed class SimulatedMachine permits SimulatedMember, Simulated
 
   /** Ends a pause early. */
   abstract void resume();
+
+  /** Converts the jump of a wall clock, and refuses one after which the clock could overflow. */
+  static long jumpMillis(long wallMillis, Duration difference) {
+    final Duration limit =
+        Duration.ofMillis(Long.MAX_VALUE - Math.max(0, wallMillis)).minus(World.TIME_MAX);
+    return TimeLimits.requireAtMost(difference, limit, "the jump").toMillis();
+  }
 
   @Override
   public final String toString() {

@@ -2,6 +2,7 @@ package io.cornerstone.testkit.simulation;
 
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.server.datadir.FileSizes;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.env.MemoryBudget;
@@ -159,8 +160,8 @@ public final class SimulatedMember extends SimulatedMachine {
   public void pause(Duration duration) {
     final Life current = life;
     if (current != null) {
-      world.log("%s is paused for %.3f s", name(), duration.toNanos() / 1e9);
-      current.scheduler.pause(world.nanos() + duration.toNanos());
+      world.log("%s is paused for %.3f s", name(), TimeLimits.nanos(duration) / 1e9);
+      current.scheduler.pause(world.pauseEnd(duration));
     }
   }
 
@@ -168,8 +169,8 @@ public final class SimulatedMember extends SimulatedMachine {
   public void stallDisk(Duration duration) {
     final Life current = life;
     if (current != null) {
-      world.log("the disk of %s stalls for %.3f s", name(), duration.toNanos() / 1e9);
-      final long until = world.nanos() + duration.toNanos();
+      world.log("the disk of %s stalls for %.3f s", name(), TimeLimits.nanos(duration) / 1e9);
+      final long until = world.pauseEnd(duration);
       current.scheduler.stall("disk", until);
       current.scheduler.stall("sync", until);
     }
@@ -179,8 +180,9 @@ public final class SimulatedMember extends SimulatedMachine {
   public void jumpClock(Duration difference) {
     final Life current = life;
     if (current != null) {
+      final long millis = jumpMillis(current.clock.wallMillis(), difference);
       world.log("the clock of %s jumps by %d s", name(), difference.toSeconds());
-      current.clock.jump(difference.toMillis());
+      current.clock.jump(millis);
     }
   }
 

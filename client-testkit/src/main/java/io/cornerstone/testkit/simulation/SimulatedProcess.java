@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.internal.GrpcClient;
+import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.testkit.simulation.internal.ClientLoop;
 import io.cornerstone.testkit.simulation.internal.ProcessExecutor;
 import io.cornerstone.testkit.simulation.internal.ProcessThreads;
@@ -70,8 +71,9 @@ public final class SimulatedProcess extends SimulatedMachine {
    * notice it within a second. Timers are not affected.
    */
   public void jumpClock(Duration difference) {
+    final long millis = jumpMillis(clock().millis(), difference);
     world.log("the clock of %s jumps by %d s", name(), difference.toSeconds());
-    threads.jumpClock(difference.toMillis());
+    threads.jumpClock(millis);
   }
 
   @Override
@@ -81,8 +83,8 @@ public final class SimulatedProcess extends SimulatedMachine {
 
   @Override
   public void pause(Duration duration) {
-    world.log("%s is paused for %.3f s", name(), duration.toNanos() / 1e9);
-    threads.pause(world.nanos() + duration.toNanos());
+    world.log("%s is paused for %.3f s", name(), TimeLimits.nanos(duration) / 1e9);
+    threads.pause(world.pauseEnd(duration));
   }
 
   @Override

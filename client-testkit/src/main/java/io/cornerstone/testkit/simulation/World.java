@@ -3,6 +3,7 @@ package io.cornerstone.testkit.simulation;
 import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.FormatMethod;
+import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.testkit.history.History;
@@ -15,9 +16,11 @@ import io.cornerstone.testkit.simulation.internal.env.SimEvents;
 import io.cornerstone.testkit.simulation.internal.etcd.Imitation;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -31,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  * {@link #advance}, which the scenario calls, but no callback.
  */
 public final class World {
+  /** The longest simulation. */
+  static final Duration TIME_MAX = Duration.ofNanos(Long.MAX_VALUE);
+
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private final EventLog log;
@@ -43,6 +49,7 @@ public final class World {
   private final List<SimulatedProcess> processes = new ArrayList<>();
   private @Nullable RandomFaults faults;
   private volatile @Nullable SimulationFailure failure;
+  private final Set<Long> pauseEnds = new HashSet<>();
   private boolean isAdvancing;
   private long historyNanos;
   private long lastProcessId;
@@ -139,8 +146,20 @@ public final class World {
     }
   }
 
-  /** Lets time pass. */
+  /** Returns when a pause that begins now ends, unless {@link #heal} ends it earlier. */
+  long pauseEnd(Duration duration) {
+    final long end = events.now() + TimeLimits.nanos(duration);
+    pauseEnds.add(end);
+    return end;
+  }
+
+  /**
+   * Lets time pass.
+   *
+   * @throws IllegalArgumentException if the simulation would last longer than about 292 years
+   */
   public void advance(Duration duration) {
+    TimeLimits.requireAtMost(duration, TIME_MAX.minus(elapsed()), "the advance");
     run(events.now() + duration.toNanos(), () -> false);
   }
 
@@ -236,6 +255,8 @@ public final class World {
       faults = null;
     }
     machines().forEach(SimulatedMachine::resume);
+    events.bringForward(pauseEnds);
+    pauseEnds.clear();
     clusters.forEach(cluster -> cluster.peers().mend());
     clients.mend();
     members().forEach(SimulatedMember::restart);

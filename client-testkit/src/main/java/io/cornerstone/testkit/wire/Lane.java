@@ -1,5 +1,6 @@
 package io.cornerstone.testkit.wire;
 
+import io.cornerstone.internal.environment.TimeLimits;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
@@ -59,7 +60,14 @@ public final class Lane {
 
   /** Returns the sum of all delays. */
   public long delayNanos() {
-    return effects.stream().mapToLong(effect -> effect.delay().toNanos()).sum();
+    return effects.stream()
+        .mapToLong(effect -> TimeLimits.nanos(effect.delay()))
+        .reduce(0, (sum, nanos) -> TimeLimits.nanos(sum + nanos));
+  }
+
+  /** Returns whether messages are discarded, or delayed for ever. */
+  public boolean deliversNothing() {
+    return has(Effect.Kind.DROP) || delayNanos() == TimeLimits.NANOS_MAX;
   }
 
   /** Decides by chance whether the next message is lost. */

@@ -1,6 +1,7 @@
 package io.cornerstone.spring.cloud;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.spring.internal.Phases;
 import io.cornerstone.spring.internal.ReadyStart;
 import java.time.Duration;
@@ -183,7 +184,7 @@ final class AutoRegistration
     }
     audience.hooks().forEach(hook -> hook.postProcessAfterStopRegister(registration));
     try {
-      TimeUnit.MILLISECONDS.sleep(drainDelay.toMillis());
+      TimeUnit.MILLISECONDS.sleep(TimeLimits.millis(drainDelay));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -2,6 +2,7 @@ package io.cornerstone.spring.internal;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
+import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.protocol.StatusCode;
 import java.time.Duration;
@@ -38,7 +39,7 @@ public final class ClusterProbe {
     if (failure.isPresent()) {
       throw new SetupException(
           "The cluster did not serve this application within "
-              + timeout.toMillis()
+              + TimeLimits.millis(timeout)
               + " ms: "
               + failure.get().getMessage(),
           hint.addTo(

@@ -1,6 +1,7 @@
 package io.cornerstone.client.internal.callback;
 
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.internal.environment.TimerThread;
 import java.time.Duration;
 import java.util.concurrent.Executor;
@@ -35,7 +36,7 @@ public final class Delays {
   /** Runs a short task of the client after a delay, unless the result is closed before. */
   public static Registration timer(Duration delay, Executor executor, Runnable task) {
     if (executor instanceof ScheduledExecutorService timer) {
-      Future<?> scheduled = timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+      Future<?> scheduled = timer.schedule(task, TimeLimits.nanos(delay), TimeUnit.NANOSECONDS);
       return () -> scheduled.cancel(false);
     }
     return TimerThread.schedule(delay, () -> TimerThread.runOutside(task));

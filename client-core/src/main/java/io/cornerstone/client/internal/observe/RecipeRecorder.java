@@ -1,6 +1,7 @@
 package io.cornerstone.client.internal.observe;
 
 import io.cornerstone.client.observe.QueueDepth;
+import io.cornerstone.internal.environment.TimeLimits;
 import java.time.Duration;
 import java.util.Optional;
 import jdk.jfr.Category;
@@ -29,7 +30,7 @@ final class RecipeRecorder implements Observers.RecipeRecording {
     WaitEnded event = new WaitEnded();
     event.kind = kind;
     event.name = name;
-    event.waited = waited.toNanos();
+    event.waited = TimeLimits.nanos(waited);
     event.outcome = outcome;
     event.commit();
   }
@@ -39,7 +40,7 @@ final class RecipeRecorder implements Observers.RecipeRecording {
     HoldEnded event = new HoldEnded();
     event.kind = kind;
     event.name = name;
-    event.held = held.toNanos();
+    event.held = TimeLimits.nanos(held);
     event.lossCause = lossCause.orElse("");
     event.commit();
   }
@@ -56,7 +57,7 @@ final class RecipeRecorder implements Observers.RecipeRecording {
     HandlerEnded event = new HandlerEnded();
     event.kind = kind;
     event.name = name;
-    event.took = took.toNanos();
+    event.took = TimeLimits.nanos(took);
     event.failed = hasFailed;
     event.commit();
   }
@@ -66,7 +67,7 @@ final class RecipeRecorder implements Observers.RecipeRecording {
     HandlerCutOff event = new HandlerCutOff();
     event.kind = kind;
     event.name = name;
-    event.took = took.toNanos();
+    event.took = TimeLimits.nanos(took);
     event.commit();
   }
 
@@ -78,7 +79,7 @@ final class RecipeRecorder implements Observers.RecipeRecording {
     event.taken = depth.taken();
     event.delayed = depth.delayed();
     event.dead = depth.dead();
-    event.oldestAge = depth.oldestAge().map(Duration::toMillis).orElse(Long.MIN_VALUE); // "N/A"
+    event.oldestAge = depth.oldestAge().map(TimeLimits::millis).orElse(Long.MIN_VALUE); // "N/A"
     event.commit();
   }
 

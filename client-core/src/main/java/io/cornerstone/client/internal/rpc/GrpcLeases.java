@@ -2,6 +2,7 @@ package io.cornerstone.client.internal.rpc;
 
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Header;
 import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.lease.LeaseKeeper;
@@ -16,6 +17,7 @@ import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.lease.LeaseListResult;
 import io.cornerstone.client.lease.Leases;
 import io.cornerstone.client.lease.TimeToLiveResult;
+import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.LeaseGrantRequest;
 import io.cornerstone.protocol.LeaseGrantResponse;
@@ -45,8 +47,11 @@ public record GrpcLeases(Transport transport, LeaseKeeper keeper, Duration timeo
 
   @Override
   public CompletableFuture<GrantResult> grant(LeaseId id, Duration ttl) {
-    requireNonNull(ttl, "ttl");
-    if (requireNonNull(id, "id").equals(LeaseId.NONE)) {
+    requireNonNull(id, "id");
+    if (requireNonNull(ttl, "ttl").compareTo(TimeLimits.TTL_MAX) > 0) {
+      return tooLong(ttl);
+    }
+    if (id.equals(LeaseId.NONE)) {
       LeaseGrantRequest request = grantRequest(randomId(), ttl);
       return transport.call(repeatable(request, grant -> grant), request, timeout);
     }
@@ -100,9 +105,12 @@ public record GrpcLeases(Transport transport, LeaseKeeper keeper, Duration timeo
   @Override
   public CompletableFuture<KeepAlive> grantAndKeepAlive(Duration ttl, KeepAlive.Listener listener) {
     requireNonNull(listener, "listener");
+    if (requireNonNull(ttl, "ttl").compareTo(TimeLimits.TTL_MAX) > 0) {
+      return tooLong(ttl);
+    }
     long sentAt = keeper.now();
     Claim claim = new Claim();
-    LeaseGrantRequest request = grantRequest(randomId(), requireNonNull(ttl, "ttl"));
+    LeaseGrantRequest request = grantRequest(randomId(), ttl);
     CallSpec<LeaseGrantRequest, LeaseGrantResponse, KeepAlive> spec =
         repeatable(
             request,
@@ -142,6 +150,16 @@ public record GrpcLeases(Transport transport, LeaseKeeper keeper, Duration timeo
         handle.close();
       }
     }
+  }
+
+  /** Fails with the error of a server, and adds the limit, which a server does not name. */
+  private <R> CompletableFuture<R> tooLong(Duration ttl) {
+    EtcdError error = EtcdError.LEASE_TTL_TOO_LARGE;
+    String message =
+        error.message() + " (" + TimeLimits.refusal(ttl, TimeLimits.TTL_MAX, "ttl") + ")";
+    ClientFuture<R> refused = new ClientFuture<>(transport.callbacks());
+    refused.fail(new EtcdException(error.declaredCode(), error, message));
+    return refused;
   }
 
   private LeaseId randomId() {

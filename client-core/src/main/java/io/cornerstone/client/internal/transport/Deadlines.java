@@ -3,6 +3,7 @@ package io.cornerstone.client.internal.transport;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.internal.env.ClientClock;
 import io.cornerstone.client.internal.env.Loop;
+import io.cornerstone.internal.environment.TimeLimits;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -25,9 +26,6 @@ final class Deadlines {
 
   /** The longest delay of the timer, which is also the longest time that it outlasts the calls. */
   static final long DELAY_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
-
-  /** The longest timeout, in practice unlimited. Prevents an overflow of sums. */
-  private static final long NANOS_MAX = Long.MAX_VALUE / 2;
 
   private static final long NEVER = Long.MAX_VALUE;
 
@@ -59,7 +57,7 @@ final class Deadlines {
    * @param late runs on the client loop when the deadline passes, unless it is cancelled before
    */
   synchronized Deadline in(long nanos, Runnable late) {
-    long due = (elapsed() + Math.min(nanos, NANOS_MAX) + TICK_NANOS - 1) / TICK_NANOS * TICK_NANOS;
+    long due = (elapsed() + TimeLimits.nanos(nanos) + TICK_NANOS - 1) / TICK_NANOS * TICK_NANOS;
     if (due < timerDue) {
       setTimer(due);
     }

@@ -16,6 +16,7 @@ import io.cornerstone.client.internal.local.LocalMember;
 import io.cornerstone.client.internal.observe.Observers;
 import io.cornerstone.internal.environment.BackoffPolicy;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.TimeLimits;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.List;
@@ -143,7 +144,7 @@ public final class Transport {
 
   /** Runs a task on the client loop after the pause of a retry, or when the client is closed. */
   public void afterPause(int failures, Duration max, Runnable task) {
-    long nanosMax = Math.max(0, max.toNanos());
+    long nanosMax = Math.max(0, TimeLimits.nanos(max));
     env.loop().execute(() -> pauses.begin(Math.min(backoff.pauseNanos(failures), nanosMax), task));
   }
 
@@ -163,7 +164,7 @@ public final class Transport {
     if (config.tokenSupplier().isEmpty()) {
       return call(spec, request, timeout);
     }
-    long deadline = env.clock().nanos() + timeout.toNanos();
+    long deadline = env.clock().nanos() + TimeLimits.nanos(timeout);
     return new UnaryCall<>(this, pool, spec, request, 0)
         .startWithoutToken(timeout)
         .exceptionallyCompose(
@@ -268,7 +269,8 @@ public final class Transport {
       Q request,
       Duration silenceMax,
       Receiver<P, R> receiver) {
-    return new Download<>(this, from, method, receiver, silenceMax.toNanos()).start(request);
+    return new Download<>(this, from, method, receiver, TimeLimits.nanos(silenceMax))
+        .start(request);
   }
 
   /** Receives the messages of a stream, on the callback executor, one call at a time. */

@@ -9,6 +9,7 @@ import io.cornerstone.client.internal.retry.Failure;
 import io.cornerstone.client.internal.retry.FailureKind;
 import io.cornerstone.client.observe.CallObserver;
 import io.cornerstone.client.observe.CallOutcome;
+import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import io.grpc.Status;
@@ -65,7 +66,7 @@ final class UnaryCall<Q, P, R> {
   }
 
   ClientFuture<R> start(Duration timeout) {
-    timeoutNanos = timeout.toNanos();
+    timeoutNanos = TimeLimits.nanos(timeout);
     deadline = now() + timeoutNanos;
     future.onAbandoned(this::abandon);
     observe();

@@ -3,6 +3,7 @@ package io.cornerstone.client.observe.micrometer;
 import static java.util.Objects.requireNonNullElse;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.cornerstone.internal.environment.TimeLimits;
 import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -42,7 +43,7 @@ final class HoldGauges {
     if (starts.isEmpty()) {
       return; // It began before the observer was added.
     }
-    long start = clock.monotonicTime() - held.toNanos();
+    long start = clock.monotonicTime() - TimeLimits.nanos(held);
     long before = requireNonNullElse(starts.floorKey(start), starts.firstKey());
     long after = requireNonNullElse(starts.ceilingKey(start), starts.lastKey());
     long closest = Math.abs(start - before) <= Math.abs(after - start) ? before : after;

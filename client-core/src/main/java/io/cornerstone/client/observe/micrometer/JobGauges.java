@@ -2,6 +2,7 @@ package io.cornerstone.client.observe.micrometer;
 
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.internal.environment.TimeLimits;
 import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
@@ -80,6 +81,6 @@ final class JobGauges {
   private double seconds(AtomicReference<Measurement> last) {
     Measurement known = requireNonNull(last.get());
     boolean isFresh = clock.monotonicTime() - known.atNanos() <= AGE_MAX.toNanos();
-    return isFresh ? known.age().toMillis() / 1000.0 : Double.NaN;
+    return isFresh ? TimeLimits.millis(known.age()) / 1000.0 : Double.NaN;
   }
 }

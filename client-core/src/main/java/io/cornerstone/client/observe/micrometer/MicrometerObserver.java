@@ -9,6 +9,7 @@ import io.cornerstone.client.observe.ClientObserver;
 import io.cornerstone.client.observe.QueueDepth;
 import io.cornerstone.client.observe.RecipeObserver;
 import io.cornerstone.client.watch.WatchEnd;
+import io.cornerstone.internal.environment.TimeLimits;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -135,7 +137,9 @@ public final class MicrometerObserver implements ClientObserver, RecipeObserver 
 
   @Override
   public void waitEnded(String kind, String name, Duration waited, String outcome) {
-    registry.timer("etcd.recipes.waits", of(kind, name).and("outcome", outcome)).record(waited);
+    registry
+        .timer("etcd.recipes.waits", of(kind, name).and("outcome", outcome))
+        .record(TimeLimits.nanos(waited), TimeUnit.NANOSECONDS);
   }
 
   @Override
@@ -171,7 +175,9 @@ public final class MicrometerObserver implements ClientObserver, RecipeObserver 
       case ELECTION -> decrement(leaderships(name));
       default -> holds(recipe).ended(held);
     }
-    registry.timer("etcd.recipes.holds", recipe).record(held);
+    registry
+        .timer("etcd.recipes.holds", recipe)
+        .record(TimeLimits.nanos(held), TimeUnit.NANOSECONDS);
     lossCause.ifPresent(
         cause -> registry.counter("etcd.recipes.losses", recipe.and("cause", cause)).increment());
   }
@@ -184,7 +190,8 @@ public final class MicrometerObserver implements ClientObserver, RecipeObserver 
   @Override
   public void handlerEnded(String kind, String name, Duration took, boolean hasFailed) {
     HandlerMeters meters = handlers(kind, name);
-    (hasFailed ? meters.failed() : meters.ok()).record(took);
+    (hasFailed ? meters.failed() : meters.ok())
+        .record(TimeLimits.nanos(took), TimeUnit.NANOSECONDS);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.cornerstone.client.observe.micrometer;
 import static java.util.stream.Collectors.toSet;
 
 import io.cornerstone.client.observe.QueueDepth;
+import io.cornerstone.internal.environment.TimeLimits;
 import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
@@ -59,7 +60,7 @@ final class QueueGauges {
     synchronized (REGISTERED) {
       QueueGauges gauges = REGISTERED.getOrDefault(registry, Map.of()).get(tags);
       if (gauges != null) {
-        gauges.waitSeconds = longestWait.toMillis() / 1000.0;
+        gauges.waitSeconds = TimeLimits.millis(longestWait) / 1000.0;
       }
     }
   }
@@ -93,7 +94,7 @@ final class QueueGauges {
   }
 
   private static double ageSeconds(QueueDepth depth) {
-    return depth.oldestAge().map(age -> age.toMillis() / 1000.0).orElse(Double.NaN);
+    return depth.oldestAge().map(age -> TimeLimits.millis(age) / 1000.0).orElse(Double.NaN);
   }
 
   private double read(ToDoubleFunction<QueueDepth> value) {

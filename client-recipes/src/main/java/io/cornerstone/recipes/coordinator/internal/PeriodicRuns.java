@@ -7,6 +7,7 @@ import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
+import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
@@ -56,7 +57,7 @@ public final class PeriodicRuns implements LeaderWork.Code {
     this.client = context.client();
     this.name = name;
     this.key = Bytes.of(name + "/" + KeyParts.DUE);
-    this.period = period;
+    this.period = Duration.ofNanos(TimeLimits.nanos(period)); // A lease can last this long.
     this.job = job;
   }
 

@@ -8,6 +8,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.internal.layout.KeyParts;
@@ -54,7 +55,7 @@ public final class ReleaseRequests {
   }
 
   static Bytes encode(ReleaseRequest request) {
-    return Bytes.of(request.grace().toMillis() + " " + request.reason());
+    return Bytes.of(TimeLimits.millis(request.grace()) + " " + request.reason());
   }
 
   /** Empty for a value that is no request. */

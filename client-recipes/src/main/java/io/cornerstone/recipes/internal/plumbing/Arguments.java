@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.internal.text.Durations;
 import java.time.Duration;
 
@@ -45,6 +46,12 @@ public final class Arguments {
           parameter + " must be positive: " + Durations.text(duration));
     }
     return duration;
+  }
+
+  /** For a duration that becomes the TTL of a lease. */
+  @CanIgnoreReturnValue
+  public static Duration requireTtl(Duration ttl, String parameter) {
+    return TimeLimits.requireAtMost(requirePositive(ttl, parameter), TimeLimits.TTL_MAX, parameter);
   }
 
   @CanIgnoreReturnValue

@@ -6,6 +6,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.LeaseWork;
 import io.cornerstone.internal.environment.ProcessFacts;
+import io.cornerstone.internal.environment.TimeLimits;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -161,7 +162,7 @@ public final class ProcessExecutor extends AbstractExecutorService
 
   @Override
   public Registration timer(Duration delay, Runnable task) {
-    return threads.schedule(TimeUnit.NANOSECONDS.convert(delay), task)::run;
+    return threads.schedule(TimeLimits.nanos(delay), task)::run;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.cornerstone.testkit.simulation.internal;
 
 import io.cornerstone.internal.environment.ProcessFacts;
+import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.testkit.simulation.internal.env.SimClock;
 import io.cornerstone.testkit.simulation.internal.env.SimEvents;
 import java.time.Instant;
@@ -16,9 +17,6 @@ import java.util.random.RandomGenerator;
  */
 public final class ProcessThreads implements Executor {
   private static final long HOP_NANOS_MAX = 100_000;
-
-  /** Limits the delay of a timer, so that the sum with the current time cannot overflow. */
-  private static final long DELAY_NANOS_MAX = Long.MAX_VALUE / 4;
 
   private static final long WALL_MILLIS_AT_START =
       Instant.parse("2030-01-01T00:00:00Z").toEpochMilli();
@@ -109,7 +107,7 @@ public final class ProcessThreads implements Executor {
     checkThread();
     // A cancelled timer stays in the queue, but without its task.
     final Runnable[] left = {() -> fire(task)};
-    final long delay = clock.trueNanos(Math.max(0, Math.min(nanos, DELAY_NANOS_MAX)));
+    final long delay = clock.trueNanos(Math.max(0, TimeLimits.nanos(nanos)));
     events.after(delay + random.nextLong(HOP_NANOS_MAX), () -> run(() -> left[0].run()));
     return () -> left[0] = () -> {};
   }

@@ -3,6 +3,7 @@ package io.cornerstone.spring.internal.methods;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.work.RunningWork;
@@ -181,7 +182,7 @@ final class LeaderGate {
 
   /** Admits no further calls, and waits for the running ones. */
   void drain(Duration grace) {
-    long end = nanos.getAsLong() + grace.toNanos();
+    long end = nanos.getAsLong() + TimeLimits.nanos(grace);
     lock.lock();
     try {
       isDraining = true;

@@ -1,6 +1,9 @@
 package io.cornerstone.testkit.simulation.internal.env;
 
+import java.util.List;
 import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /** Simulated time: a queue of events that run in order of their time. */
 public final class SimEvents {
@@ -35,6 +38,14 @@ public final class SimEvents {
 
   public void at(long nanos, Runnable action) {
     events.add(new Event(Math.max(nowNanos, nanos), count++, action));
+  }
+
+  /** Makes the events that wait for one of these times due now, in their order. */
+  public void bringForward(Set<Long> times) {
+    final Predicate<Event> waits = event -> times.contains(event.atNanos());
+    final List<Event> moved = events.stream().filter(waits).sorted().toList();
+    events.removeIf(waits);
+    moved.forEach(event -> at(nowNanos, event.action()));
   }
 
   /** Can be called from within an event, which then continues at that time or slightly later. */
