@@ -23,8 +23,9 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>An instance is a voter, a learner or only a client, and changes between these by itself. It
  * runs until it is closed, also if its member fails or the majority is lost. After an error such as
- * {@link OutOfMemoryError}, it starts again from its disk, and its clients stay usable. If it
- * cannot go on, {@link #stopped} fails. Thread-safe.
+ * {@link OutOfMemoryError}, it normally starts again from its disk, and its clients stay usable. If
+ * it cannot go on, {@link #stopped} fails. A full heap, however, can also leave the instance or its
+ * clients hanging until the process ends. Thread-safe.
  */
 public final class ClusterInstance implements AutoCloseable {
   private final InstanceRun run;
