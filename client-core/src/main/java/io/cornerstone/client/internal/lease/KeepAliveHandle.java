@@ -32,6 +32,7 @@ final class KeepAliveHandle implements KeepAlive {
   private final ClientFuture<LeaseState> ended;
   private final AtomicReference<LeaseState> state;
   private volatile @Nullable String lossDetail;
+  private boolean isEndTold; // Owned by the tasks.
 
   KeepAliveHandle(
       LeaseId id,
@@ -147,6 +148,10 @@ final class KeepAliveHandle implements KeepAlive {
   }
 
   private void notifyListener(LeaseState next) {
+    if (isEndTold) {
+      return; // Another thread made an earlier change, but queued it later.
+    }
+    isEndTold = next.isFinal();
     try {
       listener.onState(next);
     } catch (Throwable e) {
