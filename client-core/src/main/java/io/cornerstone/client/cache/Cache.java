@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
  * lost its data; its revision, and those of its entries, may then go back.
  *
  * <p><b>Freshness</b> is chosen for each read: see {@link Freshness}. A read that waits fails with
- * {@code DEADLINE_EXCEEDED} after {@link CacheOptions#readTimeout()}.
+ * {@code DEADLINE_EXCEEDED} after {@link CacheOptions#readTimeout()}, or the call timeout.
  *
  * <p><b>Decoding.</b> If the codec throws for a value, the cache reports it to {@link
  * CacheListener#onUndecodable} and logs a warning. It keeps the last version of the key that it
@@ -191,7 +191,7 @@ public final class Cache<V> implements AutoCloseable {
    * Adds a listener. It receives the whole content first, when the cache is filled, and then each
    * change once, unless it {@linkplain CacheListener falls far behind}.
    *
-   * @return removes the listener when closed
+   * @return removes the listener when closed, and drops the calls that wait for it
    */
   public Registration listen(CacheListener<V> listener) {
     ListenerQueue<V> queue = new ListenerQueue<>(requireNonNull(listener, "listener"), executor);
@@ -208,13 +208,16 @@ public final class Cache<V> implements AutoCloseable {
     }
     queue.flush();
     return () -> {
+      queue.close();
       synchronized (lock) {
         listeners.remove(queue);
       }
     };
   }
 
-  /** Ends the cache. Waiting reads fail. Does nothing when repeated. */
+  /**
+   * Ends the cache. Waiting reads fail; listeners get their backlog. Does nothing when repeated.
+   */
   @Override
   public void close() {
     feed.close();

@@ -33,7 +33,8 @@ public final class CacheOptions {
   }
 
   /**
-   * Sets how long a read may wait for the requested freshness.
+   * Sets how long a read may wait for the requested freshness. Its request to the cluster has the
+   * call timeout of the client, which can end the read earlier.
    *
    * @throws IllegalArgumentException if the timeout is not positive
    */

@@ -25,8 +25,8 @@ public sealed interface CacheState {
   }
 
   /**
-   * The cache has failed: the server refused its requests, or the codec threw an {@link Error}.
-   * Reads fail.
+   * The cache has failed: for example, the server refused its requests, or the codec ran out of
+   * memory. Reads fail. Any other {@link Error} of the codec only makes that value undecodable.
    *
    * @param cause the reason
    */

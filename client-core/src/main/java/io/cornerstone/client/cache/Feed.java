@@ -145,7 +145,7 @@ final class Feed {
     Events next = new Events();
     events = next;
     if (accepted(() -> sink.listed(kvs, revision))) {
-      watch(revision + 1, next);
+      accepted(() -> watch(revision + 1, next));
     }
   }
 
@@ -178,10 +178,10 @@ final class Feed {
     }
   }
 
-  /** Returns false, and ends the feed, if the sink throws. */
-  private boolean accepted(Runnable delivery) {
+  /** Returns false, and ends the feed, if the step throws. */
+  private boolean accepted(Runnable step) {
     try {
-      delivery.run();
+      step.run();
       return true;
     } catch (Throwable e) {
       close();
@@ -205,6 +205,10 @@ final class Feed {
       if (closed) {
         return;
       }
+      accepted(() -> request(rest, revision));
+    }
+
+    private void request(KeyRange rest, long revision) {
       GetOptions page = GetOptions.DEFAULT.withRevision(revision).withLimit(options.pageSize());
       keyspace
           .kv()

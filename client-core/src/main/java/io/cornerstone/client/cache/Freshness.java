@@ -22,9 +22,10 @@ public sealed interface Freshness {
 
   /**
    * Returns at least the state at a revision. Sends a request only if the local content is older.
-   * If the revision does not exist yet, the read waits for it until its timeout. A revision does
-   * not identify a history: local content that has reached it is returned without a check that the
-   * cluster still has it.
+   * If the revision does not exist yet, the read waits for it until its timeout. It can then time
+   * out even though the revision is written meanwhile, if that write is outside the range of the
+   * cache. A revision does not identify a history: local content that has reached it is returned
+   * without a check that the cluster still has it.
    */
   static Freshness atLeast(long revision) {
     return new AtLeast(revision);

@@ -47,6 +47,8 @@ final class ListenerQueue<V> {
   @GuardedBy("this")
   private long waitingBytes;
 
+  private volatile boolean isClosed;
+
   ListenerQueue(CacheListener<V> listener, Executor executor) {
     this.listener = listener;
     this.tasks = new SerialTasks(executor);
@@ -113,6 +115,11 @@ final class ListenerQueue<V> {
     }
   }
 
+  /** Drops the pending calls. */
+  void close() {
+    isClosed = true;
+  }
+
   private void deliverAll() {
     isDeliveryQueued.set(false);
     for (Runnable delivery = next(); delivery != null; delivery = next()) {
@@ -151,7 +158,9 @@ final class ListenerQueue<V> {
     }
   }
 
-  private static void call(Runnable call) {
-    ListenerCalls.runLogged(LOG, "a listener of a cache", call);
+  private void call(Runnable call) {
+    if (!isClosed) {
+      ListenerCalls.runLogged(LOG, "a listener of a cache", call);
+    }
   }
 }

@@ -56,7 +56,16 @@ final class GuardedRead<T> {
     sent++;
     CompletableFuture<T> running = read.send();
     call = running;
-    running.whenComplete(this::answered);
+    running.whenComplete((answer, failure) -> attempt(() -> answered(answer, failure)));
+  }
+
+  /** Runs a step that has no caller to throw to. What it throws fails the read. */
+  private void attempt(Runnable step) {
+    try {
+      step.run();
+    } catch (Throwable e) {
+      result.completeExceptionally(e);
+    }
   }
 
   private void answered(T answer, @Nullable Throwable failure) {
@@ -69,7 +78,7 @@ final class GuardedRead<T> {
       guard.sawRead(at);
       result.complete(answer);
     } else if (sent < guard.attemptsMax()) {
-      guard.pausing().execute(this::send);
+      guard.pausing().execute(() -> attempt(this::send));
     } else if (range != null && at < received) {
       CompletableFuture<Void> unused =
           guard.isRestored(range, received).thenAccept(isRestored -> confirmed(isRestored, at));
@@ -80,7 +89,7 @@ final class GuardedRead<T> {
 
   private void confirmed(boolean isRestored, long at) {
     if (isRestored) {
-      begin();
+      attempt(this::begin);
     } else {
       result.completeExceptionally(new StaleReadException(least, at));
     }

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Serializable reads are cheap for the cluster, but a member that lags behind may answer them.
  * The guard stores the highest revision that it has seen. It discards results with a lower revision
  * and sends the read again, which goes to the next endpoint. When all attempts are used, the read
- * fails with {@link StaleReadException}. Linearizable reads need no guard.
+ * fails with {@link StaleReadException}. A timeout applies to each attempt, not to their sum.
+ * Linearizable reads need no guard.
  *
  * <pre>{@code
  * Keyspace ordered = RevisionGuard.ordered(client);

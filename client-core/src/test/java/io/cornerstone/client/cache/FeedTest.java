@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FeedTest {
   private final FakeKeyspace store = new FakeKeyspace();
@@ -121,6 +123,22 @@ class FeedTest {
     feed.close();
     store.steps.run();
     assertThat(calls).isEmpty();
+  }
+
+  @Test
+  void failsIfStartingTheWatcherThrows() {
+    store.watchThrows = true;
+    start();
+    assertThat(calls).containsExactly("listed 0 at 1", "failed made up");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void failsIfRequestingAPageThrows(int page) {
+    List.of("a", "b", "c").forEach(key -> store.kv.write(key, "x"));
+    store.kv.throwAt(page);
+    start();
+    assertThat(calls).containsExactly("failed made up");
   }
 
   private void start() {

@@ -14,6 +14,7 @@ public final class FakeKeyspace implements Keyspace {
   public final Steps steps = new Steps();
   public final FakeKv kv = new FakeKv(steps);
   public final List<FakeWatch.Started> watchers = new ArrayList<>();
+  public boolean watchThrows;
 
   @Override
   public FakeKv kv() {
@@ -27,6 +28,9 @@ public final class FakeKeyspace implements Keyspace {
 
   @Override
   public Watch watch() {
+    if (watchThrows) {
+      throw new IllegalStateException("made up");
+    }
     return FakeWatch.into(watchers);
   }
 

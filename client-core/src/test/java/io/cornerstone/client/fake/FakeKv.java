@@ -46,6 +46,7 @@ public final class FakeKv implements Kv {
   private final NavigableMap<Long, TreeMap<Bytes, KeyValue>> states = new TreeMap<>();
   private final Queue<RuntimeException> failures = new ArrayDeque<>();
   private final Queue<Long> lags = new ArrayDeque<>();
+  private int throwingGet;
 
   public FakeKv(Executor executor) {
     this.executor = executor;
@@ -55,6 +56,11 @@ public final class FakeKv implements Kv {
   /** Fails the next get. Repeated calls fail as many gets. */
   public void failNext(RuntimeException failure) {
     failures.add(failure);
+  }
+
+  /** Throws from the get with this number, counted from 1, instead of failing its future. */
+  public void throwAt(int number) {
+    throwingGet = number;
   }
 
   /** Answers the next get from the state at this revision, like a member that lags behind. */
@@ -151,6 +157,9 @@ public final class FakeKv implements Kv {
   @Override
   public CompletableFuture<GetResult> get(KeyRange range, GetOptions options) {
     gets.add(range.key().utf8() + " at " + options.revision());
+    if (gets.size() == throwingGet) {
+      throw new IllegalStateException("made up");
+    }
     ClientFuture<GetResult> future = new ClientFuture<>(executor);
     RuntimeException failure = failures.poll();
     if (failure != null) {

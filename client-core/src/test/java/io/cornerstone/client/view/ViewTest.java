@@ -155,6 +155,16 @@ class ViewTest {
   }
 
   @Test
+  void failsIfARepeatedReadThrows() {
+    long seen = store.kv.write("a", "2");
+    RevisionGuard guard = RevisionGuard.ordered(store).withRetries(2, Duration.ZERO);
+    guard.sawRevision(seen);
+    store.kv.lagNext(seen - 1);
+    store.kv.throwAt(2);
+    assertThatThrownBy(get(guard)::join).hasRootCauseMessage("made up");
+  }
+
+  @Test
   void failsAfterTheLastAttempt() {
     long seen = store.kv.write("a", "2");
     RevisionGuard guard = RevisionGuard.ordered(store).withRetries(2, Duration.ZERO);
