@@ -119,6 +119,9 @@ public interface Client extends Keyspace, AutoCloseable {
    * writes among them fail as indeterminate. Leases are not revoked; they expire. Does nothing when
    * repeated.
    *
+   * <p>Listeners still get the events that the client has already received. To drop those,
+   * {@linkplain io.cornerstone.client.watch.Watcher#close close the watcher} first.
+   *
    * <p>Returns when the client's threads have ended. A callback that blocks delays this by a few
    * seconds at most.
    */

@@ -33,7 +33,8 @@ public final class ResyncOptions {
 
   /**
    * Sets the keys that the caller knows when the watcher starts, usually those of the list that
-   * precedes the watch. A resync reports their deletion too.
+   * precedes the watch. A resync reports their deletion too. Keys outside the watched range are
+   * ignored.
    */
   public ResyncOptions withKnownKeys(Collection<Bytes> knownKeys) {
     return new ResyncOptions(Set.copyOf(requireNonNull(knownKeys, "knownKeys")), keysMax);

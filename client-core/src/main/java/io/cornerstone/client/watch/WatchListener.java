@@ -13,8 +13,8 @@ public interface WatchListener {
 
   /**
    * Called when the connection of the watcher was lost, and when it is replaced. No events arrive
-   * in between; then the watcher continues at the next revision. Not called for the first
-   * connection.
+   * in between; then the watcher continues at the next revision. Not called if the first connection
+   * succeeds. A cluster that is down at the start is reported as false, and later as true.
    */
   default void onConnectionChange(boolean isConnected) {}
 

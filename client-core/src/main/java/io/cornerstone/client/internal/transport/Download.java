@@ -151,7 +151,7 @@ final class Download<Q, P, R> {
   }
 
   private void handle(Stream stream, P message) {
-    if (ended) {
+    if (ended || (abandoned && isEndless())) {
       return;
     }
     hasMessages = true;

@@ -3,9 +3,11 @@ package io.cornerstone.client.internal.watch;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
+import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.internal.history.History;
 import io.cornerstone.client.internal.wire.WatchOptions;
+import io.cornerstone.client.internal.wire.WatchWire;
 import io.cornerstone.client.watch.ResyncOptions;
 import io.cornerstone.client.watch.Watch;
 import io.cornerstone.client.watch.WatchBatch;
@@ -13,6 +15,7 @@ import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicReference;
@@ -94,7 +97,13 @@ public record GrpcWatch(
   }
 
   private @Nullable KnownKeys knownKeys() {
-    return resync == null ? null : new KnownKeys(resync, service.history());
+    if (resync == null) {
+      return null;
+    }
+    // No list has the other keys, so they would count as deleted.
+    List<Bytes> inRange =
+        resync.knownKeys().stream().filter(key -> WatchWire.isWithin(watched, key)).toList();
+    return new KnownKeys(resync.withKnownKeys(inRange), service.history());
   }
 
   /** Starts a watcher of a subscriber. It ends if the history has changed since the last one. */
@@ -123,7 +132,12 @@ public record GrpcWatch(
 
   /** Passes events one by one. An exception of the consumer does not affect later events. */
   private record SingleEventListener(Consumer<? super WatchEvent> onEvent)
-      implements WatchListener {
+      implements RevisionListener {
+    @Override
+    public boolean wantsSingleRevisions() {
+      return true;
+    }
+
     @Override
     public void onEvents(WatchBatch batch) {
       for (WatchEvent event : batch.events()) {

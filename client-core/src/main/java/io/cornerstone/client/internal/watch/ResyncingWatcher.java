@@ -1,5 +1,6 @@
 package io.cornerstone.client.internal.watch;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.CompactedException;
 import io.cornerstone.client.EtcdException;
@@ -41,7 +42,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>All steps run one after the other: the calls of a plain watcher, those of the list, and those
  * of the next plain watcher. So the user's listener receives one call at a time, and {@link
- * KnownKeys} needs no lock. Only {@link #close} may run at any time.
+ * KnownKeys} needs no lock. Only {@link #close} may run at any time. It shares a lock with the
+ * beginning of a resync's delivery and with the start of a plain watcher, so neither follows it.
  */
 final class ResyncingWatcher implements Watcher {
   private static final Logger LOG = LoggerFactory.getLogger(ResyncingWatcher.class);
@@ -80,12 +82,17 @@ final class ResyncingWatcher implements Watcher {
   private final ClientFuture<Long> created;
   private final ClientFuture<WatchEnd> ended;
   private final AtomicBoolean over = new AtomicBoolean();
+  private final Object lock = new Object();
 
-  private volatile Turn turn = new Turn();
-  private volatile @Nullable CompletableFuture<?> listing;
-  private volatile boolean resyncing;
+  @GuardedBy("lock")
+  private @Nullable Watcher plain; // Null during a resync.
+
+  // Written under the lock.
   private volatile boolean closed;
   private volatile long next;
+
+  private volatile @Nullable CompletableFuture<?> listing;
+  private volatile boolean isDisconnected; // As last reported to the listener.
   private volatile boolean mayBeRestored; // The last plain watcher ended for that reason.
 
   ResyncingWatcher(
@@ -106,7 +113,6 @@ final class ResyncingWatcher implements Watcher {
   }
 
   ResyncingWatcher start(long startRevision) {
-    next = startRevision;
     begin(startRevision);
     return this;
   }
@@ -123,35 +129,50 @@ final class ResyncingWatcher implements Watcher {
 
   @Override
   public long nextRevision() {
-    Watcher running = resyncing ? null : turn.watcher.getNow(null);
-    return running == null ? next : Math.max(next, running.nextRevision());
+    synchronized (lock) {
+      return plain == null ? next : plain.nextRevision();
+    }
   }
 
   @Override
   public void close() {
-    closed = true;
-    turn.close();
-    if (resyncing) {
-      CompletableFuture<?> running = listing;
-      if (running != null) {
-        running.cancel(false);
-      }
-      finish(new WatchEnd.Closed());
+    Watcher watcher;
+    synchronized (lock) {
+      closed = true;
+      watcher = plain;
     }
+    if (watcher != null) {
+      watcher.close();
+      return;
+    }
+    CompletableFuture<?> running = listing;
+    if (running != null) {
+      running.cancel(false);
+    }
+    finish(new WatchEnd.Closed());
   }
 
   private void begin(long from) {
-    Turn fresh = new Turn();
-    turn = fresh;
-    resyncing = false;
-    if (from > 0) {
-      known.startAt(from);
+    Watcher watcher;
+    synchronized (lock) {
+      if (closed) {
+        return;
+      }
+      if (from > 0) {
+        known.startAt(from);
+      }
+      watcher = source.watch(from, known.history(), new Turn());
+      plain = watcher;
     }
-    Watcher watcher = source.watch(from, known.history(), fresh);
-    fresh.watcher.complete(watcher);
     CompletableFuture<Void> unused = watcher.created().thenAccept(created::complete);
-    if (closed) {
-      watcher.close();
+  }
+
+  /** Runs a step of a resync. What it throws counts as a failure of the list. */
+  private void attempt(WatchEnd gap, Runnable step) {
+    try {
+      step.run();
+    } catch (Throwable e) {
+      listFailed(gap, e);
     }
   }
 
@@ -161,7 +182,6 @@ final class ResyncingWatcher implements Watcher {
    * @param gap the end of the plain watcher
    */
   private void resync(WatchEnd gap) {
-    resyncing = true;
     if (closed) {
       finish(new WatchEnd.Closed());
       return;
@@ -176,7 +196,7 @@ final class ResyncingWatcher implements Watcher {
               if (failure != null) {
                 listFailed(gap, failure);
               } else {
-                list(gap, answer.header());
+                attempt(gap, () -> list(gap, answer.header()));
               }
             },
             source.callbacks());
@@ -201,7 +221,7 @@ final class ResyncingWatcher implements Watcher {
               if (failure != null) {
                 listFailed(gap, failure);
               } else if (complete) {
-                listed(comparison, header);
+                attempt(gap, () -> listed(gap, comparison, header));
               } else {
                 comparison.stopTracking();
                 finish(gap);
@@ -213,22 +233,34 @@ final class ResyncingWatcher implements Watcher {
         .subscribe(subscriber);
   }
 
-  private void listed(KnownKeys.Comparison comparison, Header header) {
+  private void listed(WatchEnd gap, KnownKeys.Comparison comparison, Header header) {
     long revision = header.revision();
     List<WatchEvent> events = comparison.finish(!options.noPut(), !options.noDelete());
     source.resynced(revision, events.size());
     LOG.info("a watcher resynced at revision {}", revision);
-    if (!events.isEmpty()) {
-      deliver(() -> listener.onEvents(new WatchBatch(header, events)));
+    if (isDisconnected) {
+      // The plain watcher has ended without a connection, and the next does not report its first.
+      isDisconnected = false;
+      deliver(() -> listener.onConnectionChange(true));
     }
-    deliver(() -> listener.onProgress(revision));
-    tasks.execute(
+    deliver(
         () -> {
-          if (!over.get()) {
-            next = revision + 1;
-            begin(revision + 1);
+          if (beginUnit(revision) && !events.isEmpty()) {
+            listener.onEvents(new WatchBatch(header, events));
           }
         });
+    deliver(() -> listener.onProgress(revision));
+    deliver(() -> attempt(gap, () -> begin(revision + 1)));
+  }
+
+  /** Commits to the delivery of a whole resync. Returns false if the watcher is closed. */
+  private boolean beginUnit(long revision) {
+    synchronized (lock) {
+      if (!closed) {
+        next = revision + 1;
+      }
+      return !closed;
+    }
   }
 
   private void listFailed(WatchEnd gap, Throwable failure) {
@@ -239,7 +271,7 @@ final class ResyncingWatcher implements Watcher {
         // The cluster was restored during the list.
         || (cause instanceof EtcdException e && e.error().orElse(null) == EtcdError.FUTURE_REV)
         || (cause instanceof EtcdException e && e.isTransient())) {
-      source.later().execute(() -> resync(gap));
+      source.later().execute(() -> attempt(gap, () -> resync(gap)));
     } else if (cause instanceof EtcdException e) {
       finish(new WatchEnd.Refused(String.valueOf(e.getMessage()), e.error()));
     } else {
@@ -272,15 +304,17 @@ final class ResyncingWatcher implements Watcher {
   }
 
   /** Passes on the events of one plain watcher. */
-  private final class Turn implements WatchListener {
-    private final CompletableFuture<Watcher> watcher = new ParkingFuture<>();
+  private final class Turn implements RevisionListener {
+    @Override
+    public boolean wantsSingleRevisions() {
+      return RevisionListener.wantsSingleRevisions(listener);
+    }
 
     @Override
     public void onEvents(WatchBatch batch) {
-      if (!closed) {
-        known.apply(batch);
-        listener.onEvents(batch);
-      }
+      // Also after a close, because the plain watcher has counted this batch as delivered.
+      known.apply(batch);
+      listener.onEvents(batch);
     }
 
     @Override
@@ -293,6 +327,7 @@ final class ResyncingWatcher implements Watcher {
     @Override
     public void onConnectionChange(boolean isConnected) {
       if (!closed) {
+        isDisconnected = !isConnected;
         listener.onConnectionChange(isConnected);
       }
     }
@@ -304,15 +339,14 @@ final class ResyncingWatcher implements Watcher {
           end instanceof WatchEnd.Compacted
               || (end instanceof WatchEnd.Refused refused && refused.isRevisionTooLarge());
       if ((mayBeRestored || isGap) && known.isComplete() && !closed) {
-        next = end instanceof WatchEnd.Compacted gap ? gap.nextRevision() : nextRevision();
-        resync(end);
+        synchronized (lock) {
+          next = end instanceof WatchEnd.Compacted gap ? gap.nextRevision() : nextRevision();
+          plain = null;
+        }
+        attempt(end, () -> resync(end));
       } else {
         finish(closed ? new WatchEnd.Closed() : end);
       }
-    }
-
-    void close() {
-      CompletableFuture<Void> unused = watcher.thenAccept(Watcher::close);
     }
   }
 

@@ -416,7 +416,7 @@ final class WatchStream {
 
     @Override
     public void events(long watcher, ResponseHeader header, List<Event> events) {
-      moved(watcher).onEvents(header, events);
+      handle(watcher).onEvents(header, events); // It moves as it delivers them.
     }
 
     @Override
@@ -467,11 +467,16 @@ final class WatchStream {
 
     /** The handle of a watcher, after updating its next revision. */
     private WatcherHandle moved(long watcher) {
+      WatcherHandle handle = handle(watcher);
+      handle.movedTo(mux.next(watcher));
+      return handle;
+    }
+
+    private WatcherHandle handle(long watcher) {
       WatcherHandle handle = handles.get(watcher);
       if (handle == null) {
         throw new IllegalStateException("no watcher " + watcher);
       }
-      handle.movedTo(mux.next(watcher));
       return handle;
     }
   }

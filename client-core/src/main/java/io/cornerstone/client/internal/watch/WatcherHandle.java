@@ -35,6 +35,10 @@ import org.slf4j.LoggerFactory;
  * the server; at half of both bounds, it is resumed. Only the client loop decides this, by the
  * current length of the queue. This class only signals that the length has crossed one of these
  * marks, so the order of the signals does not matter.
+ *
+ * <p>Events are delivered in units: a batch, or a revision for a {@link RevisionListener}.
+ * Beginning a unit and closing share one lock, so the next revision of a closed watcher separates
+ * the delivered events from the dropped ones.
  */
 final class WatcherHandle implements Watcher, HistoryBound {
   private static final Logger LOG = LoggerFactory.getLogger(WatcherHandle.class);
@@ -81,10 +85,14 @@ final class WatcherHandle implements Watcher, HistoryBound {
   @GuardedBy("tasks")
   private boolean over;
 
+  @GuardedBy("tasks")
+  private long received; // All events below this revision have been queued.
+
   private volatile int pending;
   private volatile long pendingBytes;
   private boolean hasWarned; // Owned by the client loop.
 
+  // Written under the lock.
   private volatile boolean closed;
   private volatile long nextRevision;
 
@@ -147,7 +155,9 @@ final class WatcherHandle implements Watcher, HistoryBound {
 
   @Override
   public void close() {
-    closed = true;
+    synchronized (tasks) {
+      closed = true;
+    }
     owner.close(this);
   }
 
@@ -165,10 +175,41 @@ final class WatcherHandle implements Watcher, HistoryBound {
     return Backlogs.bytesMax(pendingMax, WatchOptions.DEFAULT.pendingEventsMax());
   }
 
+  /** Commits to the delivery of a unit. Returns false if the watcher is closed. */
+  private boolean beginUnit(WatchBatch unit) {
+    synchronized (tasks) {
+      if (!closed) {
+        nextRevision = unit.revision() + 1;
+      }
+      return !closed;
+    }
+  }
+
+  /**
+   * Passes over revisions without events, unless an earlier event waits or may have been dropped.
+   */
+  private void followServer() {
+    synchronized (tasks) {
+      boolean isStart = nextRevision == 0;
+      if (received > nextRevision && (isStart || (!closed && pending == 0))) {
+        nextRevision = received;
+      }
+    }
+  }
+
+  private void deliverUnit(WatchBatch unit) {
+    if (beginUnit(unit)) {
+      listener.onEvents(unit);
+    }
+  }
+
   // The methods below run on the client loop.
 
   void movedTo(long next) {
-    nextRevision = next;
+    synchronized (tasks) {
+      received = next;
+      followServer();
+    }
   }
 
   void onCreated(long revision) {
@@ -188,7 +229,7 @@ final class WatcherHandle implements Watcher, HistoryBound {
 
   void onEvents(ResponseHeader header, List<Event> events) {
     if (listener instanceof QuickListener) {
-      listener.onEvents(batch(header, events));
+      deliverUnit(batch(header, events));
       return;
     }
     int waiting = PENDING.getAndAdd(this, events.size());
@@ -240,15 +281,36 @@ final class WatcherHandle implements Watcher, HistoryBound {
 
   private void deliver(ResponseHeader header, List<Event> events, long bytes) {
     try {
-      if (!closed) {
-        listener.onEvents(batch(header, events));
+      if (closed) {
+        return;
+      }
+      WatchBatch batch = batch(header, events);
+      if (events.size() > 1 && RevisionListener.wantsSingleRevisions(listener)) {
+        deliverByRevision(batch);
+      } else {
+        deliverUnit(batch);
       }
     } finally {
       int left = PENDING.addAndGet(this, -events.size());
       long leftBytes = PENDING_BYTES.addAndGet(this, -bytes);
+      if (left == 0) {
+        followServer();
+      }
       if (crosses(pendingMax / 2, left, events.size())
           || crosses(bytesMax() / 2, leftBytes, bytes)) {
         owner.queueChanged(this);
+      }
+    }
+  }
+
+  private void deliverByRevision(WatchBatch batch) {
+    List<WatchEvent> events = batch.events();
+    int from = 0;
+    for (int until = 1; until <= events.size(); until++) {
+      if (until == events.size()
+          || events.get(until).modRevision() != events.get(from).modRevision()) {
+        deliverUnit(new WatchBatch(batch.header(), events.subList(from, until)));
+        from = until;
       }
     }
   }

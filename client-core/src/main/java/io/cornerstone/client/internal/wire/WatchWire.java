@@ -49,9 +49,13 @@ public final class WatchWire {
         .build();
   }
 
-  /** Whether a watcher of this range gets the event. Servers read the empty key as a zero byte. */
+  /** Whether a watcher of this range gets the event. */
   public static boolean isWithin(KeyRange range, Event event) {
-    Bytes key = ByteStrings.from(event.getKv().getKey());
+    return isWithin(range, ByteStrings.from(event.getKv().getKey()));
+  }
+
+  /** Whether a watcher of this range covers the key. Servers read the empty key as a zero byte. */
+  public static boolean isWithin(KeyRange range, Bytes key) {
     return range.contains(key) || (range.key().isEmpty() && key.equals(KeyRange.all().key()));
   }
 

@@ -28,6 +28,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ResyncingWatcherTest {
   private final Steps steps = new Steps();
@@ -36,6 +38,7 @@ class ResyncingWatcherTest {
   private final List<Plain> plain = new ArrayList<>();
   private final History history = new History();
   private final List<String> calls = new ArrayList<>();
+  private String throwingMethod = "";
 
   @Test
   void resyncsFromAListAndContinuesAfterIt() {
@@ -182,6 +185,42 @@ class ResyncingWatcherTest {
     assertThat(plain).hasSize(2);
   }
 
+  @Test
+  void reportsTheNewConnectionOnceAndBeforeTheEventsOfAResync() {
+    kv.write("a", "1");
+    watcher(ResyncOptions.DEFAULT, 2);
+    plain.get(0).listener.onConnectionChange(false);
+    plain.get(0).listener.onClosed(new WatchEnd.Compacted(2, 3));
+    steps.run();
+    plain.get(1).listener.onClosed(new WatchEnd.Compacted(3, 4));
+    steps.run();
+    assertThat(calls)
+        .containsExactly(
+            "connected false",
+            "connected true",
+            "synthetic put a at 2",
+            "progress 2",
+            "progress 2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kv", "history", "resynced", "watch"})
+  void endsIfAStepOfTheResyncThrows(String method) {
+    ResyncingWatcher watcher = watcher(ResyncOptions.DEFAULT, 2);
+    throwingMethod = method;
+    plain.get(0).listener.onClosed(new WatchEnd.Compacted(2, 5));
+    steps.run();
+    assertThat(watcher.ended())
+        .isCompletedWithValue(
+            new WatchEnd.Refused("java.lang.IllegalStateException: " + method, Optional.empty()));
+  }
+
+  private void enter(String method) {
+    if (method.equals(throwingMethod)) {
+      throw new IllegalStateException(method);
+    }
+  }
+
   private ResyncingWatcher watcher(ResyncOptions options, long from) {
     return new ResyncingWatcher(
             new Source(),
@@ -201,6 +240,7 @@ class ResyncingWatcherTest {
   private final class Source implements ResyncingWatcher.Source {
     @Override
     public Watcher watch(long startRevision, History history, WatchListener listener) {
+      enter("watch");
       Plain started = new Plain(startRevision, listener);
       plain.add(started);
       return started;
@@ -208,11 +248,13 @@ class ResyncingWatcherTest {
 
     @Override
     public History history() {
+      enter("history");
       return history;
     }
 
     @Override
     public Kv kv() {
+      enter("kv");
       return kv;
     }
 
@@ -222,7 +264,9 @@ class ResyncingWatcherTest {
     }
 
     @Override
-    public void resynced(long revision, int events) {}
+    public void resynced(long revision, int events) {
+      enter("resynced");
+    }
 
     @Override
     public Executor later() {
@@ -277,6 +321,11 @@ class ResyncingWatcherTest {
     @Override
     public void onProgress(long revision) {
       calls.add("progress " + revision);
+    }
+
+    @Override
+    public void onConnectionChange(boolean isConnected) {
+      calls.add("connected " + isConnected);
     }
 
     @Override

@@ -84,6 +84,7 @@ public class WatchStreamSimulationTest {
           });
       settle();
       listeners.stream().filter(listener -> !listener.isClosing).forEach(this::checkEvents);
+      listeners.stream().filter(listener -> listener.checkpoint > 0).forEach(this::checkCheckpoint);
       loop.execute(watches::close);
       user.execute(() -> listeners.forEach(Listener::ask));
       settle();
@@ -126,6 +127,7 @@ public class WatchStreamSimulationTest {
     private void close(Listener listener) {
       listener.isClosing = true;
       listener.watcher().close();
+      listener.checkpoint = listener.watcher().nextRevision();
       listener.ask();
     }
 
@@ -154,6 +156,14 @@ public class WatchStreamSimulationTest {
       }
     }
 
+    private void checkCheckpoint(Listener listener) {
+      long start = listener.first == 0 ? listener.watcher().created().join() + 1 : listener.first;
+      List<Long> resumed = new ArrayList<>(listener.revisions);
+      resumed.addAll(server.history(KEY, listener.checkpoint));
+      assertThat(resumed).isEqualTo(server.history(KEY, start));
+      assertThat(listener.watcher().nextRevision()).isEqualTo(listener.checkpoint);
+    }
+
     private void checkEvents(Listener listener) {
       CompletableFuture<Long> created = listener.watcher().created();
       threads.run();
@@ -172,6 +182,7 @@ public class WatchStreamSimulationTest {
     private final List<Long> revisions = new ArrayList<>();
     private final List<CompletableFuture<?>> asked = new ArrayList<>();
     private @Nullable Watcher watcher;
+    private long checkpoint; // Read right after the close.
     private boolean isClosing;
     private boolean isOver;
 
