@@ -6,11 +6,9 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.internal.contention.Contenders;
-import io.cornerstone.recipes.internal.layout.ContenderNames;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.layout.Subject;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
-import io.cornerstone.recipes.internal.watch.RangeFollower;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -77,9 +75,6 @@ public final class Group {
    * between are reported together.
    */
   public Registration follow(GroupListener listener) {
-    return RangeFollower.start(
-        client,
-        ContenderNames.range(prefix),
-        new GroupFollower(prefix, requireNonNull(listener, "listener")));
+    return GroupFollower.start(client, prefix, requireNonNull(listener, "listener"));
   }
 }

@@ -1,7 +1,9 @@
 package io.cornerstone.recipes.group;
 
 import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
+import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.internal.layout.ContenderNames;
 import io.cornerstone.recipes.internal.plumbing.Failures;
@@ -21,14 +23,25 @@ final class GroupFollower implements RangeFollower.Listener {
 
   private final Bytes prefix;
   private final GroupListener listener;
+  private volatile boolean isClosed;
 
   // Calls come one after the other.
   private Map<Bytes, GroupMember> members = Map.of();
   private boolean isFirst = true;
 
-  GroupFollower(Bytes prefix, GroupListener listener) {
+  private GroupFollower(Bytes prefix, GroupListener listener) {
     this.prefix = prefix;
     this.listener = listener;
+  }
+
+  /** Follows a group. Closing the result also drops the remaining calls for the current change. */
+  static Registration start(Client client, Bytes prefix, GroupListener listener) {
+    GroupFollower follower = new GroupFollower(prefix, listener);
+    Registration keys = RangeFollower.start(client, ContenderNames.range(prefix), follower);
+    return () -> {
+      follower.isClosed = true;
+      keys.close();
+    };
   }
 
   @Override
@@ -56,10 +69,13 @@ final class GroupFollower implements RangeFollower.Listener {
         call(() -> listener.onChanged(member));
       }
     }
-    listener.onMembers(List.copyOf(now.values()));
+    call(() -> listener.onMembers(List.copyOf(now.values())));
   }
 
-  private static void call(Runnable listenerCall) {
+  private void call(Runnable listenerCall) {
+    if (isClosed) {
+      return;
+    }
     Listeners.callLogged(
         LOG, "a listener of a group threw; it still receives all other calls", listenerCall);
   }

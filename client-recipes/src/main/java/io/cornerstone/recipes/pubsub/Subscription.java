@@ -39,6 +39,7 @@ final class Subscription<T> implements Registration {
   private final Codec<T> codec;
   private final Topic.Subscriber<? super T> subscriber;
   private final Slot phase = new Slot();
+  private volatile boolean isClosed;
 
   Subscription(Client client, Bytes key, Codec<T> codec, Topic.Subscriber<? super T> subscriber) {
     this.client = client;
@@ -74,6 +75,7 @@ final class Subscription<T> implements Registration {
 
   @Override
   public void close() {
+    isClosed = true;
     phase.close();
   }
 
@@ -143,6 +145,9 @@ final class Subscription<T> implements Registration {
   }
 
   private void deliver(KeyValue kv) {
+    if (isClosed) {
+      return; // A closed watcher still finishes its batch.
+    }
     T message;
     try {
       message = requireNonNull(codec.decode(kv.value()), "the codec returned null");

@@ -40,7 +40,10 @@ public final class Topic<T> {
   private final Codec<T> codec;
   private final Set<StartingPoint> starting = ConcurrentHashMap.newKeySet();
 
-  /** Receives the messages of a topic, on the client's callback executor, one call at a time. */
+  /**
+   * Receives the messages of a topic, on the client's callback executor, one call at a time.
+   * Closing the subscription drops the messages that wait.
+   */
   @FunctionalInterface
   public interface Subscriber<T> {
     /**
@@ -111,9 +114,10 @@ public final class Topic<T> {
   }
 
   /**
-   * Receives all messages from a revision on, including earlier ones. After a compaction, a read
-   * and a status request show whether the subscription has missed more than the newest message,
-   * which the key still holds. Only then does it end.
+   * Receives all messages from a revision on, including earlier ones. If that revision is already
+   * compacted, the subscription ends, even if it has missed only the newest message. It continues
+   * if the key shows that it has missed none. A running subscription also survives the compaction
+   * of the newest message, which the key still holds.
    *
    * @throws IllegalArgumentException if the revision is not positive
    */

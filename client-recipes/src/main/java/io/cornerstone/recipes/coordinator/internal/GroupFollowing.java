@@ -75,7 +75,7 @@ public final class GroupFollowing implements Registration, GroupListener {
             call(() -> listener.onChanged(member));
           }
         });
-    listener.onMembers(members);
+    call(() -> listener.onMembers(members));
   }
 
   /** A key that was deleted and created again is another membership. */
@@ -85,7 +85,10 @@ public final class GroupFollowing implements Registration, GroupListener {
     return result;
   }
 
-  private static void call(Runnable listenerCall) {
+  private void call(Runnable listenerCall) {
+    if (isClosed) {
+      return;
+    }
     Listeners.callLogged(
         LOG, "a listener of a group threw; it still receives all other calls", listenerCall);
   }

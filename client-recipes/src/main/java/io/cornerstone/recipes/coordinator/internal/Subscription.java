@@ -97,7 +97,10 @@ public final class Subscription<T> implements Registration, Topic.Subscriber<T> 
   @Override
   public void onMessage(T message, long revision) {
     next = revision + 1;
-    listener.accept(message);
+    // A new watcher can deliver before it is in the slot that closes it.
+    if (!isClosed) {
+      listener.accept(message);
+    }
   }
 
   @Override
