@@ -8,6 +8,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.internal.context.LogContext;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Failures;
@@ -65,7 +66,7 @@ public final class Worker<T> implements AutoCloseable {
      * Handles an item. May block.
      *
      * @return operations to run in one transaction with the acknowledgement of the item; may be
-     *     empty
+     *     empty. They are ignored if the handler has ended the delivery itself.
      * @throws PermanentFailureException if the item should become a dead letter at once
      * @throws Exception if the item should be delivered again
      */
@@ -227,7 +228,7 @@ public final class Worker<T> implements AutoCloseable {
     }
 
     private CompletableFuture<Void> giveBack(Throwable failure) {
-      log(failure);
+      LogContext.ofThisThread().run(() -> log(failure));
       return item.fail(failure);
     }
 

@@ -3,10 +3,14 @@ package io.cornerstone.recipes.internal.context;
 import io.cornerstone.client.Registration;
 import java.util.HashMap;
 import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
 /** The values that a thread adds to its log lines, such as a trace id: a copy of SLF4J's MDC. */
 public record LogContext(Map<String, String> values) {
+  private static final Logger LOG = LoggerFactory.getLogger(LogContext.class);
+
   public static LogContext ofThisThread() {
     Map<String, String> values = MDC.getCopyOfContextMap();
     return new LogContext(values == null ? Map.of() : values);
@@ -25,11 +29,18 @@ public record LogContext(Map<String, String> values) {
     return before::apply;
   }
 
-  /** Runs code that logs, with these values. */
+  /**
+   * Runs code that logs, with these values. A logger asks an exception of the user for its message,
+   * which can throw. That does not reach the caller, who must still retry the work.
+   */
   public void run(Runnable logging) {
     Registration entered = enter();
-    try (entered) {
+    try {
       logging.run();
+    } catch (Throwable e) {
+      LOG.warn("work has failed, and logging its exception has thrown {}", e.getClass().getName());
+    } finally {
+      entered.close();
     }
   }
 

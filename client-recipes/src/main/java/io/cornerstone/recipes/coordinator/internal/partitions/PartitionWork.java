@@ -4,6 +4,7 @@ import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.Lifecycle;
+import io.cornerstone.recipes.internal.context.LogContext;
 import io.cornerstone.recipes.internal.plumbing.Backoff;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Slot;
@@ -177,7 +178,7 @@ public final class PartitionWork {
               name,
               Failures.describe(cutOff.fault().get()));
         } else {
-          logFailedStop(cutOff.fault().get());
+          LogContext.ofThisThread().run(() -> logFailedStop(cutOff.fault().get()));
         }
       } else if (end instanceof WorkEnd.CutOff cutOff
           && cutOff.cause() != WorkEnd.Cause.INTERRUPTED
