@@ -8,7 +8,8 @@ public interface QueueErrorHandler {
   /**
    * Called on the listener's thread when the method has thrown or the payload cannot be read, and
    * after the method's transaction has ended. Not called for an item that was lost, for an
-   * interrupt, or while the context closes. If the handler returns, the item is done.
+   * interrupt or an {@link Error}, or while the context closes. If the handler returns, the item is
+   * done.
    *
    * @throws Exception if the item should be delivered again, or become a dead letter
    */

@@ -8,7 +8,8 @@ package io.cornerstone.spring;
 public interface QueueListeners {
   /**
    * Lets the listeners of a queue take no further items, and waits for their running calls, at most
-   * for {@code cornerstone.close-timeout}. If the application is not ready yet, they do not begin.
+   * for {@code cornerstone.close-timeout}. Several listeners of one queue stop one after the other,
+   * each with that timeout. If the application is not ready yet, they do not begin.
    */
   void pause(String queue);
 

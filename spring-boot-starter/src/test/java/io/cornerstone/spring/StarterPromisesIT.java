@@ -1,0 +1,208 @@
+package io.cornerstone.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.cornerstone.client.codec.Codec;
+import io.cornerstone.recipes.CoordinatedJob;
+import io.cornerstone.recipes.CoordinatedQueue;
+import io.cornerstone.recipes.CoordinatedTimers;
+import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.JobRecord;
+import io.cornerstone.recipes.Schedule;
+import io.cornerstone.recipes.WorkInterceptor;
+import io.cornerstone.recipes.queue.QueueCounts;
+import io.cornerstone.testkit.namespace.TestNamespace;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+
+/**
+ * Tries what the annotations promise with a stuck call, with odd failures and with their rarer
+ * attributes.
+ */
+class StarterPromisesIT {
+  private final TestNamespace keys = TestNamespace.open();
+  private final Coordinator other = Coordinator.of(keys.newClient());
+  private final CoordinatedQueue<String> queue = other.queue("q", Codec.UTF8);
+  private final List<String> calls = new CopyOnWriteArrayList<>();
+  private final Semaphore ends = new Semaphore(0);
+
+  @AfterEach
+  void close() {
+    ends.release(100);
+    other.close();
+    keys.close();
+  }
+
+  private ApplicationContextRunner application() {
+    return Contexts.on(keys).withPropertyValues("cornerstone.close-timeout=200ms");
+  }
+
+  class Stuck {
+    @QueueListener(value = "q", timeout = "${limit:}", deliveriesMax = "1")
+    public void receive(String item) {
+      calls.add(item);
+      ends.acquireUninterruptibly();
+    }
+  }
+
+  @Test
+  void anItemThatWaitsForACallFromBeforeAPauseUsesUpNoDelivery() {
+    AtomicInteger attempts = new AtomicInteger();
+    WorkInterceptor counter =
+        work -> {
+          attempts.incrementAndGet();
+          work.proceed();
+        };
+    application()
+        .withPropertyValues("limit=500ms")
+        .withBean(WorkInterceptor.class, () -> counter)
+        .withBean(Stuck.class, Stuck::new)
+        .run(
+            context -> {
+              QueueListeners listeners = context.getBean(QueueListeners.class);
+              queue.put("\"stuck\"");
+              Contexts.until(() -> !calls.isEmpty());
+              listeners.pause("q");
+              listeners.resume("q");
+              int before = attempts.get();
+              queue.put("\"healthy\"");
+
+              Contexts.until(() -> attempts.get() >= before + 2 || !queue.deadLetters(1).isEmpty());
+              assertThat(queue.deadLetters(1)).isEmpty();
+              listeners.pause("q");
+              assertThat(queue.async().take(Duration.ofSeconds(30)).join().deliveries()).isOne();
+              assertThat(calls).containsExactly("stuck");
+              ends.release();
+            });
+  }
+
+  @Test
+  void aPauseWaitsForEachListenerInTurnAndLeavesTheBacklog() {
+    application()
+        .withBean("first", Stuck.class, Stuck::new)
+        .withBean("second", Stuck.class, Stuck::new)
+        .run(
+            context -> {
+              for (int i = 0; i < 10; i++) {
+                queue.put("\"item\"");
+              }
+              Contexts.until(() -> calls.size() == 2);
+              long start = System.nanoTime();
+              context.getBean(QueueListeners.class).pause("q");
+              assertThat(Duration.ofNanos(System.nanoTime() - start))
+                  .isGreaterThanOrEqualTo(Duration.ofMillis(400));
+              ends.release(10);
+              Contexts.until(
+                  () -> queue.async().counts().join().equals(new QueueCounts(8, 0, 0, 0)));
+              assertThat(calls).hasSize(2);
+            });
+  }
+
+  class Failing {
+    @QueueListener(value = "q", errorHandler = "forgiving", deliveriesMax = "1")
+    public void receive(String item) {
+      throw new AssertionError(item);
+    }
+
+    /** With the default of either pause, these attempts would take minutes. */
+    @TimerListener(value = "t", deliveriesMax = "18", backoff = "1ms", backoffMax = "1ms")
+    public void remind(String payload) throws IOException {
+      calls.add(payload);
+      throw new IOException();
+    }
+  }
+
+  private ApplicationContextRunner failing() {
+    return application()
+        .withBean(Failing.class, Failing::new)
+        .withBean(
+            "forgiving", QueueErrorHandler.class, () -> (item, failure) -> calls.add("forgiven"));
+  }
+
+  @Test
+  void anErrorBypassesTheErrorHandlerAndFailsItsItem() {
+    failing()
+        .run(
+            context -> {
+              queue.put("\"item\"");
+              Contexts.until(() -> !queue.deadLetters(1).isEmpty());
+              assertThat(calls).isEmpty();
+            });
+  }
+
+  @Test
+  void aTimerHasTheAttemptsAndThePausesOfItsAnnotation() {
+    failing()
+        .run(
+            context -> {
+              CoordinatedTimers<String> timers = other.timers("t", Codec.UTF8);
+              timers.set("k", Schedule.at(Instant.EPOCH), "\"payload\"");
+              Contexts.until(() -> !timers.deadLetters("", "", 1).isEmpty());
+              assertThat(calls).hasSize(18);
+            });
+  }
+
+  class Jobs {
+    @ScheduledJob(value = "j", quartz = "0 0 9 ? * 2 2199", zone = "UTC", repeats = "0")
+    public void run() throws InterruptedException {
+      calls.add("ran");
+      ends.acquire();
+    }
+  }
+
+  @Test
+  void aJobHasTheDialectAndTheRepeatsOfItsAnnotation() throws Exception {
+    CoordinatedJob job = other.job("j");
+    Contexts.on(keys)
+        .withPropertyValues("cornerstone.close-timeout=2s")
+        .withBean(Jobs.class, Jobs::new)
+        .run(
+            context -> {
+              Contexts.until(() -> job.status().isPresent());
+              assertThat(job.status().orElseThrow().nextRun())
+                  .contains(Instant.parse("2199-01-07T09:00:00Z"));
+              job.runNow();
+              Contexts.until(() -> !calls.isEmpty());
+            });
+    other.schedule(
+        "j", Schedule.quartz("0 0 9 ? * 2 2199", ZoneId.of("UTC")), run -> calls.add("repeated"));
+    Contexts.until(() -> !job.history().isEmpty());
+    assertThat(job.status().orElseThrow().nextRun())
+        .contains(Instant.parse("2199-01-07T09:00:00Z"));
+    assertThat(job.history())
+        .extracting(JobRecord::outcome)
+        .containsExactly(JobRecord.Outcome.CUT_OFF);
+    assertThat(calls).containsExactly("ran");
+  }
+
+  static class Accounts {
+    @UnderLock(names = "#{@region}/#{#numbers}")
+    public boolean holds(String name, int... numbers) {
+      return CurrentHold.get(name).isHeld();
+    }
+  }
+
+  @Test
+  void namesCanComeFromABeanAndAnArrayWithRepetitions() {
+    application()
+        .withBean("region", String.class, () -> "eu")
+        .withBean(Accounts.class)
+        .run(
+            context -> {
+              Accounts accounts = context.getBean(Accounts.class);
+              assertThat(accounts.holds("eu/8", 7, 8, 7)).isTrue();
+              assertThatThrownBy(() -> accounts.holds("eu/"))
+                  .isInstanceOf(IllegalArgumentException.class);
+            });
+  }
+}
