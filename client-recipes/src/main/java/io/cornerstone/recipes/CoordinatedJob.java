@@ -37,7 +37,7 @@ public final class CoordinatedJob implements AutoCloseable {
   /**
    * Asks for one additional run, also of a paused job, and returns without waiting for it. It
    * starts after the current run. Requests that wait together cause one run. If the job waits for a
-   * retry, that retry starts instead.
+   * retry, or the current run ends in need of one, that retry starts instead.
    *
    * @throws IllegalStateException if no instance has ever scheduled the job
    */

@@ -201,8 +201,8 @@ public final class CoordinatedQueue<T> {
    * coordinator interrupts returns at once to its place, and that delivery does not count.
    *
    * @param concurrency the maximum number of items that are handled at the same time
-   * @return stops the worker before the coordinator closes, and waits for its handlers; called from
-   *     one of them, it returns at once
+   * @return stops the worker before the coordinator closes, and waits for its handlers, at most for
+   *     the close timeout; called from one of them, it returns at once
    */
   @CanIgnoreReturnValue
   public Registration startWorker(int concurrency, Worker.Handler<T> handler) {

@@ -198,8 +198,8 @@ public final class CoordinatedTimers<T> {
    * the coordinator cuts off is repeated by another instance, and that attempt does not count.
    *
    * @param concurrency the maximum number of runs at the same time in this instance
-   * @return stops the handler before the coordinator closes, and waits for its runs; called from
-   *     one of them, it returns at once
+   * @return stops the handler before the coordinator closes, and waits for its runs, at most for
+   *     the close timeout; called from one of them, it returns at once
    */
   @CanIgnoreReturnValue
   public Registration onDue(int concurrency, Handler<T> handler) {

@@ -44,7 +44,8 @@ public final class ItemOptions {
   /**
    * Makes the put succeed without adding an item if the queue has one with the same key. That item
    * keeps its payload and options. It has the key while it waits, is delayed, is taken or is a dead
-   * letter; the key is free again when the item is acknowledged, cancelled or deleted.
+   * letter; the key is free again when the item is acknowledged, cancelled or deleted. In a full
+   * queue, a put that waits behind another one is compared only when its turn comes.
    *
    * @throws IllegalArgumentException if the key is empty
    */

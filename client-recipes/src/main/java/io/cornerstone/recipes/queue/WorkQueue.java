@@ -45,9 +45,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Order.</b> Items are taken by priority, then in the order of their puts. The order of
  * concurrent puts of different processes is undefined. An item that was given back, replayed or
- * delayed keeps its position, so it is taken before newer items. Several consumers take the items
- * in this order, but may finish them in another. Waiting consumers are not served in a defined
- * order.
+ * delayed keeps its position, so it is taken before newer items. If more than 40 delayed items are
+ * due together, priority and put order hold only among the 40 that were due first. Several
+ * consumers take the items in this order, but may finish them in another. Waiting consumers are not
+ * served in a defined order.
  *
  * <p><b>Failures.</b> Requests are retried until the cluster responds; no item is put or taken
  * twice by a retry. After the loss of a session, puts and takes continue with the next one. A put
@@ -66,10 +67,8 @@ import org.jspecify.annotations.Nullable;
  * key of the consumer under {@code consumers/}. Waiting processes form a line, and the first one
  * reacts to a new item at once. If it is dead, the next follows after 250 ms.
  *
- * <p>The requests per item do not grow with the number of consumers. The queue is not suitable for
- * event streams. A take makes up to 40 delayed items ready, in the order of their times, so
- * priorities do not hold among more items that are due at once. Delays are measured by the clocks
- * of the processes, which should be synchronized.
+ * <p>An item costs more requests when over sixteen consumers wait. The queue is not suitable for
+ * event streams. Delays are measured by the clocks of the processes, which should be synchronized.
  *
  * <p>An object deletes its own keys when it has been idle for a while, and writes them again at its
  * next use.

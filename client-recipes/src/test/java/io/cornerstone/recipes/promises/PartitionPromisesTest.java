@@ -1,0 +1,174 @@
+package io.cornerstone.recipes.promises;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.codec.Codec;
+import io.cornerstone.recipes.CoordinatedQueue;
+import io.cornerstone.recipes.PartitionHold;
+import io.cornerstone.recipes.Partitions;
+import io.cornerstone.recipes.partitions.App;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PartitionPromisesTest {
+  private static Partitions listen(
+      App app, int count, Partitions.Task assigned, Partitions.Task revoked) {
+    return app.coordinator.partitions(
+        "p",
+        count,
+        new Partitions.Listener() {
+          @Override
+          public void onAssigned(int partition, PartitionHold hold) throws Exception {
+            assigned.run(partition, hold);
+          }
+
+          @Override
+          public void onRevoked(int partition, PartitionHold hold) throws Exception {
+            revoked.run(partition, hold);
+          }
+        });
+  }
+
+  private static void nothing(int partition, PartitionHold hold) {}
+
+  private static Partitions join(App app, int count) {
+    return listen(app, count, PartitionPromisesTest::nothing, PartitionPromisesTest::nothing);
+  }
+
+  @Test
+  void aPartitionMovesAlthoughOnRevokedThrows() {
+    Scene.run(
+        scene -> {
+          Partitions first =
+              listen(
+                  scene.anna,
+                  2,
+                  PartitionPromisesTest::nothing,
+                  (partition, hold) -> {
+                    throw new AssertionError("of the listener");
+                  });
+          scene.pass(2);
+          Partitions second = join(scene.bert, 2);
+          scene.pass(2);
+          assertThat(second.owned()).hasSize(1).doesNotContainAnyElementsOf(first.owned());
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aCallbackCanCloseItsPartitions(boolean whenRevoked) {
+    Scene.run(
+        scene -> {
+          List<Partitions> own = new ArrayList<>();
+          own.add(
+              listen(
+                  scene.anna,
+                  8,
+                  (partition, hold) -> {
+                    scene.events.add("assigned");
+                    if (!whenRevoked) {
+                      own.get(0).close();
+                    }
+                  },
+                  (partition, hold) -> {
+                    own.get(0).close();
+                    scene.events.add("revoked");
+                  }));
+          scene.pass(1);
+          Partitions second = join(scene.bert, 8);
+          scene.pass(2);
+          assertThat(second.owned()).containsExactly(0, 1, 2, 3, 4, 5, 6, 7);
+          assertThat(Collections.frequency(scene.events, "revoked"))
+              .isPositive()
+              .isEqualTo(Collections.frequency(scene.events, "assigned"));
+        });
+  }
+
+  @Test
+  void anEmptyCheckpointOutlastsARefusedOneAndReachesTheNextOwner() {
+    Scene.run(
+        scene -> {
+          Partitions first =
+              listen(
+                  scene.anna,
+                  1,
+                  (partition, hold) -> hold.saveCheckpoint(Bytes.EMPTY),
+                  (partition, hold) ->
+                      scene.noteOutcome(() -> hold.saveCheckpoint(Bytes.of(Scene.TOO_LARGE))));
+          scene.pass(1);
+          first.close();
+          CompletableFuture<Optional<Bytes>> found = new CompletableFuture<>();
+          scene.bert.coordinator.partitions(
+              "p", 1, (partition, hold) -> found.complete(hold.checkpoint()));
+          assertThat(scene.await(found)).contains(Bytes.EMPTY);
+          assertThat(scene.events).containsExactly("IllegalArgumentException");
+        });
+  }
+
+  @Test
+  void aConversionWhoseResultIsTooLargeKeepsTheEarlierCheckpoints() {
+    Scene.run(
+        scene -> {
+          Partitions first =
+              listen(
+                  scene.anna,
+                  2,
+                  (partition, hold) -> hold.saveCheckpoint(Bytes.of("of " + partition)),
+                  PartitionPromisesTest::nothing);
+          scene.pass(1);
+          first.close();
+          scene.bert.coordinator.partitions(
+              "p",
+              1,
+              (partition, hold) -> {
+                scene.noteOutcome(
+                    () ->
+                        hold.checkpointOrConvert(
+                            (p, count, earlier) -> Optional.of(Bytes.of(Scene.TOO_LARGE))));
+                hold.checkpointOrConvert((p, count, earlier) -> Optional.ofNullable(earlier.get(1)))
+                    .ifPresent(value -> scene.events.add(value.utf8()));
+                scene.bert.sleepUntilInterrupted();
+              });
+          scene.pass(3);
+          assertThat(scene.events).containsExactly("IllegalArgumentException", "of 1");
+        });
+  }
+
+  @Test
+  void aHandlerInOrderThatClosesItsPartitionsLeavesTheBacklogInOrder() {
+    Scene.run(
+        scene -> {
+          CoordinatedQueue<String> queue = scene.bert.coordinator.queue("q", Codec.UTF8);
+          for (String item : List.of("a", "b", "c")) {
+            queue.put(item);
+          }
+          List<Partitions> own = new ArrayList<>();
+          own.add(
+              scene.anna.coordinator.partitions(
+                  "p",
+                  1,
+                  (partition, hold) ->
+                      scene
+                          .anna
+                          .coordinator
+                          .queue("q", Codec.UTF8)
+                          .handleInOrder(
+                              item -> {
+                                scene.events.add("anna " + item);
+                                own.get(0).close();
+                              })));
+          scene.pass(1);
+          scene.bert.coordinator.partitions(
+              "p", 1, (partition, hold) -> queue.handleInOrder(scene.events::add));
+          scene.pass(3);
+          assertThat(scene.events).startsWith("anna a").endsWith("b", "c").doesNotContain("anna b");
+        });
+  }
+}
