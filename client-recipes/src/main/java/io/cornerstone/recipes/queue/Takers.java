@@ -9,6 +9,7 @@ import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.work.WorkerTakes;
+import io.cornerstone.recipes.queue.internal.line.ExtraTurns;
 import io.cornerstone.recipes.queue.internal.line.FleetSize;
 import io.cornerstone.recipes.queue.internal.line.LineView;
 import io.cornerstone.recipes.queue.internal.line.StaleKeyCleaner;
@@ -63,6 +64,7 @@ final class Takers<T> implements TakerLine.Listener {
   private State state = State.IDLE;
   private boolean isClosing;
   private boolean hasLostRace; // Others were faster in the last attempt.
+  private ExtraTurns extraTurns = ExtraTurns.NONE;
   private int cleanups; // Deletions of keys and cancellations that are under way.
   private @Nullable TakerLine line;
 
@@ -216,6 +218,7 @@ final class Takers<T> implements TakerLine.Listener {
       sessionWait.add(sessions.onEnded(() -> owner.execute(this::keeperEnded)));
     } else {
       state = State.IDLE;
+      extraTurns = ExtraTurns.NONE;
       if (isClosing) {
         closeAfter(claims.close());
       }
@@ -224,6 +227,7 @@ final class Takers<T> implements TakerLine.Listener {
 
   /** An attempt has failed in this process, so the next ones should go to other consumers. */
   private void giveWay() {
+    extraTurns = ExtraTurns.NONE;
     if (line != null && state != State.JOINING && line.mustLeaveAfterFailure()) {
       leaveLine();
       advanceUnlessBusy();
@@ -304,13 +308,11 @@ final class Takers<T> implements TakerLine.Listener {
       CompletableFuture<Void> attempt) {
     hasLostRace = result instanceof ClaimResult.Claimed<T> claim && claim.items().isEmpty();
     if (result instanceof ClaimResult.Claimed<T> claimed) {
-      boolean overlaps = line != null && delivered.stream().anyMatch(TakenItem::isInProgress);
+      boolean overlaps = delivered.stream().anyMatch(TakenItem::isInProgress);
       claimed.items().forEach(this::keepUntilEnd);
       var unused = handOut(claimed.items()).whenComplete((done, failure) -> attempt.complete(null));
-      if (line != null
-          && !claimed.items().isEmpty()
-          && line.mustLeaveAfterClaim(claimed.leavesBacklog(), overlaps)) {
-        leaveLine();
+      if (!claimed.items().isEmpty()) {
+        won(claimed, overlaps);
       }
       advance();
       return;
@@ -323,6 +325,17 @@ final class Takers<T> implements TakerLine.Listener {
     } else if (result instanceof ClaimResult.Failed<T> failed) {
       failed(session, failed.cause());
       advance();
+    }
+  }
+
+  private void won(ClaimResult.Claimed<T> claimed, boolean overlaps) {
+    long earlierDeliveries =
+        claimed.items().stream().mapToLong(item -> item.countBefore().deliveries()).sum();
+    extraTurns = extraTurns.afterClaim(earlierDeliveries, overlaps);
+    if (line != null
+        && line.mustLeaveAfterClaim(
+            claimed.leavesBacklog(), overlaps && !extraTurns.keepsPlace())) {
+      leaveLine();
     }
   }
 

@@ -234,7 +234,8 @@ public final class TakerLine implements LinePlace.Listener {
   /**
    * Takes note of a claim that has won items, and returns whether the consumer must leave.
    *
-   * @param overlaps whether an item of an earlier claim is still in progress
+   * @param overlaps whether an item of an earlier claim is still in progress, and the consumer has
+   *     no {@linkplain ExtraTurns extra turn}
    */
   public boolean mustLeaveAfterClaim(boolean leavesBacklog, boolean overlaps) {
     LineView view = place.view();

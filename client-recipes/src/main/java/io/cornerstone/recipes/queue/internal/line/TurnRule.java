@@ -46,7 +46,8 @@ final class TurnRule {
    *     been {@linkplain #isSilentTooLong silent too long}
    * @param leavesBacklog whether an item is left for each consumer at the front
    * @param hasWaited whether the consumer has watched the queue without an item since it joined
-   * @param overlaps whether an item of an earlier claim is still in progress
+   * @param overlaps whether an item of an earlier claim is still in progress, and the consumer has
+   *     no {@linkplain ExtraTurns extra turn}
    */
   record Claim(boolean wasOverdue, boolean leavesBacklog, boolean hasWaited, boolean overlaps) {}
 
