@@ -82,8 +82,9 @@ public final class CornerstoneDiscoveryAutoConfiguration {
 
   @Bean
   @ConditionalOnBean(value = ClusterHealth.class, name = "cornerstoneDiscoveryClient")
-  static DiscoveryHealth cornerstoneDiscoveryHealth(BeanFactory beans) {
-    return new DiscoveryHealth(beans);
+  static DiscoveryHealth cornerstoneDiscoveryHealth(
+      BeanFactory beans, ObjectProvider<Coordinator> coordinator) {
+    return new DiscoveryHealth(beans, Connections.lazily(coordinator));
   }
 
   @Configuration(proxyBeanMethods = false)

@@ -7,6 +7,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -26,12 +27,14 @@ import org.springframework.context.ApplicationListener;
 final class DiscoveryHealth
     implements BeanPostProcessor, ApplicationListener<InstanceRegisteredEvent<?>> {
   private final BeanFactory beans;
+  private final Supplier<Coordinator> coordinator;
 
   /** Until the application has registered, the indicator does not use the discovery client. */
   private volatile boolean isRegistered;
 
-  DiscoveryHealth(BeanFactory beans) {
+  DiscoveryHealth(BeanFactory beans, Supplier<Coordinator> coordinator) {
     this.beans = beans;
+    this.coordinator = coordinator;
   }
 
   @Override
@@ -79,7 +82,7 @@ final class DiscoveryHealth
     if (!isRegistered || beans.getBean(ServiceViews.class).knowsNames()) {
       return Optional.empty();
     }
-    return beans.getBean(ClusterHealth.class).failure(beans.getBean(Coordinator.class).client());
+    return beans.getBean(ClusterHealth.class).failure(coordinator.get().client());
   }
 
   private static Object down(Class<?> healthType, EtcdException failure)

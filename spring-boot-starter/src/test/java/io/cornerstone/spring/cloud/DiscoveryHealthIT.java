@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.client.EtcdException;
+import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.spring.AdapterCluster;
 import java.io.IOException;
 import java.net.URI;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.json.JsonParserFactory;
@@ -24,6 +26,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
 
 /** The health endpoint of an application with Spring Cloud during an outage of the cluster. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -65,7 +68,19 @@ class DiscoveryHealthIT {
     assertThat(has(DISCOVERY, status)).isTrue();
   }
 
+  @Test
+  void ofTwoCoordinatorsTheOneWithThatNameCounts() {
+    start(TwoCoordinators.class, "cornerstone.discovery.register=true");
+    eventually(() -> has(DISCOVERY, "UP"));
+    cluster.beginOutage();
+    eventually(() -> has(DISCOVERY, "DOWN"));
+  }
+
   private ApplicationContext start(String property) {
+    return start(Application.class, property);
+  }
+
+  private ApplicationContext start(Class<?> application, String property) {
     String[] arguments =
         cluster
             .properties(
@@ -79,8 +94,7 @@ class DiscoveryHealthIT {
             .stream()
             .map(each -> "--" + each)
             .toArray(String[]::new);
-    ApplicationContext context =
-        cluster.closing(SpringApplication.run(Application.class, arguments));
+    ApplicationContext context = cluster.closing(SpringApplication.run(application, arguments));
     String port = context.getEnvironment().getRequiredProperty("local.server.port");
     endpoint = "http://127.0.0.1:" + port + "/actuator/health";
     eventually(() -> has("", "UP"));
@@ -105,4 +119,17 @@ class DiscoveryHealthIT {
 
   @EnableAutoConfiguration
   static class Application {}
+
+  @EnableAutoConfiguration
+  static class TwoCoordinators {
+    @Bean
+    Coordinator other(@Value("${cornerstone.endpoints}") String endpoint) {
+      return Coordinator.connect(endpoint);
+    }
+
+    @Bean
+    Coordinator coordinator(@Value("${cornerstone.endpoints}") String endpoint) {
+      return Coordinator.connect(endpoint);
+    }
+  }
 }
