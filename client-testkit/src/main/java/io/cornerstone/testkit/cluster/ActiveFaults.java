@@ -81,16 +81,22 @@ final class ActiveFaults {
 
   /** Ends all faults. */
   void heal() {
-    RuntimeException first = null;
+    Throwable first = null;
     for (Optional<Active> next = next(); next.isPresent(); next = next()) {
       try {
         next.get().close();
-      } catch (RuntimeException e) {
-        first = first == null ? e : first;
+      } catch (RuntimeException | Error e) { // The end of a user's fault may assert something.
+        if (first == null) {
+          first = e;
+        } else if (!e.equals(first)) {
+          first.addSuppressed(e);
+        }
       }
     }
-    if (first != null) {
-      throw first;
+    if (first instanceof Error error) {
+      throw error;
+    } else if (first != null) {
+      throw (RuntimeException) first;
     }
   }
 

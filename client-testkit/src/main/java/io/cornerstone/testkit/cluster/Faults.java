@@ -27,8 +27,9 @@ import java.util.stream.Collectors;
  * The faults of a {@link TestCluster}.
  *
  * <pre>{@code
- * try (Fault cut = cluster.faults().isolate(cluster.awaitLeader())) {
- *   // The cluster elects another leader.
+ * TestMember former = cluster.awaitLeader();
+ * try (Fault cut = cluster.faults().isolate(former)) {
+ *   cluster.await("its successor", () -> cluster.awaitLeader() != former);
  * }
  * cluster.faults().replies(member).drop(); // Until the end of the test.
  * cluster.faults().expire("leaders/scheduler");
@@ -388,17 +389,25 @@ public final class Faults implements Timeline.Source {
     }
   }
 
-  /** Moves the leadership to any other member, which is returned. */
+  /** Moves the leadership to another member that can take it, and returns that member. */
   public TestMember moveLeader() {
-    TestMember next = cluster.awaitFollower();
-    moveLeader(next);
+    TestMember leader = cluster.awaitLeader();
+    List<TestMember> followers =
+        cluster.members().stream()
+            .filter(member -> member != leader && member.isRunning() && !member.isDown())
+            .toList();
+    if (followers.isEmpty()) {
+      throw new IllegalStateException("no follower is running");
+    }
+    TestMember next = membership.moveLeader(followers);
+    note("the leadership moves to " + next.name());
     return next;
   }
 
   /** Moves the leadership to a member, and waits until it leads. */
   public void moveLeader(TestMember to) {
     note("the leadership moves to " + to.name());
-    membership.moveLeader(to);
+    var unused = membership.moveLeader(List.of(to));
   }
 
   /**

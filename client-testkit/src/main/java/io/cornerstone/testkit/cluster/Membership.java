@@ -12,8 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,17 +107,25 @@ final class Membership {
                         found.isEmpty() ? DONE : again(client().memberRemove(found.get().id()))));
   }
 
-  void moveLeader(TestMember to) {
+  /**
+   * Returns the new leader. After a failed transfer, as to an isolated member, it tries the next.
+   */
+  TestMember moveLeader(List<TestMember> candidates) {
     Maintenance maintenance = cluster.admin().maintenance().withTimeout(ATTEMPT_MAX);
+    AtomicInteger failures = new AtomicInteger();
+    Supplier<TestMember> chosen = () -> candidates.get(failures.get() % candidates.size());
     until(
-        to.name() + " to lead",
+        candidates.stream().map(TestMember::name).collect(Collectors.joining(" or ")) + " to lead",
         () ->
-            cluster.leader().filter(leader -> leader == to).isPresent()
+            cluster.leader().filter(leader -> leader == chosen.get()).isPresent()
                 ? DONE
                 : again(
                     maintenance
-                        .status(to.ownEndpoint())
-                        .thenCompose(s -> maintenance.moveLeader(s.header().memberId()))));
+                        .status(chosen.get().ownEndpoint())
+                        .thenCompose(s -> maintenance.moveLeader(s.header().memberId()))
+                        .whenComplete(
+                            (moved, failure) -> failures.addAndGet(failure == null ? 0 : 1))));
+    return chosen.get();
   }
 
   /** The cluster must show the change before it counts. */

@@ -296,7 +296,8 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Waits for a leader.
+   * Waits for a leader. A leader that was just isolated counts until the others miss it; {@link
+   * Faults} shows how to await its successor.
    *
    * @throws IllegalStateException if there is none within {@link #PATIENCE}
    */
@@ -439,8 +440,11 @@ public final class TestCluster implements AutoCloseable {
    * and waits until all serve clients.
    */
   public void restartAll() {
-    faults.heal();
-    members.forEach(TestMember::recover);
+    try {
+      faults.heal();
+    } finally {
+      members.forEach(TestMember::recover);
+    }
     awaitReady();
   }
 

@@ -78,11 +78,11 @@ final class TimelinePage {
 
   private void addLanes(TreeSet<Long> times) {
     int width = LABEL_WIDTH + (times.size() + OPEN_COLUMNS) * COLUMN_WIDTH;
-    page.append("<div class=\"view\"><div style=\"width:%dpx\">\n".formatted(width));
+    page.append("<div class=\"view\"><div style=\"width:%spx\">\n".formatted(width));
     page.append("<div class=\"axis\">");
     for (long time : times) {
       page.append(
-          "<span style=\"left:%dpx\">%s</span>".formatted(left(time), Timeline.millis(time)));
+          "<span style=\"left:%spx\">%s</span>".formatted(left(time), Timeline.millis(time)));
     }
     page.append("</div>\n");
     Map<String, List<Bar>> lanes = new TreeMap<>();
@@ -109,7 +109,7 @@ final class TimelinePage {
       }
       ends.set(row, left + width);
       content.append(
-          "<div %s style=\"left:%dpx;top:%dpx;width:%dpx\" title=\"%s\">%s</div>\n"
+          "<div %s style=\"left:%spx;top:%spx;width:%spx\" title=\"%s\">%s</div>\n"
               .formatted(
                   attributes(bar),
                   left,
@@ -119,7 +119,7 @@ final class TimelinePage {
                   escaped(bar.text())));
     }
     page.append(
-        "<div class=\"lane\" style=\"height:%dpx\"><b>%s</b>\n%s</div>\n"
+        "<div class=\"lane\" style=\"height:%spx\"><b>%s</b>\n%s</div>\n"
             .formatted(ends.size() * ROW_HEIGHT, escaped(name), content));
   }
 

@@ -122,6 +122,44 @@ abstract class FaultsContract {
   }
 
   @Test
+  void theLeadershipMovesToAMemberThatCanTakeIt(TestCluster cluster) {
+    TestMember leader = cluster.awaitLeader();
+    TestMember follower = cluster.awaitFollower();
+    try (Fault paused = cluster.faults().pause(follower)) {
+      assertThat(cluster.faults().moveLeader())
+          .isNotIn(leader, follower)
+          .isEqualTo(cluster.awaitLeader());
+    }
+    awaitAllFollowTheLeader(cluster);
+  }
+
+  @Test
+  void healingGoesOnAfterAFailedAssertion(TestCluster cluster) {
+    AssertionError first = new AssertionError("first");
+    RuntimeException second = new IllegalStateException("second");
+    cluster
+        .faults()
+        .begin(
+            "one",
+            () -> {},
+            () -> {
+              throw first;
+            });
+    cluster
+        .faults()
+        .begin(
+            "two",
+            () -> {},
+            () -> {
+              throw second;
+            });
+    cluster.faults().pause(cluster.awaitFollower());
+
+    assertThatThrownBy(cluster.faults()::heal).isSameAs(first).hasSuppressedException(second);
+    awaitAllFollowTheLeader(cluster);
+  }
+
+  @Test
   void leasesEndAndTheLeaderMovesAtOnce(TestCluster cluster, Client client) {
     Faults faults = cluster.faults();
     assertThat(faults.moveLeader()).isEqualTo(cluster.awaitLeader());

@@ -126,4 +126,16 @@ class JvmFaultsIT {
       assertThat(cluster.leader()).isNotEqualTo(Optional.of(leader));
     }
   }
+
+  @Test
+  void theLeadershipMovesPastAnIsolatedMember() {
+    try (TestCluster three = TestCluster.start(3)) {
+      TestMember former = three.awaitLeader();
+      TestMember follower = three.awaitFollower();
+      three.faults().isolate(follower);
+      assertThat(three.faults().moveLeader())
+          .isNotIn(former, follower)
+          .isEqualTo(three.awaitLeader());
+    }
+  }
 }

@@ -6,6 +6,7 @@ import io.cornerstone.testkit.history.Timeline.Bar;
 import io.cornerstone.testkit.history.Timeline.Mark;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 class TimelineTest {
@@ -40,5 +41,18 @@ class TimelineTest {
         .contains("<h1>x &lt; y</h1>", "<b>&lt;b&gt;</b>", "a &lt; b &amp; &quot;c&quot;")
         .contains("step 500;", ">first<", "700 operations farther away are not shown")
         .doesNotContain("step 200;", "step 800;");
+  }
+
+  @Test
+  void thePageIsTheSameInALocaleWithOtherDigits() {
+    Timeline timeline = new Timeline("x", List.of(new Bar("anna", "reads", 0, 9, Mark.PART)));
+    String usual = timeline.html();
+    Locale before = Locale.getDefault(Locale.Category.FORMAT);
+    Locale.setDefault(Locale.Category.FORMAT, Locale.forLanguageTag("ar-EG"));
+    try {
+      assertThat(timeline.html()).isEqualTo(usual).contains("top:3px");
+    } finally {
+      Locale.setDefault(Locale.Category.FORMAT, before);
+    }
   }
 }
