@@ -108,9 +108,10 @@ public interface Hold extends Guard, AutoCloseable {
    * Releases the hold. Completes when the cluster has deleted the key, or when the session has
    * ended. Transient failures are retried as long as the session lives.
    *
-   * <p>First interrupts the work in {@link #call} and cancels that of {@link #callAsync}, and waits
-   * for its end, at most for the client's call timeout. Work that releases the hold on its own
-   * thread is neither interrupted nor awaited, and returns its result.
+   * <p>First interrupts the work in {@link #call} and cancels the future of {@link #callAsync}, and
+   * waits until that work has ended and that future is complete, at most for the client's call
+   * timeout. Work that releases the hold on its own thread is neither interrupted nor awaited, and
+   * returns its result.
    *
    * <p>Fails with {@link io.cornerstone.client.EtcdException} if the cluster refuses to delete the
    * key, for example for lack of permission: the release is then repeated every two seconds, and by
@@ -157,6 +158,11 @@ public interface Hold extends Guard, AutoCloseable {
    * Starts asynchronous work that needs the hold. Where {@link #call} interrupts the thread, this
    * method cancels the future of the work, and the returned future fails with {@link
    * HoldLostException}. Cancelling the returned future cancels the work.
+   *
+   * <p>A release waits for the future of the work. A cancelled {@link CompletableFuture} is
+   * complete at once, although its work may go on. {@link
+   * io.cornerstone.recipes.lock.Mutex#callAsync} never cancels the work, and so waits for its real
+   * end.
    */
   <T> CompletableFuture<T> callAsync(Supplier<? extends CompletableFuture<T>> work);
 }

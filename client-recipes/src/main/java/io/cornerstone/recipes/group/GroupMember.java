@@ -7,7 +7,7 @@ import io.cornerstone.client.lease.LeaseId;
 /**
  * A member of a {@link Group}.
  *
- * @param key identifies this membership; a process that joins again has another key
+ * @param key identifies this membership; a process that joins again can have the same key
  * @param value the value that the member has set
  * @param joinedAt the revision at which it joined
  * @param lease the lease of its session
