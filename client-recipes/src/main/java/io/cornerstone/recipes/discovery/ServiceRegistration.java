@@ -26,7 +26,11 @@ public final class ServiceRegistration<T> implements AutoCloseable {
 
   /**
    * Changes the description of the instance, for example its load. Completes when the cluster has
-   * stored this description or a later one; fails if the registration is closed before.
+   * stored this description or a later one. Fails if the cluster refuses the change, or if the
+   * registration is closed before.
+   *
+   * <p>After a value was refused as too large, the last stored one counts again. After any other
+   * refusal, the new value is used when the instance is registered again.
    */
   @CanIgnoreReturnValue
   public CompletableFuture<Void> update(T instance) {

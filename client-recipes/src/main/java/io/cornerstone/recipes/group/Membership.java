@@ -21,14 +21,21 @@ public final class Membership implements AutoCloseable {
     return new Membership(KeptKey.start(sessions, group, value));
   }
 
-  /** Completes when the process has joined for the first time. */
+  /**
+   * Completes when the process has joined for the first time. If the cluster refuses the member,
+   * that is logged and the attempt is repeated, so wait with a timeout.
+   */
   public CompletableFuture<Void> joined() {
     return key.created();
   }
 
   /**
    * Changes the value of this member, which it keeps when it joins again. Completes when the
-   * cluster has stored this value or a later one; fails if the membership is closed before.
+   * cluster has stored this value or a later one. Fails if the cluster refuses the change, or if
+   * the membership is closed before.
+   *
+   * <p>After a value was refused as too large, the last stored one counts again. After any other
+   * refusal, the new value is used when the member joins again.
    */
   @CanIgnoreReturnValue
   public CompletableFuture<Void> update(Bytes value) {

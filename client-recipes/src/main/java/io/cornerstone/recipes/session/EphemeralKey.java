@@ -55,6 +55,9 @@ public final class EphemeralKey implements AutoCloseable {
    * Changes the value, which the key keeps when it is created again. Completes when the cluster has
    * stored this value or a later one. Fails if the cluster refuses the change, or if this object or
    * the keeper is closed before.
+   *
+   * <p>After a value was refused as too large, the last stored one counts again. After any other
+   * refusal, the new value is used when the key is created again.
    */
   @CanIgnoreReturnValue
   public CompletableFuture<Void> update(Bytes value) {

@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
+import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.TappedClient;
 import io.cornerstone.recipes.session.SessionKeeper;
+import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.junit.WithCluster;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @WithCluster
 class GroupIT {
@@ -118,6 +122,26 @@ class GroupIT {
           List.of(joined, updated, membership.joined(), membership.update(Bytes.of("three")))) {
         assertThatThrownBy(() -> get(wait)).isNotInstanceOf(TimeoutException.class);
       }
+    }
+  }
+
+  /** The server refuses the first size, and its gRPC layer the second. */
+  @ParameterizedTest
+  @ValueSource(ints = {1_700_000, 3_000_000})
+  void aMemberComesBackAfterAnUpdateThatWasTooLarge(int size, Client client, TestCluster cluster)
+      throws Exception {
+    Group group = new Group(client, "large");
+    try (SessionKeeper sessions = SessionKeeper.start(client, Duration.ofSeconds(10));
+        Membership member = group.join(sessions, Bytes.of("small"))) {
+      get(member.joined());
+      assertThatThrownBy(() -> get(member.update(Bytes.of(new byte[size]))))
+          .hasCauseInstanceOf(EtcdException.class);
+
+      get(client.leases().revoke(sessions.current().orElseThrow().leaseId()));
+      cluster.await("the member", () -> !group.members().join().isEmpty());
+      assertThat(get(group.members()))
+          .extracting(GroupMember::value)
+          .containsExactly(Bytes.of("small"));
     }
   }
 }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.IndeterminateException;
+import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.TappedClient;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
@@ -15,6 +17,8 @@ import io.cornerstone.testkit.simulation.World;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class EphemeralKeySimulationTest {
   private static final Duration TTL = Duration.ofSeconds(3);
@@ -105,6 +109,56 @@ class EphemeralKeySimulationTest {
           assertThatThrownBy(update::join).hasCauseInstanceOf(SessionExpiredException.class);
           assertThatThrownBy(creation::join).hasCauseInstanceOf(SessionExpiredException.class);
           world.await(key.closeAsync());
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"REQUEST_TOO_LARGE, ready", "PERMISSION_DENIED, draining", "NO_SPACE, draining"})
+  void goesBackToItsStoredValueOnlyIfTheNewOneIsTooLarge(EtcdError refusal, String expected) {
+    Simulation.run(
+        1,
+        world -> {
+          Client client = world.cluster(1).newClient();
+          TappedClient tapped = new TappedClient(client);
+          EphemeralKey key = start(tapped.client(), "starting");
+          world.await(key.update(Bytes.of("ready")));
+          tapped.failNext("commit", new EtcdException(refusal.wireCode(), refusal, "refused"));
+          var update = key.update(Bytes.of("draining"));
+          world.advance(MOMENT);
+          assertThat(update).isCompletedExceptionally();
+
+          world.await(client.kv().delete("k"));
+          world.advance(MOMENT);
+          assertThat(read(world, client)).hasValue(expected);
+        });
+  }
+
+  @Test
+  void anUpdateAfterOneThatIsTooLargeCounts() {
+    Simulation.run(
+        1,
+        world -> {
+          Client client = world.cluster(1).newClient();
+          EphemeralKey key = start(client, "first");
+          world.await(key.created());
+          var refused = key.update(Bytes.of(new byte[1_700_000]));
+          world.await(key.update(Bytes.of("later")));
+          assertThat(refused).isCompletedExceptionally();
+          assertThat(read(world, client)).hasValue("later");
+        });
+  }
+
+  @Test
+  void anUpdateWithoutASessionFailsIfItIsTooLarge() {
+    Simulation.run(
+        1,
+        world -> {
+          Client client = world.cluster(1).newClient();
+          EphemeralKey key = start(client, "first");
+          var refused = key.update(Bytes.of(new byte[1_700_000]));
+          world.advance(MOMENT);
+          assertThat(refused).isCompletedExceptionally();
+          assertThat(read(world, client)).hasValue("first");
         });
   }
 

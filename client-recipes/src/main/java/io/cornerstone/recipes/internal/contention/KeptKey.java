@@ -75,8 +75,7 @@ public final class KeptKey implements AutoCloseable {
   private final CompletableFuture<RuntimeException> stopped = new ParkingFuture<>();
 
   private final List<Registration> keeperListeners = new ArrayList<>(2);
-  private final PendingUpdates updates;
-  private Bytes value;
+  private final KeptValue value;
   private boolean wasCreated;
   private @Nullable Incarnation current;
 
@@ -93,9 +92,8 @@ public final class KeptKey implements AutoCloseable {
     this.name = name;
     this.isPrefix = subject.isPresent();
     this.subject = subject;
-    this.value = value;
     this.serial = new SerialExecutor(Environment.of(client));
-    this.updates = new PendingUpdates(serial);
+    this.value = new KeptValue(serial, value);
   }
 
   /**
@@ -153,10 +151,9 @@ public final class KeptKey implements AutoCloseable {
     CompletableFuture<Void> stored = new ParkingFuture<>();
     serial.execute(
         () -> {
-          value = newValue;
-          updates.add(stored);
+          value.update(newValue, stored);
           if (stopped.isDone()) {
-            updates.finish(updates.size(), Waiting.join(stopped));
+            value.finish(value.pending(), Waiting.join(stopped));
           } else if (current != null && current.state == State.OWNED) {
             current.write();
           }
@@ -228,7 +225,7 @@ public final class KeptKey implements AutoCloseable {
   private void stop(RuntimeException reason) {
     if (stopped.complete(reason)) {
       keeperListeners.forEach(Registration::close);
-      updates.finish(updates.size(), reason);
+      value.finish(value.pending(), reason);
       if (!wasCreated) {
         serial.deliver(() -> created.completeExceptionally(reason));
       }
@@ -285,9 +282,9 @@ public final class KeptKey implements AutoCloseable {
         pause();
         return;
       }
-      int covered = updates.size();
-      Bytes sent = value;
-      Op put = Op.put(key, value, PutOptions.DEFAULT.withLease(session.leaseId()));
+      int covered = value.pending();
+      Bytes sent = value.wanted();
+      Op put = Op.put(key, sent, PutOptions.DEFAULT.withLease(session.leaseId()));
       List<Op> notes = isCreation ? note.map(Describer.Draft::put).stream().toList() : List.of();
       send(
           condition.then(put).then(notes).otherwise(Op.get(key)),
@@ -301,6 +298,14 @@ public final class KeptKey implements AutoCloseable {
             if (state == State.SENDING && !notes.isEmpty() && Failures.isDenied(failure)) {
               note = Optional.empty();
               create();
+            } else if (state == State.SENDING && Failures.isTooLarge(failure)) {
+              value.refusedAsTooLarge(covered, failure);
+              if (stopped.isDone() || value.wanted().equals(sent)) {
+                failed(failure, 0);
+              } else {
+                LOG.warn("the cluster refuses a value of key {}: {}", key, failure.getMessage());
+                create();
+              }
             } else if (state == State.SENDING) {
               failed(failure, isCreation ? 0 : covered);
             }
@@ -315,13 +320,16 @@ public final class KeptKey implements AutoCloseable {
         modRevision = result.revision();
         createRevision = isCreation ? modRevision : createRevision;
         publish(Optional.of(sent), modRevision);
-        updates.finish(covered, null);
+        value.stored(sent, covered);
         owned(result.revision());
       } else if (stopped.isDone()) {
         remove();
       } else if (found == null) {
         create();
       } else if (isOurs) {
+        if (found.value().equals(sent)) {
+          value.stored(sent, covered);
+        }
         adopt(found, result.revision());
       } else {
         if (!isBlockLogged) {
@@ -338,8 +346,8 @@ public final class KeptKey implements AutoCloseable {
       createRevision = found.createRevision();
       modRevision = found.modRevision();
       publish(Optional.of(found.value()), modRevision);
-      if (found.value().equals(value)) {
-        updates.finish(updates.size(), null);
+      if (found.value().equals(value.wanted())) {
+        value.stored(found.value(), value.pending());
         owned(revision);
       } else if (isKnown) {
         owned(revision);
@@ -358,7 +366,7 @@ public final class KeptKey implements AutoCloseable {
         wasCreated = true;
         finish(created, null);
       }
-      if (updates.size() == 0) {
+      if (value.pending() == 0) {
         watch(State.OWNED, revision);
       } else {
         write();
@@ -380,7 +388,7 @@ public final class KeptKey implements AutoCloseable {
       }
       if (!session.state().isFinal() && !Failures.isClientClosed(failure)) {
         LOG.warn("the cluster refuses key {}: {}; trying again", key, failure.getMessage());
-        updates.finish(covered, failure);
+        value.finish(covered, failure);
         if (covered > 0) {
           create(); // The key is probably still there, and takes further updates.
           return;
@@ -405,7 +413,9 @@ public final class KeptKey implements AutoCloseable {
       }
       if (isInDoubt) {
         Txn ifOurs =
-            isPrefix ? deletion() : deletion().when(Compare.value(key, Relation.EQUAL, value));
+            isPrefix
+                ? deletion()
+                : deletion().when(Compare.value(key, Relation.EQUAL, value.wanted()));
         LateDeletion.start(session, ifOurs::commit);
       }
       send(

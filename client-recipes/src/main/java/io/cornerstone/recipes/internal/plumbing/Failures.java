@@ -1,6 +1,7 @@
 package io.cornerstone.recipes.internal.plumbing;
 
 import io.cornerstone.client.EtcdException;
+import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import java.util.List;
@@ -68,6 +69,18 @@ public final class Failures {
 
   public static boolean isDenied(Throwable failure) {
     return has(failure, StatusCode.PERMISSION_DENIED);
+  }
+
+  /**
+   * Whether the request exceeds the limit of etcd, or the slightly higher one of its gRPC server.
+   */
+  public static boolean isTooLarge(Throwable failure) {
+    return is(failure, EtcdError.REQUEST_TOO_LARGE)
+        || (unwrap(failure) instanceof EtcdException e
+            && e.code() == StatusCode.RESOURCE_EXHAUSTED
+            && e.error().isEmpty()
+            && !e.isTransient()
+            && !(e instanceof IndeterminateException));
   }
 
   /** Whether no member has answered the call. */
