@@ -125,6 +125,33 @@ public final class SessionKeeper implements AutoCloseable {
   }
 
   /**
+   * Completes with the current session, or with the next one while there is none, as right after
+   * {@link #start}. Fails with {@link SessionExpiredException} when the keeper {@linkplain #onEnded
+   * ends}. It has no timeout. Cancelling it, or {@code orTimeout}, ends only this wait.
+   */
+  public CompletableFuture<Session> session() {
+    return current().map(ParkingFuture::completedFuture).orElseGet(this::nextSession);
+  }
+
+  private CompletableFuture<Session> nextSession() {
+    CompletableFuture<Session> next = new ParkingFuture<>();
+    // The session of the event may have ended since.
+    Registration opened = onSession(session -> current().ifPresent(next::complete));
+    Registration ended =
+        onEnded(
+            () ->
+                next.completeExceptionally(
+                    new SessionExpiredException("the session keeper or its client is closed")));
+    var unused =
+        next.whenComplete(
+            (session, failure) -> {
+              opened.close();
+              ended.close();
+            });
+    return next;
+  }
+
+  /**
    * Calls a listener on the client's callback executor with the current session, if there is one,
    * and with each later one.
    *
