@@ -8,12 +8,16 @@ import io.cornerstone.recipes.internal.contention.Acquirer;
 import io.cornerstone.recipes.internal.contention.Cohort;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
 import io.cornerstone.recipes.internal.contention.QueueRule;
+import io.cornerstone.recipes.internal.contention.ScopedCall;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A lock that the threads of one process hand to each other without a request. For short, frequent
@@ -82,6 +86,12 @@ public final class CohortMutex {
    */
   public CompletableFuture<Hold> acquire(Duration timeout) {
     return cohort.acquire(timeout);
+  }
+
+  /** Runs asynchronous work under the lock, and then releases it; see {@link Mutex#callAsync}. */
+  public <T extends @Nullable Object> CompletableFuture<T> callAsync(
+      Duration wait, Function<? super Hold, ? extends CompletionStage<T>> work) {
+    return ScopedCall.start(() -> acquire(wait), work);
   }
 
   /**

@@ -7,6 +7,7 @@ import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.contention.Contention;
 import io.cornerstone.recipes.internal.contention.JointAcquirer;
 import io.cornerstone.recipes.internal.contention.QueueRule;
+import io.cornerstone.recipes.internal.contention.ScopedCall;
 import io.cornerstone.recipes.internal.layout.ContenderNames;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
@@ -17,6 +18,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Several {@link Mutex} names that are locked together, all or none of them.
@@ -68,6 +72,14 @@ public final class MultiLock {
   /** Waits for a limited time; see {@link Mutex#acquire(Duration)}. */
   public CompletableFuture<Hold> acquire(Duration timeout) {
     return contention.acquire(timeout);
+  }
+
+  /**
+   * Runs asynchronous work under all names, and then releases them; see {@link Mutex#callAsync}.
+   */
+  public <T extends @Nullable Object> CompletableFuture<T> callAsync(
+      Duration wait, Function<? super Hold, ? extends CompletionStage<T>> work) {
+    return ScopedCall.start(() -> acquire(wait), work);
   }
 
   /** Locks only if all names are free at this moment; see {@link Mutex#tryAcquire}. */

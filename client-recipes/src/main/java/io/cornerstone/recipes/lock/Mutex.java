@@ -15,6 +15,7 @@ import io.cornerstone.recipes.internal.contention.JointAcquirer;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
 import io.cornerstone.recipes.internal.contention.QueueRule;
 import io.cornerstone.recipes.internal.contention.ReleaseRequests;
+import io.cornerstone.recipes.internal.contention.ScopedCall;
 import io.cornerstone.recipes.internal.contention.WaitNotes;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
@@ -23,9 +24,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A fair lock for any number of processes: they get it in the order of their requests.
@@ -56,7 +60,8 @@ import java.util.stream.IntStream;
  *
  * <p>Thread-safe. To stop waiting, cancel the future that {@code acquire} returned; this removes
  * the contender from the queue. Otherwise the lock is acquired later, and held until the session
- * ends. If {@code cancel} returns false, the lock was already acquired and must be released.
+ * ends. If {@code cancel} returns false, the lock was already acquired and must be released. {@link
+ * #callAsync} takes care of both cases.
  */
 public final class Mutex {
   private final Session session;
@@ -148,6 +153,33 @@ public final class Mutex {
    */
   public CompletableFuture<Hold> acquire(Duration timeout) {
     return contention.acquire(timeout);
+  }
+
+  /**
+   * Waits for the lock as {@link #acquire(Duration)} does, starts the work, and releases the lock
+   * when the stage of the work completes. It also releases the lock if the work throws or returns
+   * null. The work must neither block nor release the hold.
+   *
+   * <pre>{@code
+   * mutex.callAsync(Duration.ofSeconds(5), hold -> sendReport()).orTimeout(30, TimeUnit.SECONDS);
+   * }</pre>
+   *
+   * <p>The result completes after the release, with the outcome of the work. It fails with {@link
+   * io.cornerstone.recipes.HoldLostException} if the lock was not guaranteed until the end of the
+   * work. After successful work, it also fails if the cluster refuses the {@linkplain Hold#release
+   * release}.
+   *
+   * <p>Completing the result early, as {@code cancel} and {@code orTimeout} do, withdraws the wait.
+   * Work that has begun is never cancelled, and keeps the lock until it ends; it can learn of a
+   * loss from {@link Hold#onLost}. Put a timeout on the result. On the stage of the work, it would
+   * release the lock while the work goes on.
+   *
+   * @param wait limits only the wait for the lock
+   * @throws IllegalArgumentException if the wait is not positive
+   */
+  public <T extends @Nullable Object> CompletableFuture<T> callAsync(
+      Duration wait, Function<? super Hold, ? extends CompletionStage<T>> work) {
+    return ScopedCall.start(() -> acquire(wait), work);
   }
 
   /**

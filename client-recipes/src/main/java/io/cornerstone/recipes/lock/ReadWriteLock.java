@@ -6,6 +6,7 @@ import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.contention.Acquirer;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
 import io.cornerstone.recipes.internal.contention.QueueRule;
+import io.cornerstone.recipes.internal.contention.ScopedCall;
 import io.cornerstone.recipes.internal.layout.KeyParts;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.layout.Subject;
@@ -16,6 +17,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A fair lock for any number of processes. Either several readers or one writer hold it.
@@ -72,6 +76,14 @@ public final class ReadWriteLock {
   }
 
   /**
+   * Runs asynchronous work under the read lock, and then releases it; see {@link Mutex#callAsync}.
+   */
+  public <T extends @Nullable Object> CompletableFuture<T> callReadAsync(
+      Duration wait, Function<? super Hold, ? extends CompletionStage<T>> work) {
+    return ScopedCall.start(() -> acquireRead(wait), work);
+  }
+
+  /**
    * Acquires the lock for reading if no writer holds it or waits for it; see {@link
    * Mutex#tryAcquire}.
    */
@@ -87,6 +99,14 @@ public final class ReadWriteLock {
   /** Waits for a limited time; see {@link Mutex#acquire(Duration)}. */
   public CompletableFuture<WriteHold> acquireWrite(Duration timeout) {
     return writers.acquire(timeout);
+  }
+
+  /**
+   * Runs asynchronous work under the write lock, and then releases it; see {@link Mutex#callAsync}.
+   */
+  public <T extends @Nullable Object> CompletableFuture<T> callWriteAsync(
+      Duration wait, Function<? super WriteHold, ? extends CompletionStage<T>> work) {
+    return ScopedCall.start(() -> acquireWrite(wait), work);
   }
 
   /**

@@ -9,6 +9,7 @@ import io.cornerstone.recipes.internal.contention.Contention;
 import io.cornerstone.recipes.internal.contention.JointAcquirer;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
 import io.cornerstone.recipes.internal.contention.QueueRule;
+import io.cornerstone.recipes.internal.contention.ScopedCall;
 import io.cornerstone.recipes.internal.layout.KeyParts;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.layout.Subject;
@@ -22,7 +23,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A fair semaphore for any number of processes. They get permits in the order of their requests.
@@ -85,6 +89,12 @@ public final class Semaphore {
   /** Waits for a permit for a limited time; see {@link Mutex#acquire(Duration)}. */
   public CompletableFuture<Hold> acquire(Duration timeout) {
     return acquirer.acquire(timeout);
+  }
+
+  /** Runs asynchronous work under one permit, and then releases it; see {@link Mutex#callAsync}. */
+  public <T extends @Nullable Object> CompletableFuture<T> callAsync(
+      Duration wait, Function<? super Hold, ? extends CompletionStage<T>> work) {
+    return ScopedCall.start(() -> acquire(wait), work);
   }
 
   /**
