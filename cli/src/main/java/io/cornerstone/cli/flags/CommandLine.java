@@ -11,8 +11,8 @@ import java.util.TreeMap;
  * Parses arguments and environment against a table of flags, by the rules of Go's flag package:
  * {@code -f v}, {@code --f v}, {@code -f=v} and {@code --f=v}; a switch without a value is true;
  * the last of repeated flags counts; {@code --} ends the flags. A flag and its environment variable
- * must not both be set; an empty variable counts as unset. If a configuration file is given, all
- * other flags and variables are ignored.
+ * must not have different texts; an empty variable counts as unset. If a configuration file is
+ * given, all other flags and variables are ignored.
  */
 public final class CommandLine {
   private static final String VERSION_VARIABLE = "ETCD_VERSION";
@@ -134,16 +134,23 @@ public final class CommandLine {
     } else if (flag == null) {
       // The value is not logged: it may be the password of another program.
       warnings.add("unrecognized environment variable " + variable);
-    } else if (given.containsKey(flag.name())) {
-      throw new BadUsageException(
-          "conflicting environment variable \""
-              + variable
-              + "\" is shadowed by corresponding command-line flag"
-              + " (either unset environment variable or disable flag)");
     } else if (!text.isEmpty()) {
-      String source = "environment variable " + variable;
+      giveByVariable(flag, text);
+    }
+  }
+
+  private void giveByVariable(Flag<?> flag, String text) {
+    FlagValues.Given argument = given.get(flag.name());
+    if (argument == null) {
+      String source = "environment variable " + flag.variable();
       flag.parse(text, source);
       given.put(flag.name(), new FlagValues.Given(text, source));
+    } else if (!argument.text().equals(text)) {
+      throw new BadUsageException(
+          "conflicting environment variable \""
+              + flag.variable()
+              + "\" is shadowed by corresponding command-line flag"
+              + " (either unset environment variable or disable flag)");
     }
   }
 }

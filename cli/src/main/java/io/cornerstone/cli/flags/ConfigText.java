@@ -16,8 +16,8 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /**
  * Parses a configuration file as YAML and converts its values to the text form of flags. Values are
- * typed by the rules of YAML 1.1, as in etcd: {@code yes} is a boolean, and a name that looks like
- * a number must be quoted.
+ * typed by the rules of YAML 1.1, as in etcd: {@code yes} is a boolean, and a bare duration is in
+ * nanoseconds. A scalar that these rules refuse is passed on as written, for the flag to parse.
  */
 final class ConfigText {
   private static final Set<String> TRUE = Set.of("y", "yes", "true", "on");
@@ -56,60 +56,61 @@ final class ConfigText {
   static String flagText(FlagType.Form form, Node value, String source) {
     return switch (form) {
       case TEXT -> text(value, source);
-      case NUMBER -> number(value, source, "must be a whole number");
-      case NANOSECONDS -> number(value, source, "must be a whole number of nanoseconds") + "ns";
-      case SWITCH -> onOff(value, source);
+      case NUMBER -> number(value).orElseGet(() -> written(value, source, "a whole number"));
+      case NANOSECONDS ->
+          number(value)
+              .map(nanos -> nanos + "ns")
+              .orElseGet(() -> written(value, source, "a duration"));
+      case SWITCH -> onOff(value).orElseGet(() -> written(value, source, "true or false"));
       case LIST -> list(value, source);
     };
   }
 
   private static String text(Node value, String source) {
-    if (!(value instanceof ScalarNode scalar)) {
-      throw bad(source, "must be a text");
+    if (value instanceof ScalarNode scalar) {
+      return scalar.getValue();
     }
-    String text = scalar.getValue();
-    if (scalar.getScalarStyle() == ScalarStyle.PLAIN && (isSwitch(text) || isNumber(text))) {
-      String shown = source.contains("password") ? "it" : text;
-      throw bad(source, "must be a text: put " + shown + " in quotes");
-    }
-    return text;
+    throw bad(source, "must be a text");
   }
 
-  private static String number(Node value, String source, String rule) {
-    if (value instanceof ScalarNode scalar && scalar.getScalarStyle() == ScalarStyle.PLAIN) {
-      String text = scalar.getValue();
-      try {
-        if (GoNumber.is(text)) {
-          return Long.toString(GoNumber.parse(text));
-        }
-        if (FRACTION.matcher(text).matches()) {
-          return Long.toString(new BigDecimal(text.replace("_", "")).longValueExact());
-        }
-      } catch (ArithmeticException | NumberFormatException e) {
-        throw bad(source, rule);
-      }
+  /** Refuses an empty text: a template that lacks a value must not turn a check off. */
+  private static String written(Node value, String source, String expected) {
+    if (value instanceof ScalarNode scalar && !scalar.getValue().isEmpty()) {
+      return scalar.getValue();
     }
-    throw bad(source, rule + quotes(value));
+    throw bad(source, "must be " + expected);
   }
 
-  private static String onOff(Node value, String source) {
-    if (value instanceof ScalarNode scalar
-        && scalar.getScalarStyle() == ScalarStyle.PLAIN
-        && isSwitch(scalar.getValue())) {
-      return Boolean.toString(isOneOf(TRUE, scalar.getValue()));
+  private static Optional<String> number(Node value) {
+    try {
+      return unquoted(value).filter(ConfigText::isNumber).map(ConfigText::decimal);
+    } catch (ArithmeticException | NumberFormatException e) {
+      return Optional.empty(); // A fraction or an overflow, which the flag refuses too.
     }
-    throw bad(source, "must be true or false" + quotes(value));
   }
 
-  private static String quotes(Node value) {
-    boolean isQuoted =
-        value instanceof ScalarNode scalar && scalar.getScalarStyle() != ScalarStyle.PLAIN;
-    return isQuoted ? ", without quotes" : "";
+  private static String decimal(String number) {
+    return Long.toString(
+        GoNumber.is(number)
+            ? GoNumber.parse(number)
+            : new BigDecimal(number.replace("_", "")).longValueExact());
+  }
+
+  private static Optional<String> onOff(Node value) {
+    return unquoted(value)
+        .filter(ConfigText::isSwitch)
+        .map(word -> Boolean.toString(isOneOf(TRUE, word)));
+  }
+
+  private static Optional<String> unquoted(Node value) {
+    return value instanceof ScalarNode scalar && scalar.getScalarStyle() == ScalarStyle.PLAIN
+        ? Optional.of(scalar.getValue())
+        : Optional.empty();
   }
 
   private static String list(Node value, String source) {
     if (!(value instanceof SequenceNode sequence)) {
-      throw bad(source, "must be a list");
+      return written(value, source, "a list");
     }
     List<String> texts = new ArrayList<>();
     for (Node element : sequence.getValue()) {

@@ -170,8 +170,17 @@ class CommandLineTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"b", ""})
-  void aFlagAndItsVariableExcludeEachOther(String value) {
+  @ValueSource(strings = {"a", "a\r", ""})
+  void aVariableBesideItsFlagMayBeEmptyOrTheSame(String value) {
+    FlagValues values =
+        read(Map.of("ETCD_NAME", value, "ETCD_PRE_VOTE", "true"), "--name=a", "--pre-vote");
+    assertThat(values.get(MemberFlags.NAME)).isEqualTo("a");
+    assertThat(values.warnings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"b", "A", " "})
+  void aFlagAndItsVariableMustNotDiffer(String value) {
     assertThatThrownBy(() -> read(Map.of("ETCD_NAME", value), "--name=a"))
         .isInstanceOf(BadUsageException.class)
         .hasMessage(

@@ -1,5 +1,6 @@
 package io.cornerstone.cli.server;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,6 +8,7 @@ import io.cornerstone.cli.flags.BadUsageException;
 import io.cornerstone.cli.flags.CommandLine;
 import io.cornerstone.cli.flags.ConfigFile;
 import io.cornerstone.cli.flags.ExitCode;
+import io.cornerstone.cli.flags.Flag;
 import io.cornerstone.cli.flags.FlagValues;
 import io.cornerstone.cli.settings.ClusterFlags;
 import io.cornerstone.cli.settings.DiscoverySettings;
@@ -73,6 +75,32 @@ class ConfigFileTest {
     assertThat(values.get(MaintenanceFlags.AUTO_COMPACTION_RETENTION)).isEqualTo("5");
     assertThat(values.get(SecurityFlags.HOST_WHITELIST)).containsExactly("a", "b");
     assertThat(values.warnings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          watch-progress-notify-interval | 7m | 7m
+          watch-progress-notify-interval | "1h30m" | 90m
+          watch-progress-notify-interval | 600 | 600ns
+          snapshot-count | "100" | 100
+          auto-compaction-retention | 1 | 1
+          name | 007 | 007
+          name | no | no
+          pre-vote | "false" | false
+          pre-vote | 0 | false
+          log-outputs | stderr, a.log | stderr,a.log
+          peer-cert-allowed-cn | [1, 2] | 1,2
+          """)
+  void acceptsTheSyntaxOfTheFlag(String name, String inFile, String argument) {
+    Flag<?> flag = requireNonNull(ServerFlags.table().find(name));
+    Object expected =
+        CommandLine.read(ServerFlags.table(), List.of("--" + name + "=" + argument), Map.of())
+            .get(flag);
+    Object actual = parse(name + ": " + inFile).get(flag);
+    assertThat(actual).isEqualTo(expected);
   }
 
   @Test
@@ -179,19 +207,23 @@ class ConfigFileTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "name: 5 | key 'name' (line 1): must be a text: put 5 in quotes",
-        "name: yes | must be a text: put yes in quotes",
         "name: [a] | must be a text",
         "name: {a: b} | must be a text",
-        "pre-vote: \"true\" | must be true or false",
-        "pre-vote: 1 | must be true or false",
-        "heartbeat-interval: \"100\" | must be a whole number",
+        "pre-vote: \"\" | key 'pre-vote' (line 1): must be true or false",
+        "pre-vote: 2 | must be true or false",
+        "pre-vote: [true] | must be true or false",
+        "heartbeat-interval: \"\" | must be a whole number",
+        "heartbeat-interval: \"1\\n\" | must be a whole number",
+        "heartbeat-interval: 100ms | must be a whole number",
         "heartbeat-interval: 100.5 | must be a whole number",
         "heartbeat-interval: -1 | at least 0",
         "heartbeat-interval: 99999999999999999999 | must be a whole number",
-        "grpc-keepalive-min-time: 5s | must be a whole number of nanoseconds",
+        "grpc-keepalive-min-time: \"\" | must be a duration",
+        "grpc-keepalive-min-time: \"5\" | must be a duration like",
+        "grpc-keepalive-min-time: 1.5 | must be a duration like",
         "grpc-keepalive-min-time: -1 | must be a duration",
-        "log-outputs: stderr | must be a list",
+        "log-outputs: {a: b} | must be a list",
+        "peer-cert-allowed-cn: \"\" | must be a list",
         "initial-cluster-state: old | must be one of new, existing",
         "listen-client-urls: http://h | URL has no port",
         "version: true | key 'version' (line 1) cannot be set in a configuration file",

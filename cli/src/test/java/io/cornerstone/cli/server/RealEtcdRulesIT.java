@@ -166,7 +166,6 @@ class RealEtcdRulesIT {
         "ETCD_HEARTBEAT_INTERVAL=300 fails",
         "ETCD_INITIAL_CLUSTER_STATE=old fails",
         "ETCD_DATA_DIR=x fails",
-        "ETCD_DATA_DIR= fails",
       })
   @Tag("long")
   void variables(String test) throws IOException {
@@ -202,14 +201,9 @@ class RealEtcdRulesIT {
       strings = {
         "name: x",
         "name: 5",
-        "heartbeat-interval: '100'",
         "heartbeat-interval: 100.5",
         "heartbeat-interval: 0",
         "heartbeat-interval: -1",
-        "pre-vote: 'true'",
-        "pre-vote: 1",
-        "grpc-keepalive-min-time: 5s",
-        "log-outputs: stderr",
         "client-transport-security: a",
         "initial-cluster-state: old",
         "a: [b",
@@ -226,6 +220,31 @@ class RealEtcdRulesIT {
     List<String> all = new ArrayList<>(input.arguments());
     all.addAll(List.of(arguments.split(" ")));
     compare(new Input(all, Map.of("ETCD_NAME", "another")), RealEtcdStart.RUNS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "heartbeat-interval: '100'",
+        "pre-vote: 'true'",
+        "pre-vote: 1",
+        "grpc-keepalive-min-time: 5s",
+        "log-outputs: stderr"
+      })
+  void onlyOursTakesTheSyntaxOfFlagsInAFile(String lines) throws IOException {
+    assertOnlyOursStarts(withFile(lines));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "default"})
+  void onlyOursTakesAnEmptyOrEqualVariableBesideItsFlag(String value) throws IOException {
+    assertOnlyOursStarts(
+        new Input(withArguments("--name=default").arguments(), Map.of("ETCD_NAME", value)));
+  }
+
+  private static void assertOnlyOursStarts(Input input) throws IOException {
+    assertThat(ours(input)).isEqualTo(RealEtcdStart.RUNS);
+    assertThat(RealEtcdStart.verdict(input)).isEqualTo(ExitCode.FAILED);
   }
 
   private Input withFile(String lines) throws IOException {

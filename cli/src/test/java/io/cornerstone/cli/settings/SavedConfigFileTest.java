@@ -82,8 +82,6 @@ class SavedConfigFileTest {
   void anErrorNamesACauseThatIsHardToSee() {
     assertThatThrownBy(() -> read("name:\u00A0one\npre-vote: true\n"))
         .hasMessageEndingWith("a no-break space in place of a space at line 1, column 6");
-    assertThatThrownBy(() -> read("snapshot-count: \"5\"")).hasMessageEndingWith("without quotes");
-    assertThatThrownBy(() -> read("pre-vote: 'true'")).hasMessageEndingWith("without quotes");
   }
 
   @Test
@@ -103,7 +101,7 @@ class SavedConfigFileTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"*4711", "@4711", "4711", "\"\\x-4711\""})
+  @ValueSource(strings = {"*4711", "@4711", "[4711]", "\"\\x-4711\""})
   void anErrorNeverContainsThePassword(String value) {
     assertThatThrownBy(
             () -> ConfigFile.parse(ServerFlags.table(), "name: a\ndiscovery-password: " + value))
