@@ -224,6 +224,20 @@ class TypedInputIT {
         .doesNotContain("Exception", "\tat ");
   }
 
+  @Test
+  void aRefusedPasswordInQuotesIsPointedOut() {
+    try (EmbeddedServer guarded = EmbeddedServer.start(ServerConfig.DEFAULT)) {
+      guarded.ready().join();
+      String at = "--endpoints=" + guarded.clientUrls().get(0);
+      assertThat(ctl("", at, "user", "add", "root:secret")).startsWith("0 ");
+      assertThat(ctl("", at, "auth", "enable")).startsWith("0 ");
+      assertThat(ctl("", at, "--user=root:'secret'", "get", "a"))
+          .isEqualTo(
+              "1 Error: etcdserver: authentication failed, invalid user ID or password;"
+                  + " the password is in quotes, which count as part of it\n");
+    }
+  }
+
   private static String ctl(String input, String... arguments) {
     return ctl(Map.of(), input.getBytes(UTF_8), arguments);
   }

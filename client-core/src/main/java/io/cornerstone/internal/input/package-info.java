@@ -15,6 +15,7 @@
  *   <li>{@code TokenText}, {@code TokenFile}: tokens of another issuer; {@code TokenText} also
  *       hides them in messages.
  *   <li>{@code PasswordFile}: a password that another program replaces.
+ *   <li>{@code PasswordHint}: a likely typing error in a refused password.
  *   <li>{@code GoDuration}, {@code Dns}: durations; SRV and address records.
  * </ul>
  *

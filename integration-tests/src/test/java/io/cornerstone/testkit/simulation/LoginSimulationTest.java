@@ -1,12 +1,16 @@
 package io.cornerstone.testkit.simulation;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Credentials;
+import io.cornerstone.client.EtcdException;
 import io.cornerstone.protocol.AuthenticateRequest;
+import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.testkit.simulation.RoutedClient.Route;
@@ -15,9 +19,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which passwords a client sends, and how often. Each login costs the member a hash. */
@@ -102,6 +109,36 @@ class LoginSimulationTest {
           world.advance(Duration.ofSeconds(1));
           world.await(app.client.kv().get("any"));
           world.await(coordinator.lock("a").async().acquire());
+        });
+  }
+
+  static Stream<Arguments> mistypedPasswords() {
+    return Stream.of(
+        Arguments.of("\"first\"", "is in quotes"),
+        Arguments.of("'first' ", "is in quotes"),
+        Arguments.of("“first”", "is in quotes"),
+        Arguments.of("first ", "ends with a space"),
+        Arguments.of("first\n", "or a line break"),
+        Arguments.of("\"first one", ""));
+  }
+
+  @ParameterizedTest
+  @MethodSource("mistypedPasswords")
+  void aRefusalNamesATypingErrorButNotThePassword(String password, String hint) {
+    Simulation.run(
+        1,
+        world -> {
+          Client root = accessControl(world, 1);
+          RoutedClient app = connect(world, as("app", password));
+          Throwable thrown = catchThrowable(() -> world.await(app.client.kv().get("any")));
+          EtcdException refusal = (EtcdException) requireNonNull(thrown.getCause());
+          String message = String.valueOf(refusal.getMessage());
+          assertThat(refusal.error()).contains(EtcdError.AUTH_FAILED);
+          assertThat(message).contains(hint).doesNotContain("first");
+          assertThat(message.contains("; the password")).isEqualTo(!hint.isEmpty());
+
+          world.advance(Duration.ofSeconds(1));
+          assertThat(loginsAfterChange(world, root, app, password)).containsExactly(password);
         });
   }
 

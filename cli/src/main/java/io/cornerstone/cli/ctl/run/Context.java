@@ -6,6 +6,7 @@ import io.cornerstone.cli.ctl.print.Text;
 import io.cornerstone.cli.ctl.print.View;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
+import io.cornerstone.internal.input.PasswordHint;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import java.nio.charset.StandardCharsets;
@@ -85,12 +86,12 @@ public final class Context implements AutoCloseable {
   }
 
   private static String reason(EtcdException failure) {
+    String message = String.valueOf(failure.getMessage());
     if (failure.error().isPresent()) {
-      return failure.error().get().message();
+      return failure.error().get().message() + PasswordHint.in(message);
     }
     boolean isUnreachable =
         failure.code() == StatusCode.UNAVAILABLE || failure.code() == StatusCode.DEADLINE_EXCEEDED;
-    String message = String.valueOf(failure.getMessage());
     return isUnreachable ? EtcdError.CONTEXT_DEADLINE_EXCEEDED.message() + ": " + message : message;
   }
 

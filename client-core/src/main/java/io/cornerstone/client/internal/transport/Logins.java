@@ -4,6 +4,7 @@ import io.cornerstone.client.Credentials;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.internal.input.PasswordFile;
+import io.cornerstone.internal.input.PasswordHint;
 import io.cornerstone.protocol.AuthGrpc;
 import io.cornerstone.protocol.AuthenticateRequest;
 import io.cornerstone.protocol.AuthenticateResponse;
@@ -126,6 +127,14 @@ final class Logins {
     return wasRefused ? List.of(lastRead, lastAccepted) : List.of(lastRead, lastAccepted, lastRead);
   }
 
+  /** The hint concerns the configured password, not an earlier one that was tried after it. */
+  private EtcdException withHint(EtcdException failure) {
+    String hint = PasswordHint.of(lastRead);
+    return hint.isEmpty() || failure.error().orElse(null) != EtcdError.AUTH_FAILED
+        ? failure
+        : new EtcdException(failure.code(), EtcdError.AUTH_FAILED, failure.getMessage() + hint);
+  }
+
   private void send(
       List<String> passwords, BiConsumer<@Nullable String, @Nullable Throwable> then) {
     String password = passwords.get(0);
@@ -140,7 +149,7 @@ final class Logins {
           if (failure == null) {
             lastAccepted = password;
           }
-          then.accept(token, failure);
+          then.accept(token, failure == null ? null : withHint(Tokens.unwrapped(failure)));
         };
     var unused =
         transport
