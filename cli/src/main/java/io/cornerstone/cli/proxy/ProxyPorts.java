@@ -55,13 +55,16 @@ final class ProxyPorts {
   void bind(ProxyServices services, ProxyPages pages, Scheduler scheduler) throws IOException {
     clients = services.clients();
     TlsConfig tls = settings.clientTls;
+    boolean checksClients =
+        tls.trustedCaFile().isPresent() || !tls.trustedCas().isEmpty() || tls.requiresCertificate();
+    if (checksClients && tls.identity().isEmpty() && tls.selfSignedValidity().isPresent()) {
+      throw new IOException(
+          "a proxy with a self-signed certificate admits all clients: to verify their"
+              + " certificates, give it a certificate and a key");
+    }
     // Client certificate settings also enable TLS, so a missing server certificate is an error.
     boolean hasTls =
-        tls.identity().isPresent()
-            || tls.selfSignedValidity().isPresent()
-            || tls.trustedCaFile().isPresent()
-            || !tls.trustedCas().isEmpty()
-            || tls.requiresCertificate();
+        tls.identity().isPresent() || tls.selfSignedValidity().isPresent() || checksClients;
     List<URI> wanted =
         Stream.of((hasTls ? "https://" : "http://") + settings.listenAddress, settings.metricsUrl)
             .filter(url -> !url.isEmpty())

@@ -85,14 +85,24 @@ public final class TlsSettings {
                 + " url");
       }
     }
-    return settings.config(TlsFlags.CLIENTS, url.isPresent() || hasMetrics);
+    return settings.config(
+        TlsFlags.CLIENTS, url.isPresent() || hasMetrics || choosesHttpsForClients(values));
+  }
+
+  /** An instance without client URLs chooses one, which has https if there is a certificate. */
+  static boolean choosesHttpsForClients(FlagValues values) {
+    return JoinSettings.isOn(values)
+        && !values.isGiven(MemberFlags.LISTEN_CLIENT_URLS)
+        && !values.get(TlsFlags.CLIENTS.certificate()).isEmpty()
+        && !values.get(TlsFlags.CLIENTS.key()).isEmpty();
   }
 
   /** Like {@link #clients}, for a proxy. It uses TLS if it has a certificate. */
   public static TlsConfig proxyClients(FlagValues values) {
     final TlsSettings settings = new TlsSettings(values);
     final boolean isUsed = !settings.hasNoCertificate(TlsFlags.CLIENTS);
-    if (!isUsed && !values.get(TlsFlags.CLIENTS.trustedCa()).isEmpty()) {
+    if (values.get(TlsFlags.CLIENTS.certificate()).isEmpty()
+        && !values.get(TlsFlags.CLIENTS.trustedCa()).isEmpty()) {
       throw new BadUsageException("--trusted-ca-file needs --cert-file and --key-file");
     }
     return settings.config(TlsFlags.CLIENTS, isUsed);

@@ -37,6 +37,7 @@ class ProxyCommandTest {
       start --cacert=missing | 1 | no such file: missing
       start --cert-file=missing --key-file=missing | 1 | no such file: missing
       start --trusted-ca-file=c | 1 | needs --cert-file
+      start --trusted-ca-file=c --auto-tls --cert=c | 1 | needs --cert-file
       start --metrics-addr=https://127.0.0.1:0 | 1 | has no certificate
       start --listen-cipher-suites=X | 1 | unexpected TLS cipher suite "X"
       start --user=u --password-file=missing | 1 | cannot read --password-file

@@ -61,6 +61,15 @@ class TlsSettingsTest {
     assertThat(config.peerTls().allowedNames()).containsExactly("x");
   }
 
+  @Test
+  void anInstanceThatChoosesItsClientUrlKeepsTheRules() {
+    List<String> flags =
+        List.of("--join=127.0.0.1:1", "--cert-file=c", "--key-file=k", "--trusted-ca-file=ca");
+    ServerConfig config =
+        ServerSettings.toConfig(CommandLine.read(ServerFlags.table(), flags, Map.of()));
+    assertThat(config.clientTls().trustedCaFile()).contains(Path.of("ca"));
+  }
+
   /** The server warns of them. */
   @Test
   void rulesWithoutEffectArePassedOn() {
