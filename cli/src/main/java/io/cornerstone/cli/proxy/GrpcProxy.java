@@ -7,6 +7,7 @@ import io.cornerstone.cli.proxy.port.ProxyPages;
 import io.cornerstone.cli.proxy.upstream.Upstreams;
 import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.library.LibraryCheck;
 import io.cornerstone.server.env.Scheduler;
 import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.server.env.SystemClock;
@@ -58,9 +59,14 @@ public final class GrpcProxy implements AutoCloseable {
   /**
    * Starts a proxy. It accepts clients when this method returns, and does not wait for a member.
    *
-   * @throws IOException with a single line, if a port cannot be bound or a TLS file is unusable
+   * @throws IOException with a single line, if a port cannot be bound, or the TLS settings or the
+   *     libraries are unusable
    */
   public static GrpcProxy start(ProxyConfig config) throws IOException {
+    Optional<String> problem = LibraryCheck.problem();
+    if (problem.isPresent()) {
+      throw new IOException(problem.get());
+    }
     GrpcProxy proxy = new GrpcProxy(config.settings);
     try {
       proxy.open();

@@ -19,6 +19,7 @@ import io.cornerstone.cli.settings.ServerFlags;
 import io.cornerstone.cli.settings.ServerSettings;
 import io.cornerstone.cli.utl.SnapshotCommand;
 import io.cornerstone.cli.utl.UtlCommand;
+import io.cornerstone.protocol.library.LibraryCheck;
 import io.cornerstone.server.ServerConfig;
 import java.io.PrintStream;
 import java.util.List;
@@ -59,6 +60,9 @@ public final class Main {
     } catch (Failure e) {
       System.err.println("cornerstone-server: " + e.text());
       exitCode = ExitCode.USAGE;
+    } catch (LinkageError e) { // The offline tools start neither a client nor a server.
+      System.err.println("cornerstone-server: " + LibraryCheck.problem().orElseThrow(() -> e));
+      exitCode = ExitCode.FAILED;
     }
     System.out.flush();
     System.exit(exitCode);

@@ -9,7 +9,10 @@ import io.cornerstone.cli.settings.AccessSettings;
 import io.cornerstone.cli.settings.ClusterFlags;
 import io.cornerstone.cli.settings.Features;
 import io.cornerstone.cli.settings.JoinSettings;
+import io.cornerstone.cli.settings.TlsWarnings;
+import io.cornerstone.cli.systemd.Systemd;
 import io.cornerstone.cli.v2.V2Api;
+import io.cornerstone.protocol.library.LibraryCheck;
 import io.cornerstone.server.ClusterInstance;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.JoinConfig;
@@ -68,6 +71,13 @@ final class ProcessRun {
     }
     for (String warning : AccessSettings.warnings(values)) {
       log.warn(warning);
+    }
+    for (String warning : TlsWarnings.ofMember(values)) {
+      log.warn(warning);
+    }
+    final Optional<String> problem = LibraryCheck.problem(); // Discovery needs the libraries too.
+    if (problem.isPresent()) {
+      return fail(problem.get());
     }
     Runtime.getRuntime()
         .addShutdownHook(Executors.defaultThreadFactory().newThread(this::closeAndHalt));
@@ -151,6 +161,7 @@ final class ProcessRun {
     fields.put("member", Long.toHexString(ready.memberId()));
     fields.put("cluster", Long.toHexString(ready.clusterId()));
     ProcessLog.always("ready to serve client requests", fields);
+    Systemd.notifyReady();
     final String traffic = ready.httpUrls().isEmpty() ? "grpc+http" : "grpc";
     ready.clientUrls().forEach(url -> reportTraffic(traffic, url));
     ready.httpUrls().forEach(url -> reportTraffic("http", url));
@@ -159,6 +170,7 @@ final class ProcessRun {
 
   private void announce(JoinConfig join) {
     ProcessLog.always("instance is ready", Map.of("addresses", join.addresses()));
+    Systemd.notifyReady();
     scheduleHousekeeping();
   }
 

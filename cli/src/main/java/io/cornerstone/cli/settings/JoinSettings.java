@@ -126,7 +126,7 @@ public final class JoinSettings {
                 .advertisedClientUrls());
   }
 
-  private static boolean isSet(FlagValues values, Flag<?> flag) {
+  static boolean isSet(FlagValues values, Flag<?> flag) {
     final FlagValues.Given given = values.given().get(flag.name());
     return given != null && !flag.isDefault(given.text(), given.source());
   }

@@ -1,9 +1,11 @@
 package io.cornerstone.protocol.library;
 
+import com.google.protobuf.CodedOutputStream;
 import io.grpc.LoadBalancerRegistry;
 import io.grpc.NameResolverRegistry;
 import java.net.URL;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -12,8 +14,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds gRPC and protobuf jars that cannot work, before they fail with a linkage error on some
- * thread. It looks up a few class files without loading them. A version that it cannot determine,
- * as in a merged jar, counts as good.
+ * thread. It looks up a few class files without loading them, and initializes protobuf. A version
+ * that it cannot determine, as in a merged jar, counts as good.
  */
 public final class LibraryCheck {
   /** The oldest release with the API that client and server use. It is not supported. */
@@ -153,11 +155,25 @@ public final class LibraryCheck {
 
     private static Optional<String> check() {
       LibraryCheck check = new LibraryCheck(Installed::classUrl);
-      Optional<String> problem = check.findProblem();
+      Optional<String> problem = check.findProblem().or(Installed::initializeProtobuf);
       if (problem.isEmpty()) {
         check.findWarning().ifPresent(LoggerFactory.getLogger(LibraryCheck.class)::warn);
       }
       return problem;
+    }
+
+    /** Older versions fail here if the JVM denies memory access through Unsafe (JEP 498). */
+    private static Optional<String> initializeProtobuf() {
+      try {
+        var unused = CodedOutputStream.computeStringSizeNoTag("");
+        return Optional.empty();
+      } catch (ExceptionInInitializerError | NoClassDefFoundError e) {
+        return Optional.of(
+            "Cornerstone cannot initialize protobuf-java ("
+                + Objects.requireNonNullElse(e.getCause(), e)
+                + "). If the JVM denies sun.misc.Unsafe, start it with"
+                + " --sun-misc-unsafe-memory-access=allow, or use protobuf-java 4.36.2 or a later 4.x");
+      }
     }
 
     private static Optional<String> classUrl(String className) {

@@ -17,6 +17,7 @@ import io.cornerstone.cli.gateway.SrvEndpoints;
 import io.cornerstone.cli.log.LogSettings;
 import io.cornerstone.cli.log.ProcessLog;
 import io.cornerstone.cli.settings.LogSetup;
+import io.cornerstone.cli.systemd.Systemd;
 import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.internal.input.FileNames;
 import java.io.IOException;
@@ -145,6 +146,7 @@ public final class GatewayCommand {
     fields.put("endpoints", gateway.liveEndpoints());
     fields.put("address", gateway.endpoint());
     ProcessLog.always("ready to proxy client requests", fields);
+    Systemd.notifyReady();
     while (true) {
       LockSupport.park();
     }

@@ -11,6 +11,8 @@ import io.cornerstone.cli.log.LogSettings;
 import io.cornerstone.cli.log.ProcessLog;
 import io.cornerstone.cli.proxy.GrpcProxy;
 import io.cornerstone.cli.settings.LogSetup;
+import io.cornerstone.cli.settings.TlsWarnings;
+import io.cornerstone.cli.systemd.Systemd;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
@@ -19,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import org.slf4j.LoggerFactory;
 
-/** The command {@code grpc-proxy start}, with etcd's flags. It reads no environment variables. */
+/** The command {@code grpc-proxy start}, with etcd's flags. They have no variables. */
 public final class ProxyCommand {
   private static final String USAGE =
       """
@@ -50,6 +52,7 @@ public final class ProxyCommand {
       LogSetup.apply(
           LogSettings.DEFAULT.withLevel(values.get(ProxyFlags.DEBUG) ? "debug" : "info"), out, err);
       values.warnings().forEach(LoggerFactory.getLogger(ProxyCommand.class)::warn);
+      TlsWarnings.ofProxy(values).forEach(LoggerFactory.getLogger(ProxyCommand.class)::warn);
       return serve(GrpcProxy.start(ProxyFlags.toConfig(values)));
     } catch (BadUsageException e) {
       err.println("cornerstone-server: " + e.getMessage());
@@ -79,6 +82,7 @@ public final class ProxyCommand {
         };
     Runtime.getRuntime().addShutdownHook(Executors.defaultThreadFactory().newThread(stop));
     ProcessLog.always("started gRPC proxy", Map.of("address", proxy.endpoint()));
+    Systemd.notifyReady();
     return exitCode.join();
   }
 }
