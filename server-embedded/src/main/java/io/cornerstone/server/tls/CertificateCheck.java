@@ -2,51 +2,49 @@ package io.cornerstone.server.tls;
 
 import io.cornerstone.internal.input.HostNames;
 import io.cornerstone.internal.input.TlsManagers;
-import java.math.BigInteger;
 import java.net.Socket;
 import java.security.cert.CertificateException;
-import java.security.cert.X509CRL;
-import java.security.cert.X509CRLEntry;
 import java.security.cert.X509Certificate;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
+import java.util.Optional;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies the certificates of the other side, whether it was called or is the caller: the chain
- * first, then the allowed names, then the revocation list. The messages are those of etcd.
+ * first, then the limits of a caller's CAs, the allowed names, and the revocation list. Most
+ * messages are those of etcd.
  */
 final class CertificateCheck extends X509ExtendedTrustManager {
   private final X509ExtendedTrustManager chains;
   private final TlsSettings.Rules rules;
-  // Serial numbers. As in etcd, the issuer of the list is not compared.
-  private final Set<BigInteger> revoked = new HashSet<>();
-
-  CertificateCheck(
-      X509ExtendedTrustManager chains, TlsSettings.Rules rules, List<X509CRL> revocationLists) {
-    this.chains = chains;
-    this.rules = rules;
-    for (X509CRL list : revocationLists) {
-      final Set<? extends X509CRLEntry> entries = list.getRevokedCertificates();
-      if (entries != null) {
-        entries.forEach(entry -> revoked.add(entry.getSerialNumber()));
-      }
-    }
-  }
+  private final @Nullable CaLimits limits;
+  private final Revocations revocations;
 
   /**
-   * Verifies the chain of a caller after the handshake, which skips that if it resumes a session.
-   * The rules need no second look, since sessions end when the files change.
+   * @param limits applied to callers; null for none
    */
+  CertificateCheck(
+      X509ExtendedTrustManager chains,
+      TlsSettings.Rules rules,
+      @Nullable CaLimits limits,
+      Revocations revocations) {
+    this.chains = chains;
+    this.rules = rules;
+    this.limits = limits;
+    this.revocations = revocations;
+  }
+
+  /** Verifies a caller after the handshake, which skips that if it resumes a session. */
   void checkAgain(X509Certificate[] chain) throws CertificateException {
     try {
       chains.checkClientTrusted(chain, chain[0].getPublicKey().getAlgorithm());
     } catch (CertificateException e) {
       throw HandshakeErrors.explain(e, chain[0], null);
     }
+    checkLimits(chain);
+    checkRules(chain);
   }
 
   @Override
@@ -57,6 +55,7 @@ final class CertificateCheck extends X509ExtendedTrustManager {
     } catch (CertificateException e) {
       throw HandshakeErrors.explain(e, chain[0], null);
     }
+    checkLimits(chain);
     checkRules(chain);
   }
 
@@ -71,17 +70,19 @@ final class CertificateCheck extends X509ExtendedTrustManager {
     checkRules(chain);
   }
 
+  private void checkLimits(X509Certificate[] chain) throws CertificateException {
+    final Optional<String> violation =
+        limits == null ? Optional.empty() : limits.violation(List.of(chain));
+    if (violation.isPresent()) {
+      throw new CertificateException(HandshakeErrors.NOT_VERIFIED + violation.get());
+    }
+  }
+
   private void checkRules(X509Certificate[] chain) throws CertificateException {
     if (!isAllowed(chain[0])) {
       throw new CertificateException("client certificate authentication failed");
     }
-    for (X509Certificate certificate : chain) {
-      if (revoked.contains(certificate.getSerialNumber())) {
-        throw new CertificateException(
-            "transport: certificate serial %s revoked"
-                .formatted(certificate.getSerialNumber().toString(16).toLowerCase(Locale.ROOT)));
-      }
-    }
+    revocations.check(chain);
   }
 
   private boolean isAllowed(X509Certificate leaf) {

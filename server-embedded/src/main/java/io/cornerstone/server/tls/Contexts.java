@@ -24,16 +24,21 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore.PrivateKeyEntry;
 import java.security.PublicKey;
+import java.security.cert.CertificateException;
+import java.security.cert.X509CRL;
+import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPublicKey;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,20 +81,45 @@ final class Contexts {
   }
 
   /** Creates the context of connections that the server accepts. */
-  static Source<Accepting> ofServer(TlsSettings settings, InstantSource clock) {
+  static Source<Accepting> ofServer(
+      TlsSettings settings, boolean appliesCaLimits, InstantSource clock) {
     final Source<PrivateKeyEntry> key = Objects.requireNonNull(settings.serverKey(), "serverKey");
     final TlsSettings.Rules rules = settings.rules();
-    final boolean asks = rules.requiresCertificate() || rules.trusted() != null;
+    final boolean asks = asksForCertificate(rules);
     return new Source<>(
         files(key, rules),
         () -> {
           final PrivateKeyEntry entry = key.reader().read();
-          final CertificateCheck callers = asks ? check(rules, clock) : null;
+          final CertificateCheck callers = asks ? check(rules, appliesCaLimits, clock) : null;
           final boolean usesJdk =
               asks || settings.prefersJdk() || !suitsOpenSsl(entry.getCertificate().getPublicKey());
           return new Accepting(
               usesJdk ? ofJdk(entry, callers, settings) : ofOpenSsl(entry, settings), callers);
         });
+  }
+
+  private static boolean asksForCertificate(TlsSettings.Rules rules) {
+    return rules.requiresCertificate() || rules.trusted() != null;
+  }
+
+  /** Returns the CA limits for which a member would refuse a call with its own certificate. */
+  static Optional<String> ownViolation(TlsSettings settings, InstantSource clock)
+      throws IOException, GeneralSecurityException {
+    final Source<PrivateKeyEntry> key = settings.clientKey();
+    if (key == null || !asksForCertificate(settings.rules())) {
+      return Optional.empty();
+    }
+    final X509Certificate[] own = TlsManagers.chain(key.reader().read());
+    final X509ExtendedTrustManager trust = trust(settings.rules(), clock);
+    if (trust.getAcceptedIssuers().length == 0) {
+      return Optional.empty(); // The JDK's check would throw an unchecked exception.
+    }
+    try {
+      trust.checkClientTrusted(own, own[0].getPublicKey().getAlgorithm());
+      return new CaLimits(List.of(trust.getAcceptedIssuers()), clock).violation(List.of(own));
+    } catch (CertificateException e) {
+      return Optional.empty(); // It is refused for another reason.
+    }
   }
 
   /** Avoids Netty's builder, which first tests the JDK with a key store and an RSA key. */
@@ -146,7 +176,8 @@ final class Contexts {
             builder.keyManager(TlsManagers.key(key.reader().read()));
           }
           if (rules.verifiesServers()) {
-            builder.trustManager(check(rules, InstantSource.system()));
+            builder.trustManager(
+                check(rules, /* appliesCaLimits= */ false, InstantSource.system()));
           } else {
             builder.trustManager(InsecureTrustManagerFactory.INSTANCE);
           }
@@ -198,15 +229,26 @@ final class Contexts {
     return files;
   }
 
-  private static CertificateCheck check(TlsSettings.Rules rules, InstantSource clock)
+  private static CertificateCheck check(
+      TlsSettings.Rules rules, boolean appliesCaLimits, InstantSource clock)
       throws IOException, GeneralSecurityException {
+    final X509ExtendedTrustManager trust = trust(rules, clock);
+    final Source<List<X509CRL>> lists =
+        rules.revoked() == null ? Source.inMemory(List.of()) : rules.revoked();
     return new CertificateCheck(
-        TlsManagers.trust(rules.trusted() == null ? null : rules.trusted().reader().read(), clock),
+        trust,
         rules,
-        rules.revoked() == null ? List.of() : rules.revoked().reader().read());
+        appliesCaLimits ? new CaLimits(List.of(trust.getAcceptedIssuers()), clock) : null,
+        new Revocations(reloaded(lists)));
   }
 
-  /** Reads a context, and again whenever its files have changed. */
+  private static X509ExtendedTrustManager trust(TlsSettings.Rules rules, InstantSource clock)
+      throws IOException, GeneralSecurityException {
+    return TlsManagers.trust(
+        rules.trusted() == null ? null : rules.trusted().reader().read(), clock);
+  }
+
+  /** Reads a value, and again whenever its files have changed. */
   static <T> Reloaded<T> reloaded(Source<T> source) throws IOException, GeneralSecurityException {
     final ServerLog log = ServerLog.of(Contexts.class);
     return new Reloaded<>(source, log::info, log::warn);

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class HandshakeErrors {
   static final String NOT_TLS = "tls: first record does not look like a TLS handshake";
 
-  private static final String NOT_VERIFIED = "tls: failed to verify certificate: x509: ";
+  static final String NOT_VERIFIED = "tls: failed to verify certificate: x509: ";
 
   /** An alert of the other side, as the JDK and OpenSSL report it. */
   private static final Pattern ALERT =

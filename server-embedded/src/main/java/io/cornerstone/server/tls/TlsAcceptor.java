@@ -39,7 +39,7 @@ public final class TlsAcceptor {
   /**
    * Reads the certificates.
    *
-   * @param kind {@code client} or {@code peer}, for the log
+   * @param kind {@code peer} if the callers are members; any other kind is only for the log
    * @throws IOException if a file cannot be read
    * @throws GeneralSecurityException if a file has invalid content
    */
@@ -66,7 +66,12 @@ public final class TlsAcceptor {
       Consumer<String> rejections,
       InstantSource clock)
       throws IOException, GeneralSecurityException {
-    this.context = Contexts.reloaded(Contexts.ofServer(settings, clock));
+    // The other members probably have certificates of the same kind, and refusing them would cost
+    // the quorum. A reload keeps this decision, since they get proper certificates one by one.
+    final Optional<String> exemption =
+        kind.equals("peer") ? Contexts.ownViolation(settings, clock) : Optional.empty();
+    this.context = Contexts.reloaded(Contexts.ofServer(settings, exemption.isEmpty(), clock));
+    exemption.ifPresent(TlsAcceptor::warnOfExemption);
     this.open = new OpenHandshakes(new Warnings(threads.background(), rejections), kind);
     this.threads = threads;
     this.checksAddress = settings.rules().checksAddress();
@@ -76,6 +81,14 @@ public final class TlsAcceptor {
         context.get().provider(),
         settings.protocols(),
         settings.rules().requiresCertificate());
+  }
+
+  private static void warnOfExemption(String violation) {
+    log.warn(
+        "the limits of CAs are not enforced on the peer port, because this member's own certificate"
+            + " breaks them; replace the peer certificates of all members while they run, and only"
+            + " then restart them one by one: error={}",
+        violation);
   }
 
   /**

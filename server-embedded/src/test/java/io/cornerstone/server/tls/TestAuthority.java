@@ -112,9 +112,11 @@ public final class TestAuthority {
   /** Sends the certificate even if the server does not trust its issuer. */
   private static final class OneKey extends X509ExtendedKeyManager {
     private final X509ExtendedKeyManager keys;
+    private final Runnable onUse;
 
-    OneKey(X509ExtendedKeyManager keys) {
+    OneKey(X509ExtendedKeyManager keys, Runnable onUse) {
       this.keys = keys;
+      this.onUse = onUse;
     }
 
     @Override
@@ -140,6 +142,7 @@ public final class TestAuthority {
 
     @Override
     public PrivateKey getPrivateKey(String alias) {
+      onUse.run();
       return keys.getPrivateKey(alias);
     }
 
@@ -160,6 +163,10 @@ public final class TestAuthority {
   }
 
   SSLContext client(@Nullable PrivateKeyEntry identity, String protocol) {
+    return client(identity, protocol, () -> {});
+  }
+
+  SSLContext client(@Nullable PrivateKeyEntry identity, String protocol, Runnable onKeyUse) {
     try {
       final KeyStore trusted = KeyStore.getInstance("PKCS12");
       trusted.load(null, null);
@@ -178,7 +185,7 @@ public final class TestAuthority {
       final SSLContext context = SSLContext.getInstance(protocol);
       final X509ExtendedKeyManager manager = (X509ExtendedKeyManager) keys.getKeyManagers()[0];
       context.init(
-          new KeyManager[] {identity == null ? manager : new OneKey(manager)},
+          new KeyManager[] {identity == null ? manager : new OneKey(manager, onKeyUse)},
           trust.getTrustManagers(),
           null);
       return context;
