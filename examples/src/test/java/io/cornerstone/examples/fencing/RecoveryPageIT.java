@@ -106,7 +106,7 @@ class RecoveryPageIT {
     assertRecovered(former);
 
     former = loseTheMajority();
-    first.start(blocks("Recovering a fixed list").get(0));
+    first.start(blocks("Recovering with static membership").get(0));
     first.awaitReady();
     hosts.subList(1, 3).forEach(this::add);
     assertRecovered(former);
@@ -144,10 +144,10 @@ class RecoveryPageIT {
 
     former = work();
     hosts.forEach(this::empty);
-    first.run(blocks("Restoring a fixed list").get(0));
+    first.run(blocks("Restoring with static membership").get(0));
     first.run(
         blocks("Restoring a self-forming cluster").get(1)
-            + blocks("Restoring a fixed list").get(1));
+            + blocks("Restoring with static membership").get(1));
     hosts.forEach(MemberHost::start);
     assertRecovered(former);
   }
@@ -205,8 +205,8 @@ class RecoveryPageIT {
   }
 
   private void restore(List<MemberHost> restored) {
-    first.run(blocks("Restoring a fixed list").get(0));
-    restored.forEach(host -> host.run(blocks("Restoring a fixed list").get(1)));
+    first.run(blocks("Restoring with static membership").get(0));
+    restored.forEach(host -> host.run(blocks("Restoring with static membership").get(1)));
   }
 
   /** Lets ten holders pass the fence, and returns the last token. */
