@@ -3,12 +3,14 @@ package io.cornerstone.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.CoordinatedJob;
 import io.cornerstone.recipes.CoordinatedQueue;
 import io.cornerstone.recipes.CoordinatedTimers;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.JobRecord;
+import io.cornerstone.recipes.JobRun;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.WorkInterceptor;
 import io.cornerstone.recipes.queue.QueueCounts;
@@ -23,6 +25,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /**
@@ -183,6 +187,42 @@ class StarterPromisesIT {
         .extracting(JobRecord::outcome)
         .containsExactly(JobRecord.Outcome.CUT_OFF);
     assertThat(calls).containsExactly("ran");
+  }
+
+  class Late {
+    @ScheduledJob(value = "j", every = "100ms", catchUp = "1000")
+    public void run(JobRun run) {
+      Contexts.until(() -> Instant.now().isAfter(run.scheduledAt().plusMillis(300)));
+      calls.add(run.scheduledAt().toString());
+    }
+  }
+
+  @Test
+  void aJobHasTheCatchUpOfItsAnnotation() {
+    application()
+        .withBean(Late.class, Late::new)
+        .run(context -> Contexts.until(() -> calls.size() >= 2));
+    assertThat(Instant.parse(calls.get(1))).isEqualTo(Instant.parse(calls.get(0)).plusMillis(100));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void propertiesSwitchTheHealthAndTheSelfDescription(boolean isOn) {
+    application()
+        .withPropertyValues(
+            "management.health.cornerstone.enabled=" + isOn, "cornerstone.self-description=" + isOn)
+        .run(
+            context -> {
+              assertThat(context.containsBean("cornerstoneHealthIndicator")).isEqualTo(isOn);
+              var notes =
+                  context
+                      .getBean(Coordinator.class)
+                      .lock("a")
+                      .call(
+                          Duration.ofSeconds(30),
+                          hold -> other.client().kv().get(KeyRange.prefix("a!about/")).join());
+              assertThat(notes.kvs()).hasSize(isOn ? 1 : 0);
+            });
   }
 
   static class Accounts {
