@@ -7,6 +7,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
+import io.cornerstone.client.election.ElectionService;
 import io.cornerstone.client.fake.Eventually;
 import io.cornerstone.client.kv.Kv;
 import io.cornerstone.it.client.ListenerKinds.Kind;
@@ -116,7 +117,14 @@ final class ClosedListenerIT {
     HOLD_LOST,
     RELEASE_REQUESTED,
     SESSION_ENDED,
-    KEEPER_ENDED
+    KEEPER_ENDED,
+    LAST_SESSION_STATE,
+    NEW_SESSION;
+
+    /** {@link Registration#close} allows that a queued call arrives. */
+    boolean survivesClose() {
+      return this == LAST_SESSION_STATE || this == NEW_SESSION;
+    }
   }
 
   static Stream<Arguments> singleCalls() {
@@ -125,11 +133,12 @@ final class ClosedListenerIT {
 
   @ParameterizedTest
   @MethodSource("singleCalls")
-  void aCallThatWaitsBehindAnotherListenerIsDropped(SingleCall kind, Closing closing)
+  void closesWhileACallWaitsBehindAnotherListener(SingleCall kind, Closing closing)
       throws Exception {
     Subject subject = subject(Executors.newSingleThreadExecutor());
     Session session = subject.session();
     SessionKeeper keeper = SessionKeeper.start(subject.client(), Session.TTL_DEFAULT);
+    Eventually.holds(() -> keeper.current().isPresent());
     Hold hold = new Mutex(session, subject.name()).acquire().join();
     Supplier<Registration> listen =
         () ->
@@ -138,6 +147,8 @@ final class ClosedListenerIT {
               case RELEASE_REQUESTED -> hold.onReleaseRequested(request -> call());
               case SESSION_ENDED -> session.onEnded(state -> call());
               case KEEPER_ENDED -> keeper.onEnded(this::call);
+              case LAST_SESSION_STATE -> session.onState(state -> call());
+              case NEW_SESSION -> keeper.onSession(current -> call());
             };
     List<Registration> both = List.of(listen.get(), listen.get());
     Future<?> unused =
@@ -146,10 +157,26 @@ final class ClosedListenerIT {
           case RELEASE_REQUESTED ->
               new Mutex(subject.session(), subject.name())
                   .requestRelease("test", Duration.ofMinutes(1));
-          case SESSION_ENDED -> session.closeAsync();
+          case SESSION_ENDED, LAST_SESSION_STATE -> session.closeAsync();
+          case NEW_SESSION -> CompletableFuture.completedFuture(null);
           case KEEPER_ENDED -> keeper.closeAsync();
         };
     closeAndRelease(() -> both.forEach(Registration::close), closing);
+    assertLaterCalls(closing == Closing.NEVER || kind.survivesClose());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void anObservedLeaderThatWaitsForAThreadIsDropped(Closing closing) throws Exception {
+    Subject subject = subject(Executors.newSingleThreadExecutor());
+    ElectionService elections = subject.client().electionService();
+    elections.campaign(subject.name(), subject.session().leaseId(), "leader").join();
+    subject.client().callbackExecutor().execute(this::call);
+    Eventually.holds(() -> calls.get() > 0);
+    int before = unfinishedCallbacks.get();
+    Future<?> observing = elections.observe(subject.name(), leader -> call());
+    Eventually.holds(() -> unfinishedCallbacks.get() > before);
+    closeAndRelease(() -> observing.cancel(false), closing);
     assertLaterCalls(closing == Closing.NEVER);
   }
 
