@@ -19,6 +19,19 @@ abstract class ClientWatchPage extends Surroundings {
     watcher.created().join();
   }
 
+  abstract long loadCheckpoint();
+
+  abstract void storeCheckpoint(long revision);
+
+  void checkpoint() {
+    Watcher watcher =
+        client.watch().prefix("config/").from(loadCheckpoint()).listen(event -> reload(event));
+    // Later, outside the listener:
+    watcher.close();
+    watcher.ended().join();
+    storeCheckpoint(watcher.nextRevision());
+  }
+
   void example2() throws Exception {
     Map<Bytes, Bytes> config = new ConcurrentHashMap<>();
     GetResult now = client.kv().get(KeyRange.prefix("config/")).join();
