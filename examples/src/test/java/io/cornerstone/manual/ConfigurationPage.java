@@ -12,6 +12,10 @@ abstract class ConfigurationPage extends Surroundings {
     threads.follow(count -> resize(count)); // The current value, and then each change.
   }
 
+  void text() throws Exception {
+    CoordinatedConfig<String> mode = coordinator.config("config/mode", Codec.TEXT, "normal");
+  }
+
   void example() throws Exception {
     LiveConfig<Long> threads =
         LiveConfig.openWithDefault(client, "config/threads", Codec.DECIMAL, 4L).ready().join();

@@ -20,17 +20,22 @@ public interface Codec<T> {
   /** Bytes without a conversion. */
   Codec<Bytes> BYTES = of(bytes -> bytes, bytes -> bytes);
 
-  /** Text in UTF-8. */
+  /** Text in UTF-8, exactly as it is stored. For settings that people write, use {@link #TEXT}. */
   Codec<String> UTF8 = of(Bytes::of, Bytes::utf8);
+
+  /**
+   * Text in UTF-8 that people or scripts write. Decoding removes white space and byte order marks
+   * from both ends, such as the line end that {@code echo} adds. Encoding removes nothing. Use
+   * {@link #UTF8} if those characters are part of the value.
+   */
+  Codec<String> TEXT = of(Bytes::of, bytes -> Typed.strip(bytes.utf8()));
 
   /**
    * Integers as decimal text, which command-line tools can read and write. Decoding ignores white
    * space around the number, such as the line end that {@code echo} adds.
    */
   Codec<Long> DECIMAL =
-      of(
-          number -> Bytes.of(Long.toString(number)),
-          bytes -> Long.valueOf(Typed.strip(bytes.utf8())));
+      of(number -> Bytes.of(Long.toString(number)), bytes -> Long.valueOf(TEXT.decode(bytes)));
 
   /** Converts a value to bytes. */
   Bytes encode(T value);
