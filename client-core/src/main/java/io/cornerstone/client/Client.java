@@ -36,7 +36,8 @@ import java.util.concurrent.CompletableFuture;
  * <p><b>Failures.</b> Futures fail with {@link EtcdException}, which says whether a write may have
  * been applied. The client retries reads, and requests that were never sent, at other endpoints. It
  * never repeats a write that may have been applied. A request that a member refuses as one of too
- * many is repeated until its deadline.
+ * many is repeated until its deadline. A handler such as {@code exceptionally} gets the exception
+ * itself, or a {@link java.util.concurrent.CompletionException} around it.
  *
  * <p><b>Order.</b> Calls that are open at the same time may take effect in any order. To order two
  * writes, start the second when the first has completed, or put both into one transaction.

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * IndeterminateException}. For reads the difference has no meaning.
  *
  * <p>Futures of the client complete with this exception; {@code join()} wraps it in a {@link
- * java.util.concurrent.CompletionException}.
+ * java.util.concurrent.CompletionException}. A handler such as {@code exceptionally} can get either
+ * form.
  */
 public class EtcdException extends CornerstoneException {
   private static final long serialVersionUID = 1;

@@ -55,12 +55,18 @@ public record KeyRange(Bytes key, Bytes rangeEnd) {
     return from(Bytes.of(requireNonNull(key, "key")));
   }
 
-  /** All keys x with {@code from <= x < until}. */
+  /**
+   * All keys x with {@code from <= x < until}. An empty bound is not an open one: a get or delete
+   * with an empty {@code from} is refused, and an empty {@code until} gives the single key {@code
+   * from}. For a range without end, use {@link #from(Bytes)}. The lowest key is one zero byte.
+   */
   public static KeyRange between(Bytes from, Bytes until) {
     return new KeyRange(requireNonNull(from, "from"), requireNonNull(until, "until"));
   }
 
-  /** All keys x with {@code from <= x < until}. */
+  /**
+   * All keys x with {@code from <= x < until}; see {@link #between(Bytes, Bytes)} for empty bounds.
+   */
   public static KeyRange between(String from, String until) {
     return between(
         Bytes.of(requireNonNull(from, "from")), Bytes.of(requireNonNull(until, "until")));

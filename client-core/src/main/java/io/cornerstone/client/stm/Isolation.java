@@ -20,7 +20,7 @@ public enum Isolation {
   /**
    * All reads see one revision, and the written keys have not been changed by another client since.
    * Two transactions that read the same keys and write different ones can both succeed (write
-   * skew).
+   * skew). The deletion of a key that the transaction writes without reading it is no conflict.
    */
   SNAPSHOT(true, false, true),
   /**

@@ -161,7 +161,9 @@ public final class Stm {
 
   /**
    * Runs a transaction whose body composes futures, on the callback executor. If every attempt has
-   * a conflict, the result is {@link StmResult.Contended}; see {@link StmResult#orElseThrow}.
+   * a conflict, the result is {@link StmResult.Contended}; see {@link StmResult#orElseThrow}. Any
+   * {@link io.cornerstone.client.CompactedException} of the body counts as a conflict, even if it
+   * does not come from a read of the transaction.
    *
    * <p>The body's future must include every write. The body has ended when that future is complete
    * and no read is running its stages. The commit then waits for the open reads that have a stage.

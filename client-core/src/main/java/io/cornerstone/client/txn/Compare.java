@@ -140,12 +140,12 @@ public sealed interface Compare {
     return new ModRevision(KeyRange.single(key), relation, revision);
   }
 
-  /** Compares the value of the key, byte by byte. */
+  /** Compares the value, byte by byte. False for a missing key, even with {@code NOT_EQUAL}. */
   static Compare value(Bytes key, Relation relation, Bytes value) {
     return new Value(KeyRange.single(key), relation, value);
   }
 
-  /** Compares the value of the key, byte by byte. */
+  /** Compares the value, byte by byte. False for a missing key, even with {@code NOT_EQUAL}. */
   static Compare value(String key, Relation relation, String value) {
     return new Value(KeyRange.single(key), relation, Bytes.of(requireNonNull(value, "value")));
   }
