@@ -12,12 +12,26 @@ public final class ScanOptions {
   private final long revision;
   private final boolean keysOnly;
   private final boolean serializable;
+  private final boolean resumeAfterCompaction;
 
   /**
    * @deprecated Start from {@link #DEFAULT}.
    */
   @Deprecated
   public ScanOptions(int pageSize, long revision, boolean keysOnly, boolean serializable) {
+    this(pageSize, revision, keysOnly, serializable, false);
+  }
+
+  private ScanOptions(
+      int pageSize,
+      long revision,
+      boolean keysOnly,
+      boolean serializable,
+      boolean resumeAfterCompaction) {
+    if (resumeAfterCompaction && revision != 0) {
+      throw new IllegalArgumentException(
+          "withResumeAfterCompaction() cannot be combined with the fixed revision " + revision);
+    }
     if (pageSize <= 0) {
       throw new IllegalArgumentException("pageSize must be positive: " + pageSize);
     }
@@ -25,6 +39,7 @@ public final class ScanOptions {
     this.revision = revision;
     this.keysOnly = keysOnly;
     this.serializable = serializable;
+    this.resumeAfterCompaction = resumeAfterCompaction;
   }
 
   /**
@@ -34,17 +49,21 @@ public final class ScanOptions {
    * @throws IllegalArgumentException if the size is not positive
    */
   public ScanOptions withPageSize(int pageSize) {
-    return new ScanOptions(pageSize, revision, keysOnly, serializable);
+    return new ScanOptions(pageSize, revision, keysOnly, serializable, resumeAfterCompaction);
   }
 
-  /** Reads at this revision; 0, the default, for the newest when the first page is read. */
+  /**
+   * Reads at this revision; 0, the default, for the newest when the first page is read.
+   *
+   * @throws IllegalArgumentException if it is not 0, and {@link #withResumeAfterCompaction} is set
+   */
   public ScanOptions withRevision(long revision) {
-    return new ScanOptions(pageSize, revision, keysOnly, serializable);
+    return new ScanOptions(pageSize, revision, keysOnly, serializable, resumeAfterCompaction);
   }
 
   /** Returns keys without values. etcd 3.7 omits their leases too. */
   public ScanOptions withKeysOnly() {
-    return new ScanOptions(pageSize, revision, true, serializable);
+    return new ScanOptions(pageSize, revision, true, serializable, resumeAfterCompaction);
   }
 
   /**
@@ -53,7 +72,20 @@ public final class ScanOptions {
    * linearizable.
    */
   public ScanOptions withSerializable() {
-    return new ScanOptions(pageSize, revision, keysOnly, true);
+    return new ScanOptions(pageSize, revision, keysOnly, true, resumeAfterCompaction);
+  }
+
+  /**
+   * Lets the scan continue after its last key, at the newest revision, if its revision is
+   * compacted. The remaining pages are then linearizable.
+   *
+   * <p>The scan delivers each key that exists throughout exactly once, in order, but is no longer
+   * one snapshot. A key that is created or deleted meanwhile may or may not appear.
+   *
+   * @throws IllegalArgumentException if a {@linkplain #withRevision revision} is set
+   */
+  public ScanOptions withResumeAfterCompaction() {
+    return new ScanOptions(pageSize, revision, keysOnly, serializable, true);
   }
 
   /** The number of keys per get. */
@@ -76,8 +108,13 @@ public final class ScanOptions {
     return serializable;
   }
 
+  /** Whether the scan continues at the newest revision after a compaction. */
+  public boolean resumeAfterCompaction() {
+    return resumeAfterCompaction;
+  }
+
   private List<Object> settings() {
-    return List.of(pageSize, revision, keysOnly, serializable);
+    return List.of(pageSize, revision, keysOnly, serializable, resumeAfterCompaction);
   }
 
   @Override

@@ -10,8 +10,9 @@ import java.util.concurrent.CompletableFuture;
 public interface Pages {
   /**
    * Returns the first keys of the remaining range. The future's default executor is the callback
-   * executor. A request without a revision is for the first page; its result determines the
-   * revision of the others. A page that is empty or has no {@code more} is the last one.
+   * executor. A request without a revision is for the first page, or follows a compaction; its
+   * result determines the revision of the next ones. A page that is empty or has no {@code more} is
+   * the last one.
    */
   CompletableFuture<GetResult> page(KeyRange rest, GetOptions options);
 

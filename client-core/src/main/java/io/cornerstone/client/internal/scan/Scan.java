@@ -3,6 +3,7 @@ package io.cornerstone.client.internal.scan;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
+import io.cornerstone.client.CompactedException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.internal.flow.Demand;
 import io.cornerstone.client.internal.flow.Drain;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The next page is requested when the previous one is delivered and there is demand, so at most
  * one is in memory. All pages are read at the revision of the first, so together they are one state
- * of the store.
+ * of the store, unless the scan resumes after a compaction.
  *
  * <p>Only the drain calls the subscriber: on the callback executor, one thread at a time. Nothing
  * is read before {@code onSubscribe} has returned, so no signal overlaps it.
@@ -145,12 +146,30 @@ public final class Scan implements Flow.Subscription {
       fetch();
       return;
     }
+    if (failure != null
+        && revision > 0
+        && options.resumeAfterCompaction()
+        && PagedRead.is(failure, EtcdError.COMPACTED)) {
+      revision = 0;
+      serializable = false; // A member that lags could lack keys that existed at the start.
+      fetch();
+      return;
+    }
     if (failure != null) {
-      failed.compareAndSet(null, failure);
+      failed.compareAndSet(null, withRemedy(failure));
     } else {
       arrived.set(result);
     }
     drain.run();
+  }
+
+  private Throwable withRemedy(Throwable failure) {
+    if (options.revision() == 0 && PagedRead.cause(failure) instanceof CompactedException e) {
+      String remedy =
+          "; if the scan need not be one snapshot, use ScanOptions.withResumeAfterCompaction()";
+      return new CompactedException(e.code(), e.requestedRevision(), e.getMessage() + remedy);
+    }
+    return failure;
   }
 
   /** Tells a subscriber that has thrown, so that nobody waits for its end in vain. */

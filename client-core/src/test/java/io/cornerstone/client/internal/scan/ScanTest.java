@@ -1,7 +1,9 @@
 package io.cornerstone.client.internal.scan;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.client.CompactedException;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.fake.FakeKv;
@@ -26,6 +28,8 @@ class ScanTest {
   private boolean isReleased;
   private long pageMax = Long.MAX_VALUE;
   private int pageSize = 1;
+  private ScanOptions scanOptions = ScanOptions.DEFAULT;
+  private final List<GetOptions> requests = new ArrayList<>();
 
   @BeforeEach
   void fill() {
@@ -85,11 +89,40 @@ class ScanTest {
     assertThat(signals).containsExactly("subscribed", "EtcdException");
   }
 
+  @Test
+  void resumesWithALinearizablePageAndKeepsItsRevision() {
+    scanOptions = ScanOptions.DEFAULT.withResumeAfterCompaction().withSerializable().withKeysOnly();
+    List<Flow.Subscription> scans = new ArrayList<>();
+    subscribe(scans::add);
+    scans.get(0).request(1);
+    long first = kv.revision();
+    long newest = kv.write("c", "3");
+    kv.failNext(new CompactedException(StatusCode.OUT_OF_RANGE, first, "compacted"));
+    scans.get(0).request(5);
+
+    assertThat(signals).containsExactly("subscribed", "a", "b", "c", "complete");
+    assertThat(requests).extracting(GetOptions::revision).containsExactly(0L, first, 0L, newest);
+    assertThat(requests)
+        .extracting(GetOptions::serializable)
+        .containsExactly(true, true, false, false);
+  }
+
+  @Test
+  void refusesToResumeAtAFixedRevision() {
+    assertThatThrownBy(() -> ScanOptions.DEFAULT.withRevision(7).withResumeAfterCompaction())
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("fixed revision 7");
+    assertThatThrownBy(() -> ScanOptions.DEFAULT.withResumeAfterCompaction().withRevision(7))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("fixed revision 7");
+  }
+
   private void subscribe(Consumer<Flow.Subscription> onSubscribe) {
     Pages pages =
         new Pages() {
           @Override
           public CompletableFuture<GetResult> page(KeyRange rest, GetOptions options) {
+            requests.add(options);
             if (options.limit() <= pageMax) {
               return kv.get(rest, options);
             }
@@ -103,7 +136,7 @@ class ScanTest {
             isReleased = true;
           }
         };
-    Scan.publisher(() -> pages, KeyRange.all(), ScanOptions.DEFAULT.withPageSize(pageSize))
+    Scan.publisher(() -> pages, KeyRange.all(), scanOptions.withPageSize(pageSize))
         .subscribe(
             new Flow.Subscriber<>() {
               @Override
