@@ -1,6 +1,7 @@
 package io.cornerstone.client;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -16,6 +17,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import io.cornerstone.client.internal.bulk.BulkPut;
 import io.cornerstone.client.internal.env.Env;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
@@ -116,7 +118,10 @@ class ArchitectureTest {
             "io.cornerstone.client.election")
         .should()
         .dependOnClassesThat(
-            resideInAPackage("..internal..").and(not(resideInAPackage("..internal.flow.."))))
+            resideInAPackage("..internal..")
+                .and(not(resideInAPackage("..internal.flow..")))
+                // The default of Kv.putAll shares the client's implementation.
+                .and(not(equivalentTo(BulkPut.class))))
         .check(CLASSES);
   }
 

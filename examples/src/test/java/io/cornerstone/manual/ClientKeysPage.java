@@ -1,16 +1,23 @@
 package io.cornerstone.manual;
 
+import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.PutResult;
+import io.cornerstone.client.kv.ScanOptions;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.TxnResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
+import java.util.stream.Stream;
 
 /** The code of {@code docs/reference/client-keys.md}. */
 @SuppressWarnings("UnusedVariable")
@@ -36,6 +43,23 @@ abstract class ClientKeysPage extends Surroundings {
     if (!result.succeeded()) {
       Optional<KeyValue> current = result.get(0).first();
     }
+  }
+
+  void manyKeys() throws Exception {
+    client.kv().putAll(Map.of("settings/color", "red", "settings/border", "blue")).join();
+
+    try (Stream<String> lines = Files.lines(Path.of("users.txt"))) {
+      Stream<Map.Entry<Bytes, Bytes>> users =
+          lines.map(name -> Map.entry(Bytes.of("users/" + name), Bytes.of("active")));
+      client.kv().putAll(users::iterator).join();
+    }
+  }
+
+  void export(Flow.Subscriber<KeyValue> exporter) {
+    client
+        .kv()
+        .scan(KeyRange.prefix("users/"), ScanOptions.DEFAULT.withResumeAfterCompaction())
+        .subscribe(exporter);
   }
 
   void composed() {

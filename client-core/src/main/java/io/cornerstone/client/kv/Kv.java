@@ -5,7 +5,10 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Header;
 import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.internal.bulk.BulkPut;
+import io.cornerstone.client.lease.LeaseId;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 
@@ -78,7 +81,8 @@ public interface Kv {
    * The call timeout applies to each page, and to the silence of a stream.
    *
    * <p>Each subscriber starts a new scan. Signals arrive on the callback executor. The scan fails
-   * with {@link io.cornerstone.client.CompactedException} if its revision is compacted meanwhile.
+   * with {@link io.cornerstone.client.CompactedException} if its revision is compacted meanwhile,
+   * unless it has {@link ScanOptions#withResumeAfterCompaction}.
    */
   Flow.Publisher<KeyValue> scan(KeyRange range, ScanOptions options);
 
@@ -104,6 +108,53 @@ public interface Kv {
   default CompletableFuture<PutResult> put(String key, String value, PutOptions options) {
     return put(
         Bytes.of(requireNonNull(key, "key")), Bytes.of(requireNonNull(value, "value")), options);
+  }
+
+  /** Writes any number of keys without a lease; see {@link #putAll(Map, LeaseId)}. */
+  default CompletableFuture<PutAllResult> putAll(Map<String, String> entries) {
+    return putAll(entries, LeaseId.NONE);
+  }
+
+  /**
+   * Writes any number of keys, in the order of the map; see {@link #putAll(Iterable, LeaseId)}. The
+   * map is not copied, so it must not change before the call has completed.
+   */
+  default CompletableFuture<PutAllResult> putAll(Map<String, String> entries, LeaseId lease) {
+    return putAll(
+        BulkPut.mapped(requireNonNull(entries, "entries").entrySet(), Bytes::of, Bytes::of), lease);
+  }
+
+  /** Writes any number of keys without a lease; see {@link #putAll(Iterable, LeaseId)}. */
+  default CompletableFuture<PutAllResult> putAll(
+      Iterable<? extends Map.Entry<Bytes, Bytes>> entries) {
+    return putAll(entries, LeaseId.NONE);
+  }
+
+  /**
+   * Writes any number of keys in order, in batches. Each batch is atomic, but the call is not. Of
+   * two entries with the same key, the later one wins.
+   *
+   * <p>A batch has up to 128 entries and 1 MiB, or a single larger entry. One batch is open at a
+   * time, and the call timeout applies to each. If the cluster has lower limits, the client halves
+   * the batch.
+   *
+   * <p>The client iterates over the entries once, and keeps about one batch in memory. It does so
+   * on its own callback threads, even if you have set an executor, so the iterator may block. Pass
+   * a stream as {@code stream::iterator}, and keep it open until the call has completed.
+   *
+   * <p>Fails with {@link PutAllException}, which tells where to resume. A batch of unknown outcome
+   * is never repeated. If the future is cancelled, no further batch starts, and the outcome of the
+   * open one is unknown.
+   *
+   * <p>An implementation that does not override this method sends one {@link #put} after the other.
+   * It reads the first entry on the calling thread, and the others in the stages of those puts.
+   *
+   * @param lease the lease of all keys, or {@link LeaseId#NONE}
+   */
+  default CompletableFuture<PutAllResult> putAll(
+      Iterable<? extends Map.Entry<Bytes, Bytes>> entries, LeaseId lease) {
+    return BulkPut.oneByOne(
+        this, requireNonNull(entries, "entries"), PutOptions.DEFAULT.withLease(lease));
   }
 
   /** Deletes one key. Deleting a key that does not exist is not an error. */

@@ -14,10 +14,13 @@ import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.Kv;
+import io.cornerstone.client.kv.PutAllResult;
 import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.kv.PutResult;
 import io.cornerstone.client.kv.ScanOptions;
+import io.cornerstone.client.lease.LeaseId;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 
@@ -40,6 +43,12 @@ record GuardedKv(Kv kv, RevisionGuard guard) implements Kv, KvView {
   @Override
   public CompletableFuture<PutResult> put(Bytes key, Bytes value, PutOptions options) {
     return guard.write(() -> kv.put(key, value, options), PutResult::revision);
+  }
+
+  @Override
+  public CompletableFuture<PutAllResult> putAll(
+      Iterable<? extends Map.Entry<Bytes, Bytes>> entries, LeaseId lease) {
+    return guard.write(() -> kv.putAll(entries, lease), PutAllResult::revision);
   }
 
   @Override

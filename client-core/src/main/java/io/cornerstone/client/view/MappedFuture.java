@@ -3,6 +3,7 @@ package io.cornerstone.client.view;
 import io.cornerstone.client.internal.callback.ClientFuture;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -14,10 +15,19 @@ final class MappedFuture {
 
   static <A, B> CompletableFuture<B> of(
       CompletableFuture<A> call, Function<? super A, ? extends B> map) {
+    return of(call, map, failure -> {});
+  }
+
+  /** Also passes a failure of the call to an action, before the result fails. */
+  static <A, B> CompletableFuture<B> of(
+      CompletableFuture<A> call,
+      Function<? super A, ? extends B> map,
+      Consumer<Throwable> onFailure) {
     CompletableFuture<B> result = call.newIncompleteFuture();
     call.whenComplete(
         (answer, failure) -> {
           if (failure != null) {
+            onFailure.accept(unwrap(failure));
             result.completeExceptionally(unwrap(failure));
             return;
           }

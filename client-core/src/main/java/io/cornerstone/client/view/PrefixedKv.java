@@ -1,8 +1,11 @@
 package io.cornerstone.client.view;
 
+import static java.util.Objects.requireNonNull;
+
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Header;
 import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.internal.bulk.BulkPut;
 import io.cornerstone.client.internal.prefix.KvView;
 import io.cornerstone.client.kv.CompactOptions;
 import io.cornerstone.client.kv.DeleteOptions;
@@ -11,10 +14,13 @@ import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.Kv;
+import io.cornerstone.client.kv.PutAllResult;
 import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.kv.PutResult;
 import io.cornerstone.client.kv.ScanOptions;
+import io.cornerstone.client.lease.LeaseId;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 
@@ -34,6 +40,13 @@ record PrefixedKv(Kv kv, Prefix prefix) implements Kv, KvView {
   @Override
   public CompletableFuture<PutResult> put(Bytes key, Bytes value, PutOptions options) {
     return MappedFuture.ofPure(kv.put(prefix.add(key), value, options), prefix::strip);
+  }
+
+  @Override
+  public CompletableFuture<PutAllResult> putAll(
+      Iterable<? extends Map.Entry<Bytes, Bytes>> entries, LeaseId lease) {
+    requireNonNull(entries, "entries");
+    return kv.putAll(BulkPut.<Bytes>mapped(entries, prefix::add, value -> value), lease);
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.cornerstone.client.Keyspace;
 import io.cornerstone.client.internal.callback.Delays;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.Kv;
+import io.cornerstone.client.kv.PutAllException;
 import io.cornerstone.client.lease.Leases;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
@@ -157,6 +158,11 @@ public final class RevisionGuard implements Keyspace {
         answer -> {
           seen.addCurrent(revision.of(answer), floor);
           return answer;
+        },
+        failure -> {
+          if (failure instanceof PutAllException partial) {
+            seen.addCurrent(partial.revision(), floor);
+          }
         });
   }
 

@@ -32,6 +32,7 @@ import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import java.util.function.Supplier;
@@ -47,6 +48,7 @@ final class ClientPlaces {
           new Place("end of a watcher", ClientPlaces::endOfAWatcher),
           new Place("watch subscriber", ClientPlaces::watchSubscriber),
           new Place("scan subscriber", ClientPlaces::scanSubscriber),
+          new Place("source of putAll", ClientPlaces::sourceOfPutAll),
           new Place("cache listener", ClientPlaces::cacheListener),
           new Place("cache codec", ClientPlaces::cacheCodec),
           new Place("keep alive listener", ClientPlaces::keepAliveListener),
@@ -101,6 +103,15 @@ final class ClientPlaces {
     trial.put("x");
     trial.checkOutcome(
         takeOne(trial.client.kv().scan(KeyRange.prefix(trial.key), ScanOptions.DEFAULT), trial));
+  }
+
+  private static void sourceOfPutAll(Trial trial) throws Exception {
+    trial.checkOutcome(
+        trial
+            .client
+            .kv()
+            .putAll(
+                () -> List.of(trial.pass(Map.entry(Bytes.of(trial.key), Bytes.EMPTY))).iterator()));
   }
 
   private static void cacheListener(Trial trial) throws Exception {

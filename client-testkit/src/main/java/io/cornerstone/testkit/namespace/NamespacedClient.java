@@ -36,7 +36,8 @@ final class NamespacedClient implements Client {
   NamespacedClient(Client client, String prefix, Set<LeaseId> granted) {
     this.client = client;
     this.keys = Namespace.of(client, prefix);
-    this.kv = AllowedCalls.only(Kv.class, keys.kv(), Set.of("get", "put", "delete", "scan"));
+    this.kv =
+        AllowedCalls.only(Kv.class, keys.kv(), Set.of("get", "put", "putAll", "delete", "scan"));
     this.granted = granted;
   }
 

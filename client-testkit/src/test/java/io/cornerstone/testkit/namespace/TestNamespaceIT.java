@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,15 @@ class TestNamespaceIT {
                   && Collections.disjoint(
                       whole.leases().list().join().leases(), List.of(lease, kept.id())));
       assertThat(kept.ended()).succeedsWithin(PATIENCE);
+    }
+  }
+
+  @Test
+  void allowsPutAll() {
+    try (TestNamespace keys = TestNamespace.open(CONFIG)) {
+      Client client = keys.newClient();
+      client.kv().putAll(Map.of("a", "1", "b", "2")).join();
+      assertThat(client.kv().get(KeyRange.all()).join().count()).isEqualTo(2);
     }
   }
 

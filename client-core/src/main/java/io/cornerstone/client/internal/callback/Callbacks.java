@@ -68,6 +68,11 @@ public final class Callbacks extends SystemEnvironment {
     }
   }
 
+  /** The client's own pool, where a task may block. It rejects tasks after {@link #close}. */
+  public Executor ownPool() {
+    return own();
+  }
+
   /** Shuts down the client's own pool after its queued tasks. */
   public void close() {
     synchronized (lock) {

@@ -36,6 +36,7 @@ public final class Transport {
   private final Observers observers;
   private final BackoffPolicy backoff;
   private final Deadlines deadlines;
+  private final OpenCalls openCalls;
   private final EndpointPool pool;
   private final Discovery discovery;
   private final MemberSync memberSync;
@@ -59,6 +60,7 @@ public final class Transport {
     this.callbacks = callbacks;
     this.observers = new Observers(callbacks);
     this.deadlines = new Deadlines(env.clock(), env.loop());
+    this.openCalls = new OpenCalls(env.clock());
     this.backoff = new BackoffPolicy(config.backoffFirst(), config.backoffMax(), env.random());
     this.pauses = new Pauses(env.loop());
     this.pool = new EndpointPool(config, env.clock(), backoff, env.network(), new HealthListener());
@@ -340,6 +342,10 @@ public final class Transport {
 
   Deadlines deadlines() {
     return deadlines;
+  }
+
+  OpenCalls openCalls() {
+    return openCalls;
   }
 
   BackoffPolicy backoff() {

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,7 @@ final class UnaryCall<Q, P, R> {
   private final CallSpec<Q, P, R> spec;
   private final Q request;
   private final long revision;
+  private final AtomicBoolean hasEnded = new AtomicBoolean();
   private ClientFuture<R> future; // Not replaced after the start.
   private Transport.@Nullable Fallback<R> ifTooLarge;
 
@@ -70,6 +72,7 @@ final class UnaryCall<Q, P, R> {
     deadline = now() + timeoutNanos;
     future.onAbandoned(this::abandon);
     observe();
+    transport.openCalls().started();
     if (spec.waits()) {
       transport.env().loop().execute(() -> prepared(null)); // The loop owns the connection's check.
     } else {
@@ -120,7 +123,15 @@ final class UnaryCall<Q, P, R> {
     return start(timeout);
   }
 
+  /** This is no stage of the future, since that would keep a waiting thread from completing it. */
+  private void countEnd() {
+    if (!hasEnded.getAndSet(true)) {
+      transport.openCalls().ended();
+    }
+  }
+
   private void abandon() {
+    countEnd();
     abandoned = true;
     Attempt<Q, P> running = current;
     if (running != null) {
@@ -300,6 +311,7 @@ final class UnaryCall<Q, P, R> {
 
   /** The result of a write that another cluster has applied cannot be read from ours. */
   private void fallBack(Transport.Fallback<R> fallback, Failure refusal, Endpoint endpoint) {
+    countEnd(); // The fallback makes calls of its own.
     Runnable start = () -> fallback.start(future, deadline, exception(refusal, endpoint));
     if (spec.isWrite() && refusal.kind() != FailureKind.REFUSED && pool.size() > 1) {
       transport.history().applied(request);
@@ -355,6 +367,7 @@ final class UnaryCall<Q, P, R> {
     if (repeat == null || unknown == null || failure.error() != repeat.refusal()) {
       return false;
     }
+    countEnd();
     future.succeed(repeat.result().get());
     return true;
   }
@@ -385,10 +398,12 @@ final class UnaryCall<Q, P, R> {
       fail(Failure.of(true, StatusCode.INTERNAL, "invalid answer: " + e), endpoint);
       return;
     }
+    countEnd();
     future.succeed(result);
   }
 
   private void fail(Failure failure, @Nullable Endpoint endpoint) {
+    countEnd();
     future.fail(exception(failure, endpoint));
   }
 
