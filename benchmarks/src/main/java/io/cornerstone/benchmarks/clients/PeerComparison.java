@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Compares our client with jetcd and IBM's etcd-java on a real etcd: puts and linearizable gets,
@@ -34,15 +35,31 @@ public final class PeerComparison {
   public static void main(String[] arguments) throws Exception {
     int rounds = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 3;
     int seconds = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 5;
+    Duration warmUp = Duration.ofSeconds(Math.max(1, seconds * 3 / 5));
+    compare(
+        peers(Path.of("").toAbsolutePath()),
+        rounds,
+        endpoint ->
+            new PeerPlan(endpoint, warmUp, Duration.ofSeconds(seconds), WATCHERS, IDLE_WATCHERS)
+                .toArguments());
+  }
+
+  /**
+   * Runs the clients that are built, and prints the table.
+   *
+   * @param plan returns the arguments of a client for an endpoint
+   */
+  static void compare(List<Peer> clients, int rounds, Function<String, List<String>> plan)
+      throws Exception {
     RealEtcd etcd =
         RealEtcd.find().orElseThrow(() -> new IllegalStateException("no etcd on the PATH"));
-    List<Peer> peers = new ArrayList<>(peers(Path.of("").toAbsolutePath()));
+    List<Peer> peers = new ArrayList<>(clients);
     peers.removeIf(peer -> !peer.isBuilt());
     PeerTable table = new PeerTable(peers.stream().map(Peer::name).toList());
     for (int round = 1; round <= rounds; round++) {
       for (Peer peer : peers) {
         System.out.println(peer.name() + ", round " + round);
-        run(peer, etcd, seconds).forEach(result -> table.add(peer.name(), result));
+        run(peer, etcd, plan).forEach(result -> table.add(peer.name(), result));
       }
       Collections.rotate(peers, -1);
     }
@@ -66,16 +83,10 @@ public final class PeerComparison {
   }
 
   /** Starts a new server, so that no client finds the data of another. */
-  private static List<PeerResult> run(Peer peer, RealEtcd etcd, int seconds) throws Exception {
+  private static List<PeerResult> run(Peer peer, RealEtcd etcd, Function<String, List<String>> plan)
+      throws Exception {
     try (ProcessCluster cluster = ProcessCluster.start(ServerBinary.of(etcd), 1)) {
-      PeerPlan plan =
-          new PeerPlan(
-              cluster.endpoints().get(0).toString(),
-              Duration.ofSeconds(Math.max(1, seconds * 3 / 5)),
-              Duration.ofSeconds(seconds),
-              WATCHERS,
-              IDLE_WATCHERS);
-      return peer.run(plan.toArguments(), System.out);
+      return peer.run(plan.apply(cluster.endpoints().get(0).toString()), System.out);
     }
   }
 }

@@ -1,7 +1,6 @@
 package io.cornerstone.benchmarks.clients;
 
 import io.cornerstone.benchmarks.ClosedLoop;
-import io.cornerstone.benchmarks.Keys;
 import io.cornerstone.benchmarks.LoadResult;
 import io.cornerstone.benchmarks.LoadedClient;
 import io.cornerstone.benchmarks.PeerResult;
@@ -9,10 +8,7 @@ import io.cornerstone.benchmarks.Workload;
 import io.cornerstone.benchmarks.Workload.Operation;
 import java.io.PrintStream;
 import java.util.List;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The load for each client. Runs in a separate process, whose class path only has that client and
@@ -63,24 +59,9 @@ public final class PeerLoad {
   }
 
   private void writeEachKey() throws InterruptedException {
-    byte[] value = new byte[VALUE_BYTES];
-    Semaphore room = new Semaphore(WARM_UP_OUTSTANDING);
-    AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     try (LoadedClient client = connect()) {
-      for (int i = 0; i < KEYS; i++) {
-        room.acquire();
-        client.put(
-            Keys.of(ClosedLoop.KEY_PREFIX, i),
-            value,
-            failed -> {
-              failure.compareAndSet(null, failed);
-              room.release();
-            });
-      }
-      room.acquire(WARM_UP_OUTSTANDING);
-    }
-    if (failure.get() != null) {
-      throw new IllegalStateException("the keys could not be written", failure.get());
+      ImportLoad.puts(client, WARM_UP_OUTSTANDING)
+          .write(ClosedLoop.KEY_PREFIX, KEYS, new byte[VALUE_BYTES]);
     }
   }
 

@@ -22,7 +22,7 @@ public final class JetcdPeer implements LoadedClient {
   private final KV kv;
   private final Watch watch;
 
-  private JetcdPeer(String endpoint) {
+  JetcdPeer(String endpoint) {
     this.client = Client.builder().endpoints(endpoint).build();
     this.kv = client.getKVClient();
     this.watch = client.getWatchClient();
