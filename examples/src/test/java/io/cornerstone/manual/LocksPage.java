@@ -1,11 +1,14 @@
 package io.cornerstone.manual;
 
+import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.lock.Mutex;
 import io.cornerstone.recipes.lock.Semaphore;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** The code of {@code docs/recipes/locks.md}. */
 @SuppressWarnings("UnusedVariable")
@@ -33,9 +36,13 @@ abstract class LocksPage extends Surroundings {
 
   void example() throws Exception {
     Session session = Session.open(client, Duration.ofSeconds(10)).join();
-    try (Hold hold = new Mutex(session, "locks/report").acquire(Duration.ofSeconds(5)).join()) {
-      hold.call(() -> writeReport(hold.fencingToken()));
-    }
+    CompletableFuture<?> done =
+        new Mutex(session, "locks/report")
+            .callAsync(
+                Duration.ofSeconds(5),
+                hold -> client.txn().guardedBy(hold).then(Op.put("report/last", "done")).commit())
+            .orTimeout(30, TimeUnit.SECONDS);
+    done.join();
     try (Hold two = new Semaphore(session, "limits/uploads", 5).acquire(2).join()) {
       upload(files);
     }

@@ -4,8 +4,10 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.CoordinatedEntry;
 import io.cornerstone.recipes.session.EphemeralKey;
+import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 
 /** The code of {@code docs/recipes/sessions.md}. */
 @SuppressWarnings("UnusedVariable")
@@ -20,5 +22,7 @@ abstract class SessionsPage extends Surroundings {
     SessionKeeper sessions = SessionKeeper.start(client, Duration.ofSeconds(10));
     EphemeralKey status = EphemeralKey.start(sessions, "hosts/host-1", Bytes.of("starting"));
     status.update(Bytes.of("ready")).join();
+    Session session = sessions.session().get(30, TimeUnit.SECONDS);
+    session.close();
   }
 }

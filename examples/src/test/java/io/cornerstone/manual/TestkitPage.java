@@ -8,6 +8,7 @@ import io.cornerstone.client.auth.Permission;
 import io.cornerstone.testkit.cluster.TestCertificates;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestClusterConfig;
+import io.cornerstone.testkit.cluster.TestMember;
 import io.cornerstone.testkit.cluster.WatchedEvents;
 import io.cornerstone.testkit.fault.Fault;
 import io.cornerstone.testkit.junit.ClusterExtension;
@@ -41,8 +42,10 @@ abstract class TestkitPage extends Surroundings {
   }
 
   void example3() throws Exception {
-    try (Fault cut = cluster.faults().isolate(cluster.awaitLeader())) {
-      // The cluster elects another leader. The old one does not know it yet.
+    TestMember former = cluster.awaitLeader();
+    try (Fault cut = cluster.faults().isolate(former)) {
+      cluster.await(
+          "its successor", () -> cluster.awaitLeader() != former); // It leads for a moment.
     }
     cluster.faults().replies(member).drop(); // Until the end of the test; needs Capability.LINKS.
   }

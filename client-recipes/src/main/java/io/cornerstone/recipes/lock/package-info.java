@@ -3,9 +3,10 @@
  *
  * <pre>{@code
  * Session session = Session.open(client, Duration.ofSeconds(10)).join();
- * try (Hold hold = new Mutex(session, "locks/report").acquire(Duration.ofSeconds(5)).join()) {
- *   hold.call(() -> writeReport(hold.fencingToken()));
- * }
+ * CompletableFuture<?> done = new Mutex(session, "locks/report")
+ *     .callAsync(Duration.ofSeconds(5),
+ *         hold -> client.txn().guardedBy(hold).then(Op.put("report/last", "done")).commit())
+ *     .orTimeout(30, TimeUnit.SECONDS);
  * }</pre>
  */
 @NullMarked

@@ -2,8 +2,9 @@
  * Faults of a cluster and of its network.
  *
  * <pre>{@code
- * try (Fault cut = cluster.faults().isolate(cluster.awaitLeader())) {
- *   // The cluster elects another leader. The old one does not know it yet.
+ * TestMember former = cluster.awaitLeader();
+ * try (Fault cut = cluster.faults().isolate(former)) {
+ *   cluster.await("its successor", () -> cluster.awaitLeader() != former); // It leads for a moment.
  * }
  * }</pre>
  */
