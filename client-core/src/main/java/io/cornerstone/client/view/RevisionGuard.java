@@ -12,6 +12,7 @@ import io.cornerstone.client.lease.Leases;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.watch.Watch;
+import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.internal.text.Durations;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -202,7 +203,7 @@ public final class RevisionGuard implements Keyspace {
   }
 
   Executor pausing() {
-    return Delays.after(pause.toNanos(), callbackExecutor());
+    return Delays.after(TimeLimits.nanos(pause), callbackExecutor());
   }
 
   void sawRead(long revision) {
