@@ -206,6 +206,21 @@ class CallAsyncSimulationTest {
         });
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void aLossThatOnlyTheReleaseFindsIsReported(Kind kind) {
+    run(
+        kind,
+        rig -> {
+          var result =
+              rig.lock.call(
+                  WAIT,
+                  hold ->
+                      rig.admin.kv().delete(KeyRange.single(hold.key())).thenApply(gone -> "done"));
+          assertThat(rig.failureOf(result)).isInstanceOf(HoldLostException.class);
+        });
+  }
+
   @Test
   void aRefusedReleaseIsReportedAndRepeated() {
     run(

@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -65,10 +67,21 @@ public final class ScopedCall {
     var unused =
         work.whenComplete(
             (value, failure) ->
-                hold.release()
+                release(hold)
                     .whenComplete(
-                        (outcome, refusal) ->
-                            complete(result, value, failure != null ? failure : refusal)));
+                        (done, ofRelease) ->
+                            complete(result, value, failure != null ? failure : ofRelease)));
+  }
+
+  /** The work can end before a watcher reports the loss. Then only the release finds it. */
+  private static CompletableFuture<Void> release(Hold hold) {
+    return hold.release()
+        .thenAccept(
+            outcome -> {
+              if (outcome == ReleaseOutcome.ALREADY_LOST) {
+                throw new HoldLostException("the hold was lost before its release: " + hold.key());
+              }
+            });
   }
 
   private static <T> void complete(
