@@ -103,9 +103,10 @@ public final class ReadWriteLock {
 
   /**
    * Runs asynchronous work under the write lock, and then releases it; see {@link Mutex#callAsync}.
+   * To downgrade the lock, use {@link #acquireWrite(Duration)} instead.
    */
   public <T extends @Nullable Object> CompletableFuture<T> callWriteAsync(
-      Duration wait, Function<? super WriteHold, ? extends CompletionStage<T>> work) {
+      Duration wait, Function<? super Hold, ? extends CompletionStage<T>> work) {
     return ScopedCall.start(() -> acquireWrite(wait), work);
   }
 
