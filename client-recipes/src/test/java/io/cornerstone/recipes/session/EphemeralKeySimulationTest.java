@@ -149,6 +149,23 @@ class EphemeralKeySimulationTest {
   }
 
   @Test
+  void aRepeatedUpdateThatIsTooLargeDelaysNoOther() {
+    Simulation.run(
+        1,
+        world -> {
+          EphemeralKey key = start(world.cluster(1).newClient(), "first");
+          world.await(key.created());
+          Bytes large = Bytes.of(new byte[1_700_000]);
+          var refused = key.update(large);
+          key.update(large);
+          world.await("the refusal", refused::isCompletedExceptionally);
+          var later = key.update(Bytes.of("later"));
+          world.advance(MOMENT);
+          assertThat(later).isCompleted();
+        });
+  }
+
+  @Test
   void anUpdateWithoutASessionFailsIfItIsTooLarge() {
     Simulation.run(
         1,

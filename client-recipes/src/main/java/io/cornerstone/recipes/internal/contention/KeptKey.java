@@ -300,7 +300,7 @@ public final class KeptKey implements AutoCloseable {
               create();
             } else if (state == State.SENDING && Failures.isTooLarge(failure)) {
               value.refusedAsTooLarge(covered, failure);
-              if (stopped.isDone() || value.wanted().equals(sent)) {
+              if (stopped.isDone() || (value.pending() == 0 && value.wanted().equals(sent))) {
                 failed(failure, 0);
               } else {
                 LOG.warn("the cluster refuses a value of key {}: {}", key, failure.getMessage());
