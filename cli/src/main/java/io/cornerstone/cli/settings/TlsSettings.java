@@ -85,8 +85,8 @@ public final class TlsSettings {
                 + " url");
       }
     }
-    return settings.config(
-        TlsFlags.CLIENTS, url.isPresent() || hasMetrics || choosesHttpsForClients(values));
+    final TlsConfig config = settings.config(TlsFlags.CLIENTS, url.isPresent() || hasMetrics);
+    return choosesHttpsForClients(values) ? settings.withRules(TlsFlags.CLIENTS, config) : config;
   }
 
   /** An instance without client URLs chooses one, which has https if there is a certificate. */

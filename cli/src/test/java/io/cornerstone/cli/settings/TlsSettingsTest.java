@@ -70,6 +70,16 @@ class TlsSettingsTest {
     assertThat(config.clientTls().trustedCaFile()).contains(Path.of("ca"));
   }
 
+  @Test
+  void anInstanceThatChoosesItsClientUrlNeedsNoAes128() {
+    String suite = "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384";
+    List<String> flags =
+        List.of("--join=127.0.0.1:1", "--cert-file=c", "--key-file=k", "--cipher-suites=" + suite);
+    ServerConfig config =
+        ServerSettings.toConfig(CommandLine.read(ServerFlags.table(), flags, Map.of()));
+    assertThat(config.clientTls().cipherSuites()).containsExactly(suite);
+  }
+
   /** The server warns of them. */
   @Test
   void rulesWithoutEffectArePassedOn() {
