@@ -13,6 +13,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Splits entries into batches that one transaction can hold. Not thread-safe. */
@@ -38,11 +39,13 @@ final class Batches {
    * Returns the first unconfirmed entries; none at the end. A batch ends before a repeated key,
    * since a transaction cannot write a key twice. Only this method reads the source.
    */
-  List<Map.Entry<Bytes, Bytes>> next() {
+  List<Map.Entry<Bytes, Bytes>> next(BooleanSupplier isCancelled) {
     Set<Bytes> keys = new HashSet<>();
     long bytes = 0;
     int size = 0;
-    while (size < entriesMax && (size < unconfirmed.size() || readEntry())) {
+    while (size < entriesMax
+        && !isCancelled.getAsBoolean()
+        && (size < unconfirmed.size() || readEntry())) {
       Map.Entry<Bytes, Bytes> entry = unconfirmed.get(size);
       bytes += bytesOf(entry);
       if (!keys.add(entry.getKey()) || (size > 0 && bytes > bytesMax)) {

@@ -129,20 +129,20 @@ public final class BulkPut<R> {
   }
 
   private void sendNext() {
-    if (result.isDone()) {
-      return;
-    }
     List<Map.Entry<Bytes, Bytes>> batch;
     try {
-      batch = batches.next();
+      batch = batches.next(result::isDone);
     } catch (Throwable e) {
       fail("the next entries could not be read", e, false);
+      return;
+    }
+    if (result.isDone()) {
       return;
     }
     if (batch.isEmpty()) {
       PutAllResult written = new PutAllResult(header, confirmed);
       finish(() -> result.complete(written));
-    } else if (!result.isDone()) { // The source may have blocked for a long time.
+    } else {
       send(batch);
     }
   }

@@ -114,6 +114,7 @@ class BulkPutTest {
     List<CompletableFuture<PutAllResult>> results = new ArrayList<>();
     results.add(start(withAction(200, () -> results.get(0).cancel(false))));
     confirmAll();
+    assertThat(read).isEqualTo(200);
     assertThat(sizes).hasSize(1);
   }
 
