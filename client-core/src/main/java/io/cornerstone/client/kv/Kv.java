@@ -140,7 +140,9 @@ public interface Kv {
    *
    * <p>The client iterates over the entries once, and keeps about one batch in memory. It does so
    * on its own callback threads, even if you have set an executor, so the iterator may block. Pass
-   * a stream as {@code stream::iterator}, and keep it open until the call has completed.
+   * a stream as {@code stream::iterator}, and keep it open until the call has completed. A
+   * collection must not change until then. The calling thread reads its first entry, so that a
+   * fail-fast iterator reports a change.
    *
    * <p>Fails with {@link PutAllException}, which tells where to resume. A batch of unknown outcome
    * is never repeated. If the future is cancelled, no further batch starts, and the outcome of the

@@ -18,6 +18,8 @@ import io.cornerstone.client.view.RevisionGuard;
 import io.cornerstone.testkit.history.client.ClientHistory;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.ConcurrentModificationException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -68,6 +70,26 @@ class ManyKeysSimulationTest {
       world.await(kv.putAll(entries(e.confirmed())));
     }
     assertThat(world.await(kv.get(ALL)).kvs()).extracting(KeyValue::key).isEqualTo(keys(KEYS));
+  }
+
+  @Test
+  void failsIfItsCollectionIsClearedAfterTheCall() {
+    Simulation.run(
+        1,
+        world -> {
+          Kv kv = Namespace.of(world.cluster(1).newClient(), "app/").kv();
+          Map<String, String> map = new HashMap<>(Map.of("a", "1", "b", "2"));
+          List<Map.Entry<Bytes, Bytes>> list = new ArrayList<>();
+          entries(0).forEach(list::add);
+          List<CompletableFuture<PutAllResult>> results = List.of(kv.putAll(map), kv.putAll(list));
+          map.clear();
+          list.clear();
+          for (CompletableFuture<PutAllResult> result : results) {
+            assertThatThrownBy(() -> world.await(result))
+                .hasCauseInstanceOf(PutAllException.class)
+                .hasRootCauseInstanceOf(ConcurrentModificationException.class);
+          }
+        });
   }
 
   @Test

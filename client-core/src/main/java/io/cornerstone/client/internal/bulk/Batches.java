@@ -7,6 +7,7 @@ import io.cornerstone.client.EtcdException;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -36,8 +37,18 @@ final class Batches {
   }
 
   /**
+   * Reads the first entry of a collection, so that its iterator notices a later change. Otherwise,
+   * a collection that the caller clears for reuse would look like an empty one.
+   */
+  void open() {
+    if (entries instanceof Collection) {
+      readEntry();
+    }
+  }
+
+  /**
    * Returns the first unconfirmed entries; none at the end. A batch ends before a repeated key,
-   * since a transaction cannot write a key twice. Only this method reads the source.
+   * since a transaction cannot write a key twice.
    */
   List<Map.Entry<Bytes, Bytes>> next(BooleanSupplier isCancelled) {
     Set<Bytes> keys = new HashSet<>();

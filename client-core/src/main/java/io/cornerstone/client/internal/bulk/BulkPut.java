@@ -1,5 +1,6 @@
 package io.cornerstone.client.internal.bulk;
 
+import com.google.common.collect.Collections2;
 import com.google.common.collect.Iterables;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.EtcdException;
@@ -15,6 +16,7 @@ import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.kv.PutResult;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.protocol.StatusCode;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -92,21 +94,29 @@ public final class BulkPut<R> {
     return result;
   }
 
-  /** Returns a view that converts each entry when it is read. */
+  /** Returns a view that converts each entry when it is read. A collection stays a collection. */
   public static <T> Iterable<Map.Entry<Bytes, Bytes>> mapped(
       Iterable<? extends Map.Entry<T, T>> entries,
       Function<T, Bytes> key,
       Function<T, Bytes> value) {
-    return Iterables.transform(
-        entries,
+    Function<Map.Entry<T, T>, Map.Entry<Bytes, Bytes>> convert =
         entry -> {
           Map.Entry<T, T> checked = Batches.copy(entry);
           return Map.entry(key.apply(checked.getKey()), value.apply(checked.getValue()));
-        });
+        };
+    return entries instanceof Collection<? extends Map.Entry<T, T>> collection
+        ? Collections2.transform(collection, convert::apply)
+        : Iterables.transform(entries, convert::apply);
   }
 
   private void start() {
     var unused = result.whenComplete((written, failure) -> cancelOpenBatch());
+    try {
+      batches.open();
+    } catch (Throwable e) {
+      fail("the first entry could not be read", e, false);
+      return;
+    }
     proceed();
   }
 
