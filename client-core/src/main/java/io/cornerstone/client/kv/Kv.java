@@ -149,7 +149,8 @@ public interface Kv {
    * open one is unknown.
    *
    * <p>An implementation that does not override this method sends one {@link #put} after the other.
-   * It reads the first entry on the calling thread, and the others in the stages of those puts.
+   * It begins to read on the calling thread. It continues on the client's own threads if those puts
+   * return futures of the client, and otherwise in their stages.
    *
    * @param lease the lease of all keys, or {@link LeaseId#NONE}
    */

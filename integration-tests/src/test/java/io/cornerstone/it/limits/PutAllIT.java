@@ -11,6 +11,7 @@ import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Keyspace;
 import io.cornerstone.client.kv.GetOptions;
+import io.cornerstone.client.kv.Kv;
 import io.cornerstone.client.kv.PutAllException;
 import io.cornerstone.client.kv.PutAllResult;
 import io.cornerstone.client.lease.LeaseId;
@@ -23,6 +24,8 @@ import io.cornerstone.testkit.cluster.RealEtcd;
 import io.cornerstone.testkit.cluster.ServerBinary;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestClusterConfig;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -139,6 +142,25 @@ class PutAllIT {
           .join();
     }
     assertThat(threads).hasSize(300).allMatch(name -> name.startsWith("cornerstone-callback"));
+  }
+
+  @Test
+  void theDefaultOfAWrapperReadsOnNoNetworkThread() {
+    List<String> threads = new CopyOnWriteArrayList<>();
+    try (Client client = connect(PATIENT.withCallbackExecutor(Runnable::run))) {
+      InvocationHandler wrapper =
+          (proxy, method, arguments) ->
+              method.isDefault()
+                  ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                  : method.invoke(client.kv(), arguments);
+      Class<?>[] types = {Kv.class};
+      Kv kv = (Kv) Proxy.newProxyInstance(Kv.class.getClassLoader(), types, wrapper);
+      kv.putAll(source("wrapped/", i -> threads.add(Thread.currentThread().getName()))).join();
+    }
+    String caller = Thread.currentThread().getName();
+    assertThat(threads)
+        .hasSize(300)
+        .allMatch(name -> name.equals(caller) || name.startsWith("cornerstone-callback"));
   }
 
   @Test

@@ -40,13 +40,13 @@ public final class BulkPut<R> {
   private final Batches batches;
   private final Sender<R> sender;
   private final Function<R, Header> headerOf;
-  private final Executor reader;
   private final CompletableFuture<PutAllResult> result;
 
   /** Prevents a recursion if batches complete at once. */
   private final Drain drain = new Drain(this::sendNext, e -> fail("the call failed", e, true));
 
   private volatile @Nullable CompletableFuture<R> open;
+  private Executor callbacks;
   private Header header = Header.NONE;
   private long confirmed;
 
@@ -60,12 +60,12 @@ public final class BulkPut<R> {
       Batches batches,
       Sender<R> sender,
       Function<R, Header> headerOf,
-      Executor reader,
+      Executor callbacks,
       CompletableFuture<PutAllResult> result) {
     this.batches = batches;
     this.sender = sender;
     this.headerOf = headerOf;
-    this.reader = reader;
+    this.callbacks = callbacks;
     this.result = result;
   }
 
@@ -75,9 +75,8 @@ public final class BulkPut<R> {
       Iterable<? extends Map.Entry<Bytes, Bytes>> entries,
       Executor callbacks) {
     ClientFuture<PutAllResult> result = new ClientFuture<>(callbacks);
-    // A supplied executor may run its tasks on the network thread. A simulation has no pool.
-    Executor reader = callbacks instanceof Callbacks real ? real.ownPool() : callbacks;
-    new BulkPut<>(new Batches(entries, ENTRIES_MAX), sender, same -> same, reader, result).start();
+    new BulkPut<>(new Batches(entries, ENTRIES_MAX), sender, same -> same, callbacks, result)
+        .start();
     result.markOwnStages();
     return result;
   }
@@ -128,6 +127,8 @@ public final class BulkPut<R> {
   }
 
   private void proceed() {
+    // A supplied executor may run its tasks on the network thread. A simulation has no pool.
+    Executor reader = callbacks instanceof Callbacks real ? real.ownPool() : callbacks;
     try {
       reader.execute(drain);
     } catch (RejectedExecutionException e) {
@@ -162,6 +163,9 @@ public final class BulkPut<R> {
     try {
       CompletableFuture<R> call = sender.send(batch);
       open = call;
+      if (call.defaultExecutor() instanceof Callbacks ofClient) {
+        callbacks = ofClient; // Behind a wrapper, only the futures lead to the client's threads.
+      }
       answer = call.thenApply(headerOf);
     } catch (Throwable e) {
       answer = ParkingFuture.failedFuture(e);
@@ -219,7 +223,7 @@ public final class BulkPut<R> {
     if (result instanceof ClientFuture<PutAllResult> own) {
       own.dispatch(completion);
     } else {
-      completion.run();
+      callbacks.execute(completion);
     }
   }
 }
