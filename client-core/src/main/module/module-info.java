@@ -73,6 +73,10 @@ module io.cornerstone.client {
   exports io.cornerstone.client.internal.env to
       io.cornerstone.testkit;
 
+  // For recording the batches of putAll.
+  exports io.cornerstone.client.internal.bulk to
+      io.cornerstone.testkit;
+
   // For suspending transactions that are nested.
   exports io.cornerstone.client.internal.stm to
       io.cornerstone.kotlin;
@@ -80,6 +84,7 @@ module io.cornerstone.client {
   // A qualified export does not reach a jar on the class path, where Surefire puts the dependencies
   // of tests. An open package does at run time, and stays hidden from the compiler.
   opens io.cornerstone.client.internal;
+  opens io.cornerstone.client.internal.bulk;
   opens io.cornerstone.client.internal.callback;
   opens io.cornerstone.client.internal.env;
   opens io.cornerstone.client.internal.local;

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -112,14 +113,25 @@ class ManyKeysSimulationTest {
   }
 
   @Test
-  void aRecordedClientRecordsEachEntry() {
+  void aRecordedClientWritesTheSameBatchesInSimulatedTime() {
     Simulation.run(
         1,
         world -> {
           ClientHistory history = world.newClientHistory();
-          Kv kv = history.record("importer", world.cluster(1).newClient()).kv();
-          world.await(kv.putAll(entries(KEYS - 5)));
-          assertThat(world.await(kv.get(ALL)).count()).isEqualTo(5);
+          SimulatedCluster cluster = world.cluster(1);
+          Kv kv = history.record("importer", cluster.newClient()).kv();
+          long before = world.await(kv.get(ALL)).revision();
+          assertThat(world.await(kv.putAll(entries(KEYS - 257))).revision()).isEqualTo(before + 3);
+          assertThat(world.await(kv.get(ALL)).count()).isEqualTo(257);
+
+          cluster.members().get(0).pause(Duration.ofSeconds(3));
+          List<CompletableFuture<PutAllResult>> late =
+              List.of(
+                  kv.putAll(entries(0)).orTimeout(1, TimeUnit.SECONDS),
+                  kv.withTimeout(Duration.ofSeconds(1)).putAll(entries(0)));
+          world.advance(Duration.ofSeconds(2));
+          assertThat(late).allMatch(CompletableFuture::isCompletedExceptionally);
+          world.await(kv.get(ALL));
           history.check();
         });
   }

@@ -22,7 +22,7 @@ record RecordedKeyspace(Keyspace keyspace, ClientHistory history, String process
 
   @Override
   public Kv kv() {
-    return new RecordedKv(keyspace.kv(), history.calls(), process);
+    return new RecordedKv(keyspace.kv(), this::txn, this, history.calls(), process);
   }
 
   @Override
