@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * A local copy of a range of keys, with decoded values, that a watch keeps up to date.
  *
  * <pre>{@code
- * try (Cache<String> config = Cache.open(client, "config/", Codec.UTF8)) {
+ * try (Cache<String> config = Cache.open(client, "config/", Codec.TEXT)) {
  *   config.ready().join();
  *   Optional<CacheEntry<String>> color = config.get("config/color"); // Sends no request.
  *   config.get("config/color", Freshness.linearizable()).join(); // As current as a get.
