@@ -13,9 +13,11 @@ import io.cornerstone.recipes.AfterCommitException;
 import io.cornerstone.recipes.CoordinatedQueue;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.queue.Delivery;
+import io.cornerstone.recipes.queue.ItemOptions;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.spring.AfterCommitIT.Manager;
 import io.cornerstone.testkit.cluster.TestCluster;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
@@ -202,6 +204,26 @@ class AfterCommitOutageIT {
         .singleElement()
         .asString()
         .contains("2 for the queue orders0");
+  }
+
+  @Test
+  void theBufferTakes64OfTheLargestItemsAndNoPlainPut() {
+    cluster.beginOutage();
+    runner(100)
+        .run(
+            context -> {
+              CoordinatedQueue<String> orders = queue(context, 0);
+              assertThatThrownBy(
+                      () -> orders.put("plain", ItemOptions.DEFAULT, Duration.ofMillis(1)))
+                  .isInstanceOf(TimeoutException.class);
+              String largest = "x".repeat(1 << 20);
+              for (int i = 0; i < 64; i++) {
+                commit(context, () -> orders.putAfterCommit(largest));
+              }
+
+              assertThatThrownBy(() -> commit(context, () -> orders.putAfterCommit("x")))
+                  .isInstanceOf(AfterCommitException.class);
+            });
   }
 
   @Test

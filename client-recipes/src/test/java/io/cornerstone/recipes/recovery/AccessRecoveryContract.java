@@ -3,6 +3,7 @@ package io.cornerstone.recipes.recovery;
 import static io.cornerstone.testkit.cluster.TestCluster.PATIENCE;
 import static io.cornerstone.testkit.cluster.TestClusterConfig.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cornerstone.client.Client;
@@ -26,6 +27,7 @@ import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.lock.MultiLock;
 import io.cornerstone.recipes.lock.Mutex;
+import io.cornerstone.recipes.queue.PermanentFailureException;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestClusterConfig;
@@ -33,6 +35,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -135,6 +138,30 @@ abstract class AccessRecoveryContract {
       inner.unlock();
       outer.unlock();
       assertThat(both).succeedsWithin(PATIENCE);
+    }
+  }
+
+  @Test
+  void timersNeedOnlyTheirOwnPrefix() throws Exception {
+    try (Client tina =
+            cluster.newClient("tina", Permission.readWrite(KeyRange.prefix("t!timers")));
+        Coordinator coordinator = Coordinator.of(tina)) {
+      var timers = coordinator.timers("t", Codec.UTF8);
+      timers.set("good", Schedule.at(Instant.EPOCH), "");
+      timers.set("bad", Schedule.at(Instant.EPOCH), "");
+      timers.onDue(
+          1,
+          run -> {
+            if (run.key().equals("bad")) {
+              throw new PermanentFailureException("bad");
+            }
+          });
+
+      cluster.await(
+          "the end of both runs",
+          () ->
+              assertDoesNotThrow(
+                  () -> timers.get("good").isEmpty() && timers.deadLetters("", "", 2).size() == 1));
     }
   }
 

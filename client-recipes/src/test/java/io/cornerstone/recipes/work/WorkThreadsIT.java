@@ -120,6 +120,30 @@ class WorkThreadsIT {
   }
 
   @Test
+  void workRunsOnADaemonThreadByDefault(Client client) throws Exception {
+    try (Coordinator coordinator = Coordinator.of(client)) {
+      CompletableFuture<Thread> thread = new CompletableFuture<>();
+      coordinator.schedule("bills", NEVER, run -> thread.complete(Thread.currentThread())).runNow();
+
+      assertThat(thread.get().isDaemon()).isTrue();
+    }
+  }
+
+  @Test
+  void eachItemGetsANewThreadOfTheFactory(Client client) throws Exception {
+    List<Thread> threads = new CopyOnWriteArrayList<>();
+    try (Coordinator coordinator =
+        Coordinator.of(client, CoordinatorOptions.DEFAULT.withThreadFactory(OwnThread::new))) {
+      var mails = coordinator.queue("mails", Codec.UTF8);
+      mails.put("first");
+      mails.put("second");
+      mails.onItem(1, mail -> threads.add(Thread.currentThread()));
+      Eventually.holds(() -> threads.size() >= 2);
+    }
+    assertThat(threads).doesNotHaveDuplicates();
+  }
+
+  @Test
   void interceptorsNest(Client client) {
     List<String> order = new CopyOnWriteArrayList<>();
     WorkInterceptor outer =

@@ -103,6 +103,29 @@ class ImportIT {
   }
 
   @Test
+  void eachFormOfALocationHasAKeyForTheProfile() {
+    cluster.put("a.yml", "a: base");
+    cluster.put("a-dev.yml", "a: dev");
+    cluster.put("b.json", "{\"b\": \"base\"}");
+    cluster.put("b-dev.json", "{\"b\": \"dev\"}");
+    cluster.put("c", "c: base");
+    cluster.put("c-dev", "c: dev");
+    cluster.put("config/db.size", "base");
+    cluster.put("config/db.size,dev", "dev");
+    cluster.put("config/application/e", "base");
+    cluster.put("config/application,dev/e", "dev");
+
+    Environment environment =
+        start(
+                "cornerstone:a.yml,cornerstone:b.json,cornerstone:c[.yaml],cornerstone:config/db.size,cornerstone:",
+                "spring.profiles.active=dev")
+            .getEnvironment();
+
+    assertThat(Stream.of("a", "b", "c", "db.size", "e").map(environment::getProperty))
+        .containsOnly("dev");
+  }
+
+  @Test
   void takesTheEndpointsFromTheFileOfAProfile(@TempDir Path folder) throws IOException {
     Files.writeString(
         folder.resolve("application.properties"),
