@@ -25,9 +25,12 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /**
  * Tries what the annotations promise with a stuck call, with odd failures and with their rarer
@@ -60,7 +63,8 @@ class StarterPromisesIT {
   }
 
   @Test
-  void anItemThatWaitsForACallFromBeforeAPauseUsesUpNoDelivery() {
+  @ExtendWith(OutputCaptureExtension.class)
+  void anItemThatWaitsForACallFromBeforeAPauseUsesUpNoDelivery(CapturedOutput log) {
     AtomicInteger attempts = new AtomicInteger();
     WorkInterceptor counter =
         work -> {
@@ -86,6 +90,7 @@ class StarterPromisesIT {
               listeners.pause("q");
               assertThat(queue.async().take(Duration.ofSeconds(30)).join().deliveries()).isOne();
               assertThat(calls).containsExactly("stuck");
+              assertThat(log).contains("will be delivered again: queue=q,");
               ends.release();
             });
   }
