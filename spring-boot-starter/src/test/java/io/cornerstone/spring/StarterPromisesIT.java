@@ -12,7 +12,6 @@ import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.JobRecord;
 import io.cornerstone.recipes.JobRun;
 import io.cornerstone.recipes.Schedule;
-import io.cornerstone.recipes.WorkInterceptor;
 import io.cornerstone.recipes.queue.QueueCounts;
 import io.cornerstone.testkit.namespace.TestNamespace;
 import java.io.IOException;
@@ -22,15 +21,11 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /**
  * Tries what the annotations promise with a stuck call, with odd failures and with their rarer
@@ -55,44 +50,11 @@ class StarterPromisesIT {
   }
 
   class Stuck {
-    @QueueListener(value = "q", timeout = "${limit:}", deliveriesMax = "1")
+    @QueueListener(value = "q", deliveriesMax = "1")
     public void receive(String item) {
       calls.add(item);
       ends.acquireUninterruptibly();
     }
-  }
-
-  @Test
-  @ExtendWith(OutputCaptureExtension.class)
-  void anItemThatWaitsForACallFromBeforeAPauseUsesUpNoDelivery(CapturedOutput log) {
-    AtomicInteger attempts = new AtomicInteger();
-    WorkInterceptor counter =
-        work -> {
-          attempts.incrementAndGet();
-          work.proceed();
-        };
-    application()
-        .withPropertyValues("limit=500ms")
-        .withBean(WorkInterceptor.class, () -> counter)
-        .withBean(Stuck.class, Stuck::new)
-        .run(
-            context -> {
-              QueueListeners listeners = context.getBean(QueueListeners.class);
-              queue.put("\"stuck\"");
-              Contexts.until(() -> !calls.isEmpty());
-              listeners.pause("q");
-              listeners.resume("q");
-              int before = attempts.get();
-              queue.put("\"healthy\"");
-
-              Contexts.until(() -> attempts.get() >= before + 2 || !queue.deadLetters(1).isEmpty());
-              assertThat(queue.deadLetters(1)).isEmpty();
-              listeners.pause("q");
-              assertThat(queue.async().take(Duration.ofSeconds(30)).join().deliveries()).isOne();
-              assertThat(calls).containsExactly("stuck");
-              assertThat(log).contains("will be delivered again: queue=q,");
-              ends.release();
-            });
   }
 
   @Test

@@ -75,8 +75,6 @@ final class TakenItem<T> extends AbstractHold
   /** Set by the first call that ends the delivery, so that it counts before its step has run. */
   private volatile boolean isEnding;
 
-  volatile boolean isUndone; // The delivery does not count. The worker reads this for its log.
-
   /** Of an acknowledgement that has failed but may have been applied, for its repetition. */
   private @Nullable IndeterminateException ackDoubt;
 
@@ -364,7 +362,6 @@ final class TakenItem<T> extends AbstractHold
 
   @Override
   public CompletableFuture<?> undo() {
-    isUndone = true;
     Bytes entry = spec.layout().ready(id);
     Op uncount = Op.put(entry, countBefore.encode());
     // After the end of the session, the count can be taken back until another worker acts on it.

@@ -233,7 +233,7 @@ public final class Worker<T> implements AutoCloseable {
     }
 
     private void log(Throwable failure) {
-      boolean isLast = !item.isUndone && attempts.isLast(item.deliveries(), failure);
+      boolean isLast = attempts.isLast(item.deliveries(), failure);
       if (failure instanceof HoldLostException && item.isLost() && !isLast) {
         LOG.info(
             "an item was lost while it was handled: queue={}, item={}",

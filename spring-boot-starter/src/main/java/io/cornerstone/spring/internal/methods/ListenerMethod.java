@@ -3,7 +3,6 @@ package io.cornerstone.spring.internal.methods;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.Coordinator;
-import io.cornerstone.recipes.internal.work.QueueHold;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.Worker;
@@ -143,7 +142,7 @@ final class ListenerMethod implements BackgroundMethod {
     Semaphore calls = new Semaphore(concurrency);
     Worker.Handler<Object> handler =
         item -> {
-          awaitTurn(calls, item);
+          calls.acquire();
           try (Registration loader = Threads.useLoader(beans.getBeanClassLoader());
               Registration state = target.isolate()) {
             HeldCall call = new HeldCall();
@@ -163,20 +162,6 @@ final class ListenerMethod implements BackgroundMethod {
             .getBean(Coordinator.class)
             .queue(queueName, codec, options)
             .startWorker(concurrency, handler);
-  }
-
-  /**
-   * The listener's timeout can end this wait. The method has not seen the item then, so the
-   * delivery must not count. Otherwise one stuck call would make dead letters of all items behind
-   * it.
-   */
-  private static void awaitTurn(Semaphore calls, Delivery<?> item) throws InterruptedException {
-    try {
-      calls.acquire();
-    } catch (InterruptedException e) {
-      var unused = ((QueueHold) item).undo();
-      throw e;
-    }
   }
 
   /**
