@@ -1,7 +1,5 @@
 package io.cornerstone.client.internal.bulk;
 
-import com.google.common.collect.Collections2;
-import com.google.common.collect.Iterables;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Header;
@@ -16,7 +14,6 @@ import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.kv.PutResult;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.protocol.StatusCode;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -103,9 +100,7 @@ public final class BulkPut<R> {
           Map.Entry<T, T> checked = Batches.copy(entry);
           return Map.entry(key.apply(checked.getKey()), value.apply(checked.getValue()));
         };
-    return entries instanceof Collection<? extends Map.Entry<T, T>> collection
-        ? Collections2.transform(collection, convert::apply)
-        : Iterables.transform(entries, convert::apply);
+    return MappedSource.of(entries, convert);
   }
 
   private void start() {
