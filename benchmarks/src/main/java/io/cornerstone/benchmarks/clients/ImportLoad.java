@@ -3,6 +3,7 @@ package io.cornerstone.benchmarks.clients;
 import io.cornerstone.benchmarks.Keys;
 import io.cornerstone.benchmarks.LoadedClient;
 import io.cornerstone.benchmarks.PeerResult;
+import io.cornerstone.benchmarks.Stopwatch;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
@@ -34,9 +35,9 @@ public final class ImportLoad {
     int keys = Integer.parseInt(arguments[1]);
     byte[] value = new byte[Integer.parseInt(arguments[2])];
     importer.write("warm-up/", keys / 5, value);
-    long start = System.nanoTime();
+    Stopwatch watch = Stopwatch.start();
     importer.write("import/", keys, value);
-    double seconds = (System.nanoTime() - start) / 1e9;
+    double seconds = watch.seconds();
     String title = "import of " + keys + " keys with " + value.length + " bytes";
     System.out.println(new PeerResult(title, Map.of(PeerResult.Metric.SECONDS, seconds)).toLine());
   }
