@@ -191,7 +191,7 @@ public final class Cache<V> implements AutoCloseable {
    * Adds a listener. It receives the whole content first, when the cache is filled, and then each
    * change once, unless it {@linkplain CacheListener falls far behind}.
    *
-   * @return removes the listener when closed, and drops the calls that wait for it
+   * @return removes the listener when closed; the calls that wait for it still arrive
    */
   public Registration listen(CacheListener<V> listener) {
     ListenerQueue<V> queue = new ListenerQueue<>(requireNonNull(listener, "listener"), executor);
@@ -208,7 +208,6 @@ public final class Cache<V> implements AutoCloseable {
     }
     queue.flush();
     return () -> {
-      queue.close();
       synchronized (lock) {
         listeners.remove(queue);
       }

@@ -47,8 +47,6 @@ final class ListenerQueue<V> {
   @GuardedBy("this")
   private long waitingBytes;
 
-  private volatile boolean isClosed;
-
   ListenerQueue(CacheListener<V> listener, Executor executor) {
     this.listener = listener;
     this.tasks = new SerialTasks(executor);
@@ -115,11 +113,6 @@ final class ListenerQueue<V> {
     }
   }
 
-  /** Drops the pending calls. */
-  void close() {
-    isClosed = true;
-  }
-
   private void deliverAll() {
     isDeliveryQueued.set(false);
     for (Runnable delivery = next(); delivery != null; delivery = next()) {
@@ -158,9 +151,7 @@ final class ListenerQueue<V> {
     }
   }
 
-  private void call(Runnable call) {
-    if (!isClosed) {
-      ListenerCalls.runLogged(LOG, "a listener of a cache", call);
-    }
+  private static void call(Runnable call) {
+    ListenerCalls.runLogged(LOG, "a listener of a cache", call);
   }
 }

@@ -94,7 +94,6 @@ final class ListenerKinds {
                     .from(1)
                     .listen(e -> call.run())),
         new Kind("Watch.publish", PUT, (s, call) -> subscribe(s.watch().publish(), call)),
-        new Kind("Cache.listen", PUT, (s, call) -> cache(s).listen(changes -> call.run())),
         new Kind(
             "ElectionService.observe",
             ELECT,
@@ -182,6 +181,7 @@ final class ListenerKinds {
               own.watch().key(s.name()).from(1).listen(e -> call.run());
               return own;
             }),
+        new Kind("Cache.listen", PUT, (s, call) -> cache(s).listen(changes -> call.run())),
         new Kind(
             "Cache.close",
             PUT,
