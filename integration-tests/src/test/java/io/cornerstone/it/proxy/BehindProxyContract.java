@@ -24,7 +24,9 @@ import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.lock.Mutex;
 import io.cornerstone.recipes.lock.Semaphore;
+import io.cornerstone.recipes.session.EphemeralKey;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.session.SessionKeeper;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestClusterConfig;
 import io.cornerstone.testkit.fault.FaultProxy;
@@ -84,6 +86,25 @@ abstract class BehindProxyContract extends ProxyFixture {
     }
     range.await(23).allMatch(key -> key.startsWith("k1"));
     all.await(101);
+  }
+
+  @Test
+  void aValueThatIsTooLargeIsRefusedAndForgotten() throws Exception {
+    Client client = start(member());
+    Bytes large = Bytes.of(new byte[3_000_000]);
+    assertThatThrownBy(() -> client.kv().put(Bytes.of("k"), large).join())
+        .hasCauseExactlyInstanceOf(EtcdException.class);
+
+    try (SessionKeeper sessions = SessionKeeper.start(client, Session.TTL_DEFAULT);
+        EphemeralKey key = EphemeralKey.start(sessions, "k", Bytes.of("first"))) {
+      get(key.update(Bytes.of("small")));
+      assertThatThrownBy(() -> key.update(large).join())
+          .hasCauseExactlyInstanceOf(EtcdException.class);
+
+      get(direct.leases().revoke(get(sessions.session()).leaseId()));
+      until("the key", () -> direct.kv().get("k").join().count() == 1);
+      assertThat(get(direct.kv().get("k")).first().orElseThrow().value().utf8()).isEqualTo("small");
+    }
   }
 
   /** A member sends at most 1,000 revisions in one message. */

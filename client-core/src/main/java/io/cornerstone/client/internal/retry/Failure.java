@@ -76,6 +76,9 @@ public record Failure(FailureKind kind, StatusCode code, @Nullable EtcdError err
 
   private static final String SERVER_RECEIVE_LIMIT = "grpc: received message larger than max";
 
+  /** etcd's gRPC proxy does not forward a request of the size that follows. */
+  private static final String PROXY_SEND_LIMIT = "trying to send message larger than max (";
+
   // Refusals of a Cornerstone server before a call begins. The limit follows.
   private static final String NO_ROOM_FOR_CALL = "etcdserver: too many requests: ";
   private static final String NO_ROOM_FOR_STREAM = "etcdserver: too many streams: ";
@@ -131,11 +134,13 @@ public record Failure(FailureKind kind, StatusCode code, @Nullable EtcdError err
   }
 
   /**
-   * Returns a refusal if this says that a request of this size was too large. A Java server uses
-   * the same words for a request as a Java proxy for a response, so only the size tells them apart.
+   * Returns a refusal if this says that a request of this size was too large. A proxy can use the
+   * same words for a response, so only the size tells them apart.
    */
   public Failure ofRequestSize(int bytes) {
-    boolean isOfRequest = text.startsWith(CLIENT_RECEIVE_LIMIT) && text.endsWith(": " + bytes);
+    boolean isOfRequest =
+        (text.startsWith(CLIENT_RECEIVE_LIMIT) && text.endsWith(": " + bytes))
+            || text.startsWith(PROXY_SEND_LIMIT + bytes + " vs. ");
     return isOfRequest ? new Failure(FailureKind.REFUSED, code, error, text) : this;
   }
 
