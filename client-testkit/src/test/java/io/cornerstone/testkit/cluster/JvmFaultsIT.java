@@ -129,7 +129,8 @@ class JvmFaultsIT {
 
   @Test
   void theLeadershipMovesPastAnIsolatedMember() {
-    try (TestCluster three = TestCluster.start(3)) {
+    // In this JVM, whatever the chosen backend, and with the usual election timeout.
+    try (TestCluster three = TestCluster.start(3, config -> config)) {
       TestMember former = three.awaitLeader();
       TestMember follower = three.awaitFollower();
       three.faults().isolate(follower);
