@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/anishathalye/porcupine"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"go.etcd.io/etcd/tests/v3/robustness/model"
 	"go.etcd.io/etcd/tests/v3/robustness/report"
 	"go.etcd.io/etcd/tests/v3/robustness/traffic"
@@ -24,7 +25,20 @@ type history struct {
 
 func (h history) validate(logger *zap.Logger) validate.RobustnessResult {
 	config := validate.Config{ExpectRevisionUnique: h.hasUniqueRevisions}
-	return validate.ValidateAndReturnVisualize(logger, config, h.clients, h.persisted, 2*time.Minute)
+	return validate.ValidateAndReturnVisualize(logger, config, withoutRefusals(h.clients), h.persisted, 2*time.Minute)
+}
+
+// withoutRefusals leaves out the requests that failed with "no leader". A member says that before it
+// proposes a request, so the history must be valid without them. The framework would let a refused
+// delete take effect at any later time, and its search grows exponentially with their number.
+func withoutRefusals(clients []report.ClientReport) []report.ClientReport {
+	clients = slices.Clone(clients)
+	for i, client := range clients {
+		clients[i].KeyValue = slices.DeleteFunc(slices.Clone(client.KeyValue), func(call porcupine.Operation) bool {
+			return call.Output.(model.MaybeEtcdResponse).Error == rpctypes.ErrNoLeader.Error()
+		})
+	}
+	return clients
 }
 
 // check is one of the framework's validations, together with its control.

@@ -20,7 +20,9 @@ import (
 // record sends traffic until finish closes, and returns what each client has seen. All members
 // must be running at that time.
 func record(logger *zap.Logger, endpoints []string, requests traffic.Traffic, finish <-chan struct{}) ([]report.ClientReport, error) {
-	traffic.RequestTimeout = time.Second // A cold JVM misses the default of 200 ms.
+	// A cold JVM misses the default of 200 ms. The client's retries take about 2.5 s, and must outlast
+	// this timeout. Otherwise an applied revocation could end in "no leader"; see withoutRefusals.
+	traffic.RequestTimeout = time.Second
 	ctx := context.Background()
 	ids, start := identity.NewIDProvider(), time.Now()
 	callers, watchers := client.NewSet(ids, start), client.NewSet(ids, start)
