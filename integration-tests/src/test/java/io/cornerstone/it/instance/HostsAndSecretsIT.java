@@ -133,7 +133,7 @@ class HostsAndSecretsIT {
     awaitLocks();
     pods.stop(List.of(running.remove(2)));
     try (Client client = Client.connect(config().withCallTimeout(Duration.ofMinutes(1)))) {
-      client.kv().put("key", "kept").join();
+      assertThat(client.kv().put("key", "kept")).as(pods::logs).succeedsWithin(2, TimeUnit.MINUTES);
     }
 
     roll(OLD, NEW);

@@ -166,7 +166,7 @@ final class Pods implements AutoCloseable {
     Eventually.holds(what, PATIENCE, condition, this::logs);
   }
 
-  private String logs() {
+  String logs() {
     StringBuilder text = new StringBuilder();
     for (Pod pod : all) {
       String output = pod.output();
