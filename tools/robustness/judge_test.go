@@ -48,6 +48,34 @@ func TestARevocationThatFindsNoLeaseMayHaveTakenEffect(t *testing.T) {
 	}
 }
 
+// No answer shows a refused put that is committed and never applied, but the watchers miss its event.
+func TestARefusedPutMustNotBeCommitted(t *testing.T) {
+	header := &pb.ResponseHeader{Revision: 2}
+	calls := model.NewAppendableHistory(identity.NewIDProvider())
+	calls.AppendRange("other", "", 0, 0, false, 1, 2, &clientv3.GetResponse{Header: &pb.ResponseHeader{Revision: 1}}, nil)
+	calls.AppendPut("refused", "first", 3, 4, nil, rpctypes.ErrNoLeader)
+	calls.AppendPut("accepted", "second", 5, 6, &clientv3.PutResponse{Header: header}, nil)
+	refused, accepted := calls.Operations()[1].Input.(model.EtcdRequest), calls.Operations()[2].Input.(model.EtcdRequest)
+	var event model.WatchEvent
+	event.Event = model.Event{Type: model.PutOperation, Key: "accepted", Value: model.ToValueOrHash("second")}
+	event.Revision, event.IsCreate = header.Revision, true
+	watch := model.WatchOperation{
+		Request:   model.WatchRequest{WithPrefix: true, Revision: 1},
+		Responses: []model.WatchResponse{{Events: []model.WatchEvent{event}, Revision: header.Revision}},
+	}
+	clients := []report.ClientReport{{KeyValue: calls.Operations(), Watch: []model.WatchOperation{watch}}}
+
+	for want, persisted := range map[validate.ResultStatus][]model.EtcdRequest{
+		validate.Success: {accepted},
+		validate.Failure: {refused, accepted},
+	} {
+		h := history{clients: clients, persisted: persisted}
+		if got := h.validate(zap.NewNop()).Watch.Status; got != want {
+			t.Errorf("%d committed puts: got %q, want %q", len(persisted), got, want)
+		}
+	}
+}
+
 // withFailedWrite returns a history in which the revision of a later read shows the write's fate.
 func withFailedWrite(failure error, isApplied bool) history {
 	before := &clientv3.GetResponse{Header: &pb.ResponseHeader{Revision: 1}}
