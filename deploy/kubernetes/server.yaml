@@ -80,7 +80,7 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
       containers:
         - name: cornerstone
-          image: cornerstone:0.9.0
+          image: cornerstone:0.10.0
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
