@@ -45,10 +45,18 @@ final class AckBatches {
   private static void sendAll(List<Ending> endings) {
     Map<Session, List<Ending>> bySession = new LinkedHashMap<>();
     endings.forEach(
-        one -> bySession.computeIfAbsent(one.item().session(), key -> new ArrayList<>()).add(one));
+        one ->
+            bySession.computeIfAbsent(one.delivery().session(), key -> new ArrayList<>()).add(one));
     for (List<Ending> all : bySession.values()) {
       for (List<Ending> batch : Lists.partition(all, Claims.BATCH_MAX)) {
-        Txn txn = batch.get(0).item().client().txn().then(batch.stream().map(Ending::op).toList());
+        Txn txn =
+            batch
+                .get(0)
+                .delivery()
+                .session()
+                .client()
+                .txn()
+                .then(batch.stream().map(Ending::op).toList());
         send(txn, batch, TxnResult::nested);
       }
     }
@@ -56,7 +64,7 @@ final class AckBatches {
 
   /** Sends the transaction of deliveries of one session; {@code part} finds the result of each. */
   static void send(Txn txn, List<Ending> endings, BiFunction<TxnResult, Integer, TxnResult> part) {
-    Session session = endings.get(0).item().session();
+    Session session = endings.get(0).delivery().session();
     var unused =
         Retry.outcome(session.client(), txn::commit, failure -> session.state().isFinal())
             .thenAccept(
@@ -64,7 +72,7 @@ final class AckBatches {
                   for (int i = 0; i < endings.size(); i++) {
                     int index = i;
                     Ending ending = endings.get(i);
-                    ending.item().ended(ending, outcome, answer -> part.apply(answer, index));
+                    ending.delivery().ended(ending, outcome, answer -> part.apply(answer, index));
                   }
                 });
   }

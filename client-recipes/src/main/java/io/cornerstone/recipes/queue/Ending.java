@@ -4,8 +4,8 @@ import io.cornerstone.client.txn.Op;
 import java.util.List;
 
 /** A {@link Settlement} that has begun, with its operations. */
-record Ending(TakenItem<?> item, List<Op> ops, Settlement settlement) {
+record Ending(DeliveryEnd delivery, List<Op> ops, Settlement settlement) {
   Op op() {
-    return new Op.Nested(item.compares(), ops, List.of(item.readBody()));
+    return delivery.guarded(ops);
   }
 }

@@ -4,17 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
-import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.Registration;
-import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
-import io.cornerstone.client.txn.Relation;
-import io.cornerstone.client.txn.Txn;
-import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
-import io.cornerstone.internal.environment.ParkingFuture;
-import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.ReleaseRequest;
@@ -25,31 +18,18 @@ import io.cornerstone.recipes.internal.contention.OwnedKey;
 import io.cornerstone.recipes.internal.contention.WorkGroup;
 import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
-import io.cornerstone.recipes.internal.plumbing.Outcome;
-import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.work.QueueHold;
-import io.cornerstone.recipes.queue.Settlement.Kind;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The delivery of an item. It ends with one {@link Settlement}: a transaction that deletes the key
- * of the delivery together with, or in exchange for, the other keys of the item.
- *
- * <pre>
- * OPEN      ack, nack, release or timeout   SETTLING
- * SETTLING  answered                        SETTLED; an ack that finds the item lost: OPEN
- *           refused                         OPEN, for another attempt
- * </pre>
- */
+/** The delivery of an item, as its handler sees it. {@link DeliveryEnd} ends it. */
 final class TakenItem<T> extends AbstractHold
     implements Delivery<T>, QueueHold, HeldWork.TimeLimited {
   private final QueueSpec<T> spec;
@@ -64,25 +44,7 @@ final class TakenItem<T> extends AbstractHold
   private final LocalRuns runs;
   private final Slot run = new Slot();
   private final Slot seat = new Slot();
-  private final CompletableFuture<Void> finished = new ParkingFuture<>();
-
-  private final SerialExecutor steps;
-  private State state = State.OPEN;
-
-  /** The last attempt to end the delivery; null before the first one. Only steps write it. */
-  private volatile @Nullable Settlement settlement;
-
-  /** Set by the first call that ends the delivery, so that it counts before its step has run. */
-  private volatile boolean isEnding;
-
-  /** Of an acknowledgement that has failed but may have been applied, for its repetition. */
-  private @Nullable IndeterminateException ackDoubt;
-
-  private enum State {
-    OPEN,
-    SETTLING,
-    SETTLED
-  }
+  private final DeliveryEnd end;
 
   /**
    * @param place has the key of the delivery, but was never entered: transactions of the queue
@@ -107,13 +69,13 @@ final class TakenItem<T> extends AbstractHold
     this.giveBacks = new GiveBacks(spec, session, deliveries());
     this.body = body;
     this.work = new WorkGroup(session);
-    this.steps = SerialExecutor.withoutHandOff(Environment.of(session.client()));
     this.visibility = new Visibility(Environment.of(client()), this::timeOut);
+    this.end = new DeliveryEnd(this, spec, runs, giveBacks, hold, visibility);
   }
 
   /** Closes a resource when the delivery or its session has ended. */
   void keepUntilEnd(Registration resource) {
-    var unused = finished.thenRun(resource::close);
+    end.closeAfterwards(resource);
   }
 
   /** Keeps the seat that {@link Suspects} has given to this item, at most until the end. */
@@ -124,7 +86,7 @@ final class TakenItem<T> extends AbstractHold
 
   /** Starts the visibility timeout, if there is one. */
   TakenItem<T> started() {
-    keepUntilEnd(session.onEnded(last -> finished.complete(null)));
+    keepUntilEnd(session.onEnded(last -> end.sessionEnded()));
     if (!spec.options().visibilityTimeout().isZero()) {
       visibility.limit(spec.options().visibilityTimeout());
     }
@@ -137,7 +99,7 @@ final class TakenItem<T> extends AbstractHold
 
   /** Whether nothing has begun to end the delivery. */
   boolean isInProgress() {
-    return !isEnding && settlement == null;
+    return end.isInProgress();
   }
 
   @Override
@@ -205,13 +167,13 @@ final class TakenItem<T> extends AbstractHold
 
   @Override
   public boolean isHeld() {
-    return !isEnding && hold.isHeld();
+    return !end.hasBegun() && hold.isHeld();
   }
 
   @Override
   public Duration remaining() {
     Duration ofSession = hold.remaining();
-    Duration ofItem = isEnding ? Duration.ZERO : visibility.remaining();
+    Duration ofItem = end.hasBegun() ? Duration.ZERO : visibility.remaining();
     return ofItem.compareTo(ofSession) < 0 ? ofItem : ofSession;
   }
 
@@ -225,8 +187,7 @@ final class TakenItem<T> extends AbstractHold
     requireNonNull(listener, "listener");
     return hold.onLost(
         cause -> {
-          Settlement last = settlement;
-          if (last == null || last.kind() == Kind.TIMEOUT) { // Else the caller has deleted the key.
+          if (!end.isDeletionExpected()) {
             listener.accept(cause);
           }
         });
@@ -254,51 +215,8 @@ final class TakenItem<T> extends AbstractHold
   @Override
   public CompletableFuture<Void> ack(List<Op> results) {
     List<Op> all = Stream.concat(List.copyOf(results).stream(), ackOps().stream()).toList();
-    Settlement next = new Settlement(Kind.ACK);
     work.detachCaller();
-    begin(next, () -> settle(all, next), before -> joinAck(before, next));
-    return next.done().thenAccept(done -> {});
-  }
-
-  /** An acknowledgement shares the outcome of an earlier one, and fails after anything else. */
-  private void joinAck(Settlement before, Settlement next) {
-    if (before.kind() == Kind.ACK) {
-      steps.whenDone(
-          before.done(), outcome -> report(next, outcome), failure -> report(next, failure));
-    } else {
-      report(next, over());
-    }
-  }
-
-  private void report(Settlement ended, ReleaseOutcome outcome) {
-    steps.deliver(() -> ended.done().complete(outcome));
-  }
-
-  private void report(Settlement ended, Throwable failure) {
-    steps.deliver(() -> ended.done().completeExceptionally(failure));
-  }
-
-  private HoldLostException over() {
-    return new HoldLostException("the item was lost or given back: " + id);
-  }
-
-  /** Runs one of two steps; the second gets the settlement that has been made or is under way. */
-  private void begin(Settlement next, Runnable start, Consumer<Settlement> otherwise) {
-    isEnding = true;
-    steps.execute(
-        () -> {
-          if (state == State.OPEN) {
-            state = State.SETTLING;
-            settlement = next;
-            try {
-              start.run();
-            } catch (RuntimeException e) { // The client refuses the user's operations.
-              reopen(next, e);
-            }
-          } else {
-            otherwise.accept(requireNonNull(settlement));
-          }
-        });
+    return end.ack(all);
   }
 
   @Override
@@ -320,8 +238,7 @@ final class TakenItem<T> extends AbstractHold
   /** Does not wait for the work: the timeout is meant for work that hangs. */
   private void timeOut() {
     run.close();
-    GiveBack way = giveBacks.afterVisibilityTimeout();
-    giveBack(way, new Settlement(Kind.TIMEOUT), ParkingFuture.completedFuture(null));
+    end.timeOut(giveBacks.afterVisibilityTimeout());
   }
 
   /** Work is stopped a margin before the visibility timeout. */
@@ -337,36 +254,13 @@ final class TakenItem<T> extends AbstractHold
   }
 
   private CompletableFuture<ReleaseOutcome> giveBack(GiveBack way) {
-    Settlement next = new Settlement(Kind.GIVE_BACK);
     work.detachCaller();
-    isEnding = true; // First, so that no work starts which the stop would miss.
-    giveBack(way, next, work.stopOthers());
-    return next.done().copy();
-  }
-
-  /** Waits for an acknowledgement that is under way, and gives the item back if that fails. */
-  private void giveBack(GiveBack way, Settlement next, CompletableFuture<Void> workStopped) {
-    List<Op> ops = way.ops(spec.layout(), this);
-    begin(
-        next,
-        () -> {
-          reportFailure();
-          steps.whenDone(workStopped, done -> settle(ops, next), failure -> reopen(next, failure));
-        },
-        before ->
-            steps.whenDone(
-                before.done(),
-                outcome -> report(next, outcome),
-                failure -> giveBack(way, next, workStopped)));
+    return end.giveBack(way, work::stopOthers);
   }
 
   @Override
   public CompletableFuture<?> undo() {
-    Bytes entry = spec.layout().ready(id);
-    Op uncount = Op.put(entry, countBefore.encode());
-    // After the end of the session, the count can be taken back until another worker acts on it.
-    Op late = Op.when(Compare.modRevision(entry, Relation.EQUAL, fencingToken())).then(uncount);
-    return endUnlessEnded(next -> settle(List.of(Op.delete(key()), uncount), next, late));
+    return end.undo();
   }
 
   @Override
@@ -382,116 +276,17 @@ final class TakenItem<T> extends AbstractHold
 
   @Override
   public void expectDeletion() {
-    steps.execute(() -> settlement = settlement == null ? new Settlement(Kind.ACK) : settlement);
+    end.expectDeletion();
   }
 
   @Override
   public CompletableFuture<?> forget() {
-    return endUnlessEnded(next -> settled(next, ReleaseOutcome.RELEASED));
-  }
-
-  private CompletableFuture<?> endUnlessEnded(Consumer<Settlement> start) {
-    Settlement next = new Settlement(Kind.GIVE_BACK);
-    begin(
-        next,
-        () -> start.accept(next),
-        before -> steps.whenDone(before.done(), () -> report(next, ReleaseOutcome.RELEASED)));
-    return next.done().copy();
+    return end.forget();
   }
 
   /** Completes with what the caller has to send; empty if another settlement came first. */
   CompletableFuture<Optional<Ending>> beginAck(CompletableFuture<ReleaseOutcome> done) {
-    Settlement next = new Settlement(Kind.ACK, done);
-    CompletableFuture<Optional<Ending>> begun = new ParkingFuture<>();
     work.detachCaller();
-    begin(
-        next,
-        () -> begun.complete(Optional.of(new Ending(this, ackOps(), next))),
-        before -> {
-          joinAck(before, next);
-          begun.complete(Optional.empty());
-        });
-    return begun;
-  }
-
-  Op readBody() {
-    return Op.get(spec.layout().body(id), GetOptions.DEFAULT.withKeysOnly());
-  }
-
-  private void settle(List<Op> ops, Settlement next, Op... ifLost) {
-    Txn txn = client().txn().guardedBy(this).then(ops).otherwise(readBody()).otherwise(ifLost);
-    AckBatches.send(txn, List.of(new Ending(this, ops, next)), (answer, index) -> answer);
-  }
-
-  /** Takes the outcome of a transaction; {@code part} finds the result of this delivery. */
-  void ended(Ending ending, Outcome<TxnResult> outcome, UnaryOperator<TxnResult> part) {
-    steps.execute(
-        () ->
-            outcome.accept(
-                answer -> {
-                  spec.recent().note(answer.revision());
-                  answered(part.apply(answer), outcome.doubt(), ending.settlement());
-                },
-                failure -> failed(failure, outcome.doubt(), ending)));
-  }
-
-  private void failed(Throwable failure, @Nullable IndeterminateException doubt, Ending ending) {
-    Settlement next = ending.settlement();
-    if (next.kind() != Kind.ACK && hasSessionEnded()) {
-      runs.reportLateEnd(spec, this);
-      settled(next, ReleaseOutcome.ALREADY_LOST);
-    } else if (next.kind() != Kind.ACK && ending.ops().size() > 1) {
-      // A full cluster refuses puts. The item then returns at once, or is buried by its next taker.
-      settle(List.of(Op.delete(key())), next);
-    } else {
-      if (next.kind() != Kind.ACK) {
-        ackDoubt = null;
-        steps.deliver(() -> giveBacks.refused(this, failure, finished));
-      } else if (doubt != null) {
-        ackDoubt = doubt;
-      }
-      reopen(next, doubt == null ? failure : doubt);
-    }
-  }
-
-  /** The guard also fails if an earlier attempt was successful and its response was lost. */
-  private void answered(
-      TxnResult answer, @Nullable IndeterminateException latest, Settlement next) {
-    IndeterminateException doubt = latest == null && next.kind() == Kind.ACK ? ackDoubt : latest;
-    if (answer.succeeded()) {
-      settled(next, ReleaseOutcome.RELEASED);
-    } else if (next.kind() != Kind.ACK) {
-      runs.reportLateEnd(spec, this);
-      settled(next, doubt == null ? ReleaseOutcome.ALREADY_LOST : ReleaseOutcome.RELEASED);
-    } else if (doubt == null || !answer.get(0).kvs().isEmpty()) {
-      reopen(next, over());
-    } else {
-      confirmAck(doubt, next);
-    }
-  }
-
-  private void confirmAck(IndeterminateException doubt, Settlement next) {
-    steps.whenDone(
-        AckBatches.proveLease(session, spec.layout()),
-        written -> settled(next, ReleaseOutcome.RELEASED),
-        failure -> reopen(next, doubt));
-  }
-
-  private void reopen(Settlement failed, Throwable failure) {
-    state = State.OPEN;
-    report(failed, failure);
-  }
-
-  private void settled(Settlement last, ReleaseOutcome outcome) {
-    state = State.SETTLED;
-    visibility.close();
-    steps.deliver(
-        () -> {
-          finished.complete(null);
-          if (last.kind() != Kind.TIMEOUT) { // After a timeout, the listeners hear of the loss.
-            hold.release();
-          }
-          last.done().complete(outcome);
-        });
+    return end.beginAck(done);
   }
 }

@@ -19,10 +19,10 @@
  *    by the rules of LineView. There it watches the queue: Arrivals counts the free items, and
  *    TurnRule says when it acts. If FleetSize is large, the watchers of step 2 cover less, through
  *    a NarrowingWatch.
- * 5. Worker runs the handler in its Lanes. TakenItem then ends the delivery in one transaction,
- *    its Settlement: with the handler's writes, or as a GiveBack, which returns the item to the
- *    queue or makes it a dead letter, and stores its error. Replay returns dead letters in
- *    batches.
+ * 5. Worker runs the handler in its Lanes, with a TakenItem. DeliveryEnd then ends the delivery in
+ *    one transaction, its Settlement: with the handler's writes, or as a GiveBack, which returns the
+ *    item to the queue or makes it a dead letter, and stores its error. Replay returns dead letters
+ *    in batches.
  *
  * The ranges of step 2 are in the package internal.scan, and step 4 is in internal.line.
  *
