@@ -7,6 +7,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.Hold;
@@ -218,6 +219,67 @@ class CallAsyncSimulationTest {
                   hold ->
                       rig.admin.kv().delete(KeyRange.single(hold.key())).thenApply(gone -> "done"));
           assertThat(rig.failureOf(result)).isInstanceOf(HoldLostException.class);
+        });
+  }
+
+  @Test
+  void aLossThatOnlyTheReleaseFindsIsReportedWithADelayAfterLoss() {
+    run(
+        Kind.MUTEX,
+        rig -> {
+          var result =
+              new Mutex(rig.session, "a")
+                  .withDelayAfterLoss(MOMENT)
+                  .callAsync(
+                      WAIT,
+                      hold ->
+                          rig.admin.kv().delete(KeyRange.single(hold.key())).thenApply(gone -> ""));
+          assertThat(rig.failureOf(result)).hasMessageContaining("lost before its release");
+        });
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void workThatHasEndedKeepsItsResultIfTheSessionExpiresDuringTheRelease(Kind kind) {
+    run(
+        kind,
+        rig -> {
+          var result = rig.beginWork(rig.lock);
+          rig.cluster.awaitLeader().kill();
+          rig.work.complete("done");
+          assertThat(rig.world.await(result)).isEqualTo("done");
+          assertThat(rig.session.state()).isInstanceOf(LeaseState.Lost.class);
+        });
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void workThatHasEndedKeepsItsResultIfTheClientClosesDuringTheRelease(Kind kind) {
+    run(
+        kind,
+        rig -> {
+          var result = rig.beginWork(rig.lock);
+          rig.cluster.awaitLeader().kill();
+          rig.work.complete("done");
+          rig.world.advance(MOMENT);
+          rig.session.client().close();
+          assertThat(rig.world.await(result)).isEqualTo("done");
+        });
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void workThatOutlastsItsSessionInAnOutageIsLost(Kind kind) {
+    run(
+        kind,
+        rig -> {
+          var result = rig.beginWork(rig.lock);
+          rig.cluster.awaitLeader().kill();
+          rig.world.advance(WAIT);
+          rig.work.complete("done");
+          assertThat(rig.failureOf(result))
+              .isInstanceOf(HoldLostException.class)
+              .hasMessageNotContaining("released");
         });
   }
 

@@ -78,10 +78,19 @@ public final class ScopedCall {
     return hold.release()
         .thenAccept(
             outcome -> {
-              if (outcome == ReleaseOutcome.ALREADY_LOST) {
+              if (outcome == ReleaseOutcome.ALREADY_LOST && !hasSessionEnded(hold)) {
                 throw new HoldLostException("the hold was lost before its release: " + hold.key());
               }
             });
+  }
+
+  /**
+   * The hold was certain until the end of the work, so a session that has ended since then does not
+   * fail the work. Only the caller's session counts: each release of a lock with a delay after loss
+   * ends the session of its second key.
+   */
+  private static boolean hasSessionEnded(Hold hold) {
+    return hold instanceof AbstractHold own && own.groups().get(0).session().state().isFinal();
   }
 
   private static <T> void complete(
